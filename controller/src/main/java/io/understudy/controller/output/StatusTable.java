@@ -138,6 +138,7 @@ final class StatusTable {
     lines.add(Map.entry("takeover", takeover(gateway)));
     PositionLines.of(gateway, remedies, canvas)
         .forEach(text -> lines.add(Map.entry("positions", text)));
+    OrderLines.of(gateway).forEach(text -> lines.add(Map.entry("orders", text)));
     int width = Math.max(7, gateway.getId().length());
     String last = "";
     for (int index = 0; index < lines.size(); index++) {

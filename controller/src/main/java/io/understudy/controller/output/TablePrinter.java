@@ -108,6 +108,7 @@ public final class TablePrinter implements Printer {
             result.getReconciliation(), remedies.command("discrepancies", gateway))) {
       canvas.println("  " + line);
     }
+    OrderLines.result(result.getReconciliation()).forEach(line -> canvas.println("  " + line));
     canvas.stream().flush();
   }
 

@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import java.util.function.BooleanSupplier;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.failover.Effect;
@@ -39,7 +40,11 @@ final class CellLanes implements AutoCloseable {
   private static final Duration PASS_ON_AGAIN = Duration.ofSeconds(5);
   private static final Duration REOPEN_PAUSE = Duration.ofSeconds(1);
 
+  /** How long a shut gate waits for a list of orders: enough to ask IBKR's Web API twice. */
+  private static final Duration LISTING_MAX = Duration.ofSeconds(10);
+
   private final CellDrivers cell;
+  private final Comparer comparer;
   private final PeerClient peers;
   private final LeaseGuard guard;
   private final Clocks clocks;
@@ -59,9 +64,6 @@ final class CellLanes implements AutoCloseable {
 
   /** Whether trading programs may be connected. */
   private volatile boolean relayOpened;
-
-  /** What the last comparison found, in full; only the first of them are published. */
-  private volatile ImmutableList<Discrepancy> discrepancies = ImmutableList.of();
 
   /** Where the relay was last told to lead, on a standby. Of the loop's thread. */
   private Optional<Route> route = Optional.empty();
@@ -91,6 +93,7 @@ final class CellLanes implements AutoCloseable {
       Mailbox mailbox,
       Consumer<String> progress) {
     this.cell = cell;
+    this.comparer = new Comparer(cell);
     this.peers = peers;
     this.guard = guard;
     this.clocks = clocks;
@@ -246,10 +249,10 @@ final class CellLanes implements AutoCloseable {
     action.run(() -> {
       Optional<ReconciliationReport> report = Optional.empty();
       String sentence = "";
-      // Before the next ones are made: together they may need more memory than there is.
-      discrepancies = ImmutableList.of();
+      MonotonicTime end = clocks.monotonic().plus(LISTING_MAX);
+      BooleanSupplier mayWait = () -> compare.id().equals(patient) && (relayOpened || clocks.monotonic().isBefore(end));
       try {
-        report = Optional.of(report(compare));
+        report = Optional.of(comparer.report(compare, mayWait));
         if (report.get().clean() && !relayOpened) {
           // The gate opens next.
           cell.gateway().leaveRoom(() -> compare.id().equals(patient));
@@ -261,47 +264,8 @@ final class CellLanes implements AutoCloseable {
     });
   }
 
-  /**
-   * Reads the expected positions first: without them there is no need to ask IBKR. They are read
-   * again before a difference is reported, because the engine may have been writing them.
-   */
-  private ReconciliationReport report(Effect.ComparePositions compare) throws DriverException {
-    if (cell.expected().isEmpty()) {
-      return ReconciliationReport.unchecked(cell.gateway().positions().size());
-    }
-    PositionSource source = cell.expected().orElseThrow();
-    PositionSource.Expected expected = source.expected();
-    ImmutableList<Position> actual = cell.gateway().positions();
-    OptionalInt openOrders =
-        compare.strict() && expected.openOrders().isPresent()
-            ? OptionalInt.of(cell.gateway().openOrders())
-            : OptionalInt.empty();
-    ReconciliationReport report = report(compare, expected, actual, openOrders);
-    return report.clean() ? report : report(compare, source.expected(), actual, openOrders);
-  }
-
-  /**
-   * @param openOrders at the broker; empty where they are not to be compared
-   */
-  private ReconciliationReport report(
-      Effect.ComparePositions compare,
-      PositionSource.Expected expected,
-      ImmutableList<Position> actual,
-      OptionalInt openOrders) {
-    Comparison comparison =
-        Reconciliation.compare(
-            expected.positions(),
-            openOrders.isPresent() ? expected.openOrders() : OptionalInt.empty(),
-            actual,
-            openOrders.orElse(0),
-            cell.tolerances(),
-            compare.accepted());
-    discrepancies = comparison.discrepancies();
-    return comparison.report();
-  }
-
   ImmutableList<Discrepancy> discrepancies() {
-    return discrepancies;
+    return comparer.discrepancies();
   }
 
   /** On the caller's thread: an operator wants it above all when the lanes are stuck. */

@@ -1,5 +1,6 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -84,10 +85,18 @@ public interface GatewayDriver extends AutoCloseable {
   ImmutableList<Position> positions() throws DriverException;
 
   /**
-   * How many orders are open. May take half a minute, since a broker may load them only when asked:
-   * called only where a number is expected, and after {@link #positions}.
+   * The orders that are open; after {@link #positions}. May take half a minute, since a broker may
+   * load them only when asked.
+   *
+   * @param mayGoOn asked by the calling thread; ends the wait for that with an error
    */
-  int openOrders() throws DriverException;
+  ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException;
+
+  /**
+   * Whether {@link #openOrders} may be called only to show them. Not where the call could collide
+   * with one of a trading program.
+   */
+  boolean listsOrders();
 
   /**
    * Waits until the broker would answer a trading program that asks for the same as {@link

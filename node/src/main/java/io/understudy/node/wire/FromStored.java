@@ -2,6 +2,8 @@ package io.understudy.node.wire;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import io.understudy.node.core.positions.OrderListing;
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.failover.NodeRecord;
@@ -114,7 +116,16 @@ final class FromStored {
             .collect(toImmutableList()),
         message.getOpenOrders(),
         message.hasExpectedOpenOrders() ? message.getExpectedOpenOrders() : -1,
-        message.getUnchecked());
+        message.getUnchecked(),
+        message.hasOrders() ? Optional.of(orders(message.getOrders())) : Optional.empty());
+  }
+
+  private static OrderListing orders(io.understudy.v1.OrderListing message) {
+    return new OrderListing(message.getCount(), message.getFirstList().stream().map(FromStored::order).collect(toImmutableList()), message.getFailure());
+  }
+
+  private static WorkingOrder order(io.understudy.v1.WorkingOrder message) {
+    return new WorkingOrder(message.getId(), message.getAccount(), message.getInstrument(), message.getSide(), message.getQuantity(), message.getStatus(), message.getReference());
   }
 
   private static Discrepancy discrepancy(io.understudy.v1.Discrepancy message) {

@@ -1,5 +1,7 @@
 package io.understudy.node.wire;
 
+import io.understudy.node.core.positions.OrderListing;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -72,6 +74,15 @@ public final class ShownMessages {
     report.discrepancies().stream()
         .map(ShownMessages::discrepancy)
         .forEach(message::addDiscrepancies);
+    report.orders().map(ShownMessages::orders).ifPresent(message::setOrders);
+    return message.build();
+  }
+
+  private static io.understudy.v1.OrderListing orders(OrderListing orders) {
+    var message = io.understudy.v1.OrderListing.newBuilder().setCount(orders.count()).setFailure(orders.failure());
+    for (WorkingOrder order : orders.first()) {
+      message.addFirst(io.understudy.v1.WorkingOrder.newBuilder().setId(order.id()).setAccount(order.account()).setInstrument(order.instrument()).setSide(order.side()).setQuantity(order.quantity()).setStatus(order.status()).setReference(order.reference()));
+    }
     return message.build();
   }
 

@@ -53,7 +53,7 @@ final class ToStored {
       cell.clearGatewayDetail();
       cell.getWhyBuilder().setSentence(Sentence.cut(cell.getWhy().getSentence(), SHORT));
       if (cell.hasReconciliation()) {
-        cell.getReconciliationBuilder().clearDiscrepancies();
+        cell.getReconciliationBuilder().clearDiscrepancies().clearOrders();
       }
     }
     return message.build();

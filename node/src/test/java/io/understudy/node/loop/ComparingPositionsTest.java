@@ -2,6 +2,9 @@ package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
+import io.understudy.node.core.positions.OrderListing;
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.failover.Effect;
@@ -52,6 +55,10 @@ final class ComparingPositionsTest {
   }
 
   private ReconciliationReport compared(Optional<PositionSource> expected) throws Exception {
+    return outcome(expected, /* strict= */ false).report().orElseThrow();
+  }
+
+  private Observation.PositionsCompared outcome(Optional<PositionSource> expected, boolean strict) throws Exception {
     Clocks clocks = new Clocks(InstantSource.system());
     Mailbox mailbox = new Mailbox();
     CellDrivers cell =
@@ -67,17 +74,17 @@ final class ComparingPositionsTest {
             PATIENCE);
     try (CellLanes lanes =
         new CellLanes(cell, new DeafPeers(), (_, _) -> true, clocks, mailbox, _ -> {})) {
-      lanes.compare(new Effect.ComparePositions(COMPARE, LIVE, false, ImmutableList.of()));
+      lanes.compare(new Effect.ComparePositions(COMPARE, LIVE, strict, ImmutableList.of()));
       MonotonicTime now = clocks.monotonic();
       Observation seen = Iterables.getOnlyElement(mailbox.take(now, now.plus(PATIENCE)));
-      return ((Observation.PositionsCompared) seen).report().orElseThrow();
+      return (Observation.PositionsCompared) seen;
     }
   }
 
   @Test
   void positionsThatNobodyExpectsAreCountedAndNotCalledEqual() throws Exception {
     assertThat(compared(Optional.empty()))
-        .isEqualTo(new ReconciliationReport(1, 0, ImmutableList.of(), 0, -1, true));
+        .isEqualTo(new ReconciliationReport(1, 0, ImmutableList.of(), 0, -1, true, Optional.empty()));
   }
 
   @Test
@@ -96,5 +103,27 @@ final class ComparingPositionsTest {
   @Test
   void aDifferenceThatStaysIsTold() throws Exception {
     assertThat(compared(Optional.of(engine(12, 12))).differing()).isEqualTo(1);
+  }
+
+  @Test
+  void anUncleanTakeoverCountsAllOpenOrdersAndListsThoseWithTheHighestNumbers() throws Exception {
+    gateway.lists(Optional.of(IntStream.rangeClosed(1, 1000).mapToObj(id -> new WorkingOrder("" + id, "U1", "265598", "BUY", "1", "Submitted", "")).collect(ImmutableList.toImmutableList())));
+
+    OrderListing orders = outcome(Optional.empty(), /* strict= */ true).report().orElseThrow().orders().orElseThrow();
+
+    assertThat(orders.count()).isEqualTo(1000);
+    assertThat(orders.first()).extracting(WorkingOrder::id).hasSize(20).startsWith("1000", "999");
+  }
+
+  @Test
+  void ordersThatCannotBeListedKeepTheGateShutOnlyIfTheEngineExpectsANumber() throws Exception {
+    gateway.lists(Optional.empty());
+
+    ReconciliationReport report = outcome(Optional.of(engine(1200)), /* strict= */ true).report().orElseThrow();
+    assertThat(report.clean()).isTrue();
+    assertThat(report.orders()).contains(OrderListing.failed("The API is read-only"));
+
+    PositionSource counting = () -> new PositionSource.Expected(shares(1200), OptionalInt.of(0));
+    assertThat(outcome(Optional.of(counting), /* strict= */ true).report()).isEmpty();
   }
 }

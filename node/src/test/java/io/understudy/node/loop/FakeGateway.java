@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
@@ -38,6 +39,7 @@ final class FakeGateway implements GatewayDriver {
   private boolean wantsCode;
   private Duration fenceTimeout = Duration.ZERO;
   private ImmutableList<Position> positions = ImmutableList.of();
+  private volatile Optional<ImmutableList<WorkingOrder>> orders = Optional.of(ImmutableList.of());
   private AccountReading account = new AccountReading(ImmutableList.of(), OrderCounts.NONE, true);
   private Optional<LoginResult> refusal = Optional.empty();
   private final Semaphore fenced = new Semaphore(0);
@@ -184,8 +186,18 @@ final class FakeGateway implements GatewayDriver {
   }
 
   @Override
-  public int openOrders() {
-    return 0;
+  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
+    return orders.orElseThrow(() -> DriverException.transientError("The API is read-only"));
+  }
+
+  /** Its open orders from now on; empty if it refuses to list them. */
+  void lists(Optional<ImmutableList<WorkingOrder>> open) {
+    orders = open;
+  }
+
+  @Override
+  public boolean listsOrders() {
+    return true;
   }
 
   /** One account that is worth this from now on. */

@@ -3,6 +3,8 @@ package io.understudy.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.understudy.node.core.positions.OrderListing;
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
@@ -137,6 +139,17 @@ final class StoredRecordsTest {
     former.getCellsBuilder(0).getReconciliationBuilder().clearDiffering();
 
     assertThat(StoredRecords.decodeNode(former.build().toByteArray())).isEqualTo(record);
+  }
+
+  @Test
+  void listedOrdersReturn() throws Exception {
+    WorkingOrder order = new WorkingOrder("9000", "U1", "265598", "BUY", "5", "Submitted", "mine");
+    for (OrderListing orders : ImmutableList.of(new OrderListing(30, ImmutableList.of(order), ""), OrderListing.failed("no answer"))) {
+      ReconciliationReport report = ReconciliationReport.unchecked(2).with(orders);
+      NodeRecord record = node(Optional.empty(), ImmutableList.of(cell(Phase.SERVING, ProcessState.LISTENING, SessionState.ESTABLISHED, report)));
+
+      assertThat(StoredRecords.decodeNode(StoredRecords.encode(record))).isEqualTo(record);
+    }
   }
 
   @Test

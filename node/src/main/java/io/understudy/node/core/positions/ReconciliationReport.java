@@ -1,5 +1,6 @@
 package io.understudy.node.core.positions;
 
+import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 
@@ -10,11 +11,11 @@ import com.google.errorprone.annotations.Immutable;
  * @param compared how many instruments were compared
  * @param differing how many discrepancies there are
  * @param discrepancies the first of them, at most {@link #SHOWN_MAX}, by account and instrument
- * @param openOrders open orders seen at the broker; 0 when they were not read, because nothing is
- *     expected
+ * @param openOrders open orders seen at the broker; 0 when they were not read
  * @param expectedOpenOrders how many the engine expects; −1 when it does not say
  * @param unchecked whether there was nothing to compare with; {@code compared} then counts what the
  *     broker holds
+ * @param orders empty if the broker was not asked for them
  */
 @Immutable
 public record ReconciliationReport(
@@ -23,7 +24,8 @@ public record ReconciliationReport(
     ImmutableList<Discrepancy> discrepancies,
     int openOrders,
     int expectedOpenOrders,
-    boolean unchecked) {
+    boolean unchecked,
+    Optional<OrderListing> orders) {
   public static final int SHOWN_MAX = 20;
 
   public ReconciliationReport {
@@ -39,12 +41,17 @@ public record ReconciliationReport(
   /** With all discrepancies, of which it keeps the first. */
   public ReconciliationReport(
       int compared, ImmutableList<Discrepancy> all, int openOrders, int expectedOpenOrders) {
-    this(compared, all.size(), all, openOrders, expectedOpenOrders, false);
+    this(compared, all.size(), all, openOrders, expectedOpenOrders, false, Optional.empty());
   }
 
   /** Where nothing is expected: the broker's positions are counted, and none of them differs. */
   public static ReconciliationReport unchecked(int held) {
-    return new ReconciliationReport(held, 0, ImmutableList.of(), 0, -1, true);
+    return new ReconciliationReport(held, 0, ImmutableList.of(), 0, -1, true, Optional.empty());
+  }
+
+  /** The same with the orders that were open. */
+  public ReconciliationReport with(OrderListing listing) {
+    return new ReconciliationReport(compared, differing, discrepancies, listing.count(), expectedOpenOrders, unchecked, Optional.of(listing));
   }
 
   public boolean clean() {

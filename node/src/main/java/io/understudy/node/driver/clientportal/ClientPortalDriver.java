@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -315,8 +316,14 @@ public final class ClientPortalDriver implements GatewayDriver {
   }
 
   @Override
-  public int openOrders() throws DriverException {
-    return accounts.openOrders(demandRunning().calls()::bulk, cuts.begin());
+  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
+    return accounts.openOrders(demandRunning().calls()::bulk, cuts.begin(), mayGoOn);
+  }
+
+  /** IBKR would shut out the address if a trading program asked within the same five seconds. */
+  @Override
+  public boolean listsOrders() {
+    return false;
   }
 
   @Override

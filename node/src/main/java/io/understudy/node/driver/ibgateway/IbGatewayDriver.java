@@ -1,5 +1,7 @@
 package io.understudy.node.driver.ibgateway;
 
+import io.understudy.node.driver.twsapi.OpenOrder;
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.BaseEncoding;
 import io.understudy.node.core.account.AccountFigures;
@@ -568,8 +570,13 @@ public final class IbGatewayDriver implements GatewayDriver {
   }
 
   @Override
-  public int openOrders() throws DriverException {
-    return api.client(settings.timings().call()).openOrders().size();
+  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
+    return api.client(settings.timings().call()).openOrders().stream().map(OpenOrder::shown).collect(ImmutableList.toImmutableList());
+  }
+
+  @Override
+  public boolean listsOrders() {
+    return true;
   }
 
   /** The program answers each client by itself, and has no limit that all of them share. */

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.rest;
 
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.config.ClientPortalConfig.CountOrders;
@@ -82,7 +83,7 @@ public final class Accounts {
 
   /** The positions of all accounts, fresh from IBKR. */
   public ImmutableList<Position> positions(Calls calls, Cuts.Work work) throws DriverException {
-    Pages pages = pages(calls, work);
+    Pages pages = pages(calls, work::isCut);
     if (known.isEmpty() || !tradersCall.getAsBoolean()) {
       // IBKR answers this once in five seconds, and a trading program that connects asks as well.
       known = new AccountList(pages).read(settings.mode());
@@ -91,13 +92,13 @@ public final class Accounts {
     return new Portfolio(pages).positions(known);
   }
 
-  /** How many orders work; after {@link #positions}. */
-  public int openOrders(Calls calls, Cuts.Work work) throws DriverException {
+  /** The orders that are open; after {@link #positions}. */
+  public ImmutableList<WorkingOrder> openOrders(Calls calls, Cuts.Work work, BooleanSupplier mayGoOn) throws DriverException {
     if (known.isEmpty()) {
       throw DriverException.transientError(
           "The accounts are not known: they are read with the positions");
     }
-    return orderLists.countOpen(pages(calls, work), known);
+    return orderLists.open(pages(calls, () -> work.isCut() || !mayGoOn.getAsBoolean()), known);
   }
 
   /** Makes no calls until IBKR would answer those of a trading program. */
@@ -129,8 +130,8 @@ public final class Accounts {
     return isWanted && !limits.ordersCollided();
   }
 
-  private Pages pages(Calls calls, Cuts.Work work) {
+  private Pages pages(Calls calls, BooleanSupplier isCut) {
     return new Pages(
-        (method, path) -> calls.ask(method, path, settings.callMax(), BULK_WAIT_MAX, work::isCut));
+        (method, path) -> calls.ask(method, path, settings.callMax(), BULK_WAIT_MAX, isCut));
   }
 }

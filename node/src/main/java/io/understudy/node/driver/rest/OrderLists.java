@@ -1,5 +1,8 @@
 package io.understudy.node.driver.rest;
 
+import java.util.LinkedHashMap;
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.positions.WorkingOrder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.program.Countdown;
@@ -51,9 +54,9 @@ final class OrderLists {
     return counts ? Optional.of(orders) : Optional.empty();
   }
 
-  /** Counts the working orders; reads lists again that may not be loaded yet. */
-  int countOpen(Pages pages, ImmutableSet<String> accounts) throws DriverException {
-    Set<String> open = new HashSet<>();
+  /** The working orders; reads lists again that may not be loaded yet. */
+  ImmutableList<WorkingOrder> open(Pages pages, ImmutableSet<String> accounts) throws DriverException {
+    Map<String, WorkingOrder> open = new LinkedHashMap<>();
     Queue<String> left = new ArrayDeque<>(accounts);
     while (!left.isEmpty()) {
       String account = left.remove();
@@ -64,10 +67,14 @@ final class OrderLists {
       }
       for (JsonNode order : orders.get()) {
         if (OrderState.of(order) == OrderState.OPEN) {
-          open.add(order.path("orderId").asText(""));
+          open.putIfAbsent(order.path("orderId").asText(""), shown(order, account));
         }
       }
     }
-    return open.size();
+    return ImmutableList.copyOf(open.values());
+  }
+
+  private static WorkingOrder shown(JsonNode order, String account) {
+    return new WorkingOrder(order.path("orderId").asText(""), order.path("account").asText(account), order.path("conid").asText(""), order.path("side").asText(""), order.path("totalSize").asText(""), order.path("status").asText(""), order.path("order_ref").asText(""));
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import io.understudy.node.core.positions.WorkingOrder;
 import java.math.BigDecimal;
 import java.util.Optional;
 
@@ -70,5 +71,11 @@ public record OpenOrder(
 
   OpenOrder with(Status status) {
     return new OpenOrder(key, account, instrument, action, quantity, status);
+  }
+
+  /** As a report lists it. */
+  public WorkingOrder shown() {
+    String id = key.permanentId() != 0 ? Long.toString(key.permanentId()) : key.clientId() + "/" + key.orderId();
+    return new WorkingOrder(id, account, instrument, action, quantity.map(BigDecimal::toString).orElse(""), status.word, "");
   }
 }

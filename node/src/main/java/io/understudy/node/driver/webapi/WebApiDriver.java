@@ -1,5 +1,7 @@
 package io.understudy.node.driver.webapi;
 
+import io.understudy.node.config.ClientPortalConfig.CountOrders;
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -383,8 +385,14 @@ public final class WebApiDriver implements GatewayDriver {
   }
 
   @Override
-  public int openOrders() throws DriverException {
-    return accounts.openOrders(demandRunning().calls()::bulk, cuts.begin());
+  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
+    return accounts.openOrders(demandRunning().calls()::bulk, cuts.begin(), mayGoOn);
+  }
+
+  /** The endpoint makes trading programs take turns with the daemon. */
+  @Override
+  public boolean listsOrders() {
+    return settings.countOrders() != CountOrders.FALSE;
   }
 
   /** The endpoint holds back the single requests that IBKR would refuse. */

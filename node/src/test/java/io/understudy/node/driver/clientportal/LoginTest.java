@@ -75,7 +75,7 @@ final class LoginTest {
           .containsExactlyInAnyOrder(
               tuple("265598", "STK", new BigDecimal("100.25")),
               tuple("12087792", "CASH", new BigDecimal("-2E+4")));
-      assertThat(driver.openOrders()).isEqualTo(1);
+      assertThat(driver.openOrders(() -> true)).hasSize(1);
 
       driver.logout(END);
 

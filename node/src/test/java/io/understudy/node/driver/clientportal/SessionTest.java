@@ -294,7 +294,7 @@ final class SessionTest {
     logIn();
     var _ = driver.positions();
 
-    assertThat(driver.openOrders()).isEqualTo(1);
+    assertThat(driver.openOrders(() -> true)).hasSize(1);
   }
 
   @IndependentTest

@@ -164,7 +164,7 @@ class IbGatewayDriverTest {
     assertThat(driver.probe().session()).isEqualTo(SessionState.ESTABLISHED);
     assertThat(driver.positions())
         .containsExactly(new Position(PlayedDesktop.ACCOUNT, "265598", "STK", new BigDecimal(100)));
-    assertThat(driver.openOrders()).isZero();
+    assertThat(driver.openOrders(() -> true)).isEmpty();
     assertThat(driver.account(() -> true).accounts()).hasSize(1);
     assertThat(IbGatewayDriver.picture(directory, "live")).startsWith(0x89, 'P', 'N', 'G');
 

@@ -2,6 +2,7 @@ package io.understudy.node.driver.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableSet;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,8 @@ final class OrderListsTest {
   void anEmptyListThatMayStillBeLoadingIsAskedForAgain() throws Exception {
     orders("U1", COLD, COLD, COLD, listOf("Submitted", "Filled", "PreSubmitted"));
 
-    assertThat(new OrderLists(FOR_EVER).countOpen(ibkr.pages(), ImmutableSet.of("U1")))
-        .isEqualTo(2);
+    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1")))
+        .hasSize(2);
   }
 
   @Test
@@ -41,8 +42,8 @@ final class OrderListsTest {
         "{'orders': [{'orderId': 1, 'status': 'Inactive', 'order_ccp_status': 'Pending Submit'},"
             + " {'orderId': 2, 'status': 'Inactive'}]}");
 
-    assertThat(new OrderLists(FOR_EVER).countOpen(ibkr.pages(), ImmutableSet.of("U1")))
-        .isEqualTo(1);
+    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1")))
+        .hasSize(1);
   }
 
   @Test
@@ -51,8 +52,8 @@ final class OrderListsTest {
     orders("U2", COMPLETE);
     orders("U3", listOf("Submitted", "Submitted"));
 
-    assertThat(new OrderLists(FOR_EVER).countOpen(ibkr.pages(), ImmutableSet.of("U1", "U2", "U3")))
-        .isEqualTo(2);
+    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1", "U2", "U3")))
+        .hasSize(2);
     assertThat(ibkr.calls).hasSize(4);
   }
 
@@ -62,12 +63,12 @@ final class OrderListsTest {
     orders("U1", COLD);
 
     long before = System.nanoTime();
-    assertThat(lists.countOpen(ibkr.pages(), ImmutableSet.of("U1"))).isZero();
+    assertThat(lists.open(ibkr.pages(), ImmutableSet.of("U1"))).isEmpty();
     assertThat(Duration.ofNanos(System.nanoTime() - before))
         .isGreaterThanOrEqualTo(Duration.ofMillis(50));
 
     int asked = ibkr.calls.size();
-    assertThat(lists.countOpen(ibkr.pages(), ImmutableSet.of("U1"))).isZero();
+    assertThat(lists.open(ibkr.pages(), ImmutableSet.of("U1"))).isEmpty();
     assertThat(ibkr.calls).hasSize(asked + 1);
   }
 
@@ -75,10 +76,19 @@ final class OrderListsTest {
   void aNewSessionBeginsWithListsThatAreNotLoaded() throws Exception {
     OrderLists lists = new OrderLists(Duration.ofMillis(300));
     orders("U1", COLD);
-    assertThat(lists.countOpen(ibkr.pages(), ImmutableSet.of("U1"))).isZero();
+    assertThat(lists.open(ibkr.pages(), ImmutableSet.of("U1"))).isEmpty();
     assertThat(lists.read(ibkr.pages(), "U1")).isPresent();
 
     lists.beginSession();
     assertThat(lists.read(ibkr.pages(), "U1")).isEmpty();
+  }
+
+  @Test
+  void anOpenOrderIsListedInTheWordsOfIbkr() throws Exception {
+    orders("U1", "{'orders': [{'account': 'U1', 'conid': 756733, 'orderId': 473740665, 'totalSize': 1.5,"
+      + " 'side': 'BUY', 'status': 'Submitted', 'order_ref': 'mine-7'}]}");
+
+    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1")))
+        .containsExactly(new WorkingOrder("473740665", "U1", "756733", "BUY", "1.5", "Submitted", "mine-7"));
   }
 }

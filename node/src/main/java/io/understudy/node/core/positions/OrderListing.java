@@ -1,0 +1,34 @@
+package io.understudy.node.core.positions;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.Sentence;
+import java.util.Comparator;
+
+/**
+ * The orders that were open at a comparison. No decision depends on it.
+ *
+ * @param first at most {@link ReconciliationReport#SHOWN_MAX} of them
+ * @param failure why they are not known; empty if they are
+ */
+@Immutable
+public record OrderListing(int count, ImmutableList<WorkingOrder> first, String failure) {
+  private static final Comparator<WorkingOrder> BY_NUMBER =
+      Comparator.<WorkingOrder>comparingInt(order -> order.id().length())
+          .thenComparing(WorkingOrder::id);
+
+  public OrderListing {
+    first =
+        first.stream().limit(ReconciliationReport.SHOWN_MAX).collect(ImmutableList.toImmutableList());
+    failure = Sentence.cut(failure);
+  }
+
+  /** Keeps those with the highest numbers. */
+  public static OrderListing of(ImmutableList<WorkingOrder> all) {
+    return new OrderListing(all.size(), ImmutableList.sortedCopyOf(BY_NUMBER.reversed(), all), "");
+  }
+
+  public static OrderListing failed(String reason) {
+    return new OrderListing(0, ImmutableList.of(), reason);
+  }
+}
