@@ -112,11 +112,24 @@ final class Connection implements AutoCloseable {
    * @param what completes "the gateway did not tell", e.g. "the time"
    */
   <T> T ask(String what, byte[] request, Gatherer<T> gatherer) throws DriverException {
+    return ask(what, request, limit, gatherer);
+  }
+
+  /** The same for a request that the gateway may ignore: it is sent again after each pause. */
+  <T> T ask(String what, byte[] request, Duration pause, Gatherer<T> gatherer) throws DriverException {
     Waiting<T> answer = new Waiting<>(gatherer, new CompletableFuture<>());
     waiting.add(answer);
     try {
-      send(request);
-      return answer.result.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      for (long left = limit.toNanos(); ; left -= pause.toNanos()) {
+        send(request);
+        try {
+          return answer.result.get(Math.min(left, pause.toNanos()), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+          if (left <= pause.toNanos()) {
+            throw e;
+          }
+        }
+      }
     } catch (ExecutionException e) {
       throw ended(e.getCause() instanceof DriverException reason ? reason : lost(e));
     } catch (TimeoutException _) {
@@ -145,10 +158,7 @@ final class Connection implements AutoCloseable {
    * read for thousands of them.
    */
   void send(byte[] request) throws DriverException {
-    DriverException reason = end.get();
-    if (reason != null) {
-      throw again(reason);
-    }
+    checkOpen();
     try {
       if (channel.write(ByteBuffer.wrap(request)) == request.length) {
         return;
@@ -160,6 +170,14 @@ final class Connection implements AutoCloseable {
     throw ended(
         DriverException.transientError(
             "IB Gateway's API on port " + port + " no longer reads requests: restart the gateway"));
+  }
+
+  /** Throws the reason for which the connection has ended, if it has. */
+  void checkOpen() throws DriverException {
+    DriverException reason = end.get();
+    if (reason != null) {
+      throw again(reason);
+    }
   }
 
   @Override

@@ -30,6 +30,7 @@ public final class TwsClient implements AutoCloseable {
   private static final int ENTRIES_MAX = 50_000;
 
   private final Connection connection;
+  private final GatewayTime time;
   private final Duration limit;
   private final AtomicLong requests = new AtomicLong();
 
@@ -40,10 +41,12 @@ public final class TwsClient implements AutoCloseable {
   private volatile ImmutableSet<String> accounts = ImmutableSet.of();
   private volatile OptionalLong nextOrderId = OptionalLong.empty();
   private volatile boolean brokerConnected = true;
+  private volatile boolean positionsAsked;
 
   private TwsClient(int port, Duration limit) throws DriverException {
     this.limit = limit;
     this.connection = Connection.open(port, limit, this::note);
+    this.time = new GatewayTime(connection);
   }
 
   /**
@@ -113,13 +116,9 @@ public final class TwsClient implements AutoCloseable {
     return nextOrderId;
   }
 
-  /** The gateway's time, in full seconds. */
+  /** The gateway's time, in full seconds, as it told it within about the last second. */
   public Instant currentTime() throws DriverException {
-    return connection.ask(
-        "the time",
-        Request.time(),
-        answer ->
-            answer instanceof Answer.Time(Instant time) ? Optional.of(time) : Optional.empty());
+    return time.recent();
   }
 
   /**
@@ -131,6 +130,11 @@ public final class TwsClient implements AutoCloseable {
 
     Map<Key, Position> held = new LinkedHashMap<>();
     return inTurn(() -> {
+      if (positionsAsked) {
+        // Positions that changed came until the gateway had read that no more were wanted.
+        var _ = time.fresh();
+      }
+      positionsAsked = true;
       ImmutableList<Position> positions =
           connection.ask(
               "the positions",
@@ -281,9 +285,8 @@ public final class TwsClient implements AutoCloseable {
       throw DriverException.transientError("Interrupted while waiting for IB Gateway's API", e);
     }
     try {
-      // The gateway also sends positions and orders by itself: orders at the start, with an end of
-      // their own, and positions that change until it has read that no more are wanted. They have
-      // all been read once this is answered (that it answers in order was not verified).
+      // The gateway sends orders by itself at the start, with an end of their own. They have been
+      // read once the time was told (that the gateway answers in order was not verified).
       var _ = currentTime();
       return reading.read();
     } finally {
@@ -298,7 +301,7 @@ public final class TwsClient implements AutoCloseable {
           notice.kind() == Notice.Kind.READ_ONLY
               ? "IB Gateway's API is read-only and does not tell "
                   + what
-                  + ": clear Read-Only API in the gateway's settings"
+                  + ": set ib-gateway.read-only to false"
               : "IB Gateway's API refused to tell " + what + ": " + notice.text());
     }
   }

@@ -156,13 +156,7 @@ final class BrokenGatewayTest {
                 new String[] {
                   "hello",
                   "71|2|7||",
-                  "49|1|",
-                  "49|1|",
-                  "61|1|",
-                  "49|1|",
-                  "16|1|",
-                  "49|1|",
-                  "62|1|1|All||"
+                  "49|1|", "61|1|", "16|1|", "62|1|1|All||"
                 })
             .mapToInt(request -> recording.answer(request).length)
             .sum();

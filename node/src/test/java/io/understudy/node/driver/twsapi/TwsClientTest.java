@@ -43,16 +43,12 @@ final class TwsClientTest {
       }
       gateway.checkNothingLeft();
       assertThat(gateway.requests())
+          .filteredOn(request -> !request.equals("49|1|"))
           .containsExactly(
               "71|2|7||",
-              "49|1|",
-              "49|1|",
-              "49|1|",
               "61|1|",
               "64|1|",
-              "49|1|",
               "16|1|",
-              "49|1|",
               "62|1|1|All|NetLiquidation,TotalCashValue|",
               "63|1|1|");
     }
@@ -73,6 +69,9 @@ final class TwsClientTest {
           .extracting(order -> order.key().permanentId(), OpenOrder::status)
           .containsExactly(
               tuple(9000L, OpenOrder.Status.PRE_SUBMITTED), tuple(9001L, OpenOrder.Status.UNKNOWN));
+      assertThat(client.openOrders().getFirst().shown())
+          .extracting("id", "account", "side", "quantity", "status")
+          .containsExactly("9000", ACCOUNT, "SELL", "1", "PreSubmitted");
     }
   }
 
@@ -173,6 +172,36 @@ final class TwsClientTest {
   }
 
   @Test
+  void asksForTheTimeAtMostOnceASecond() throws Exception {
+    try (PlayedTws gateway = new PlayedTws(ORDERS);
+        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+      long before = System.nanoTime();
+      for (int i = 0; i < 2; i++) {
+        client.checkReady(ACCOUNT);
+        assertThat(client.positions()).hasSize(1);
+        assertThat(client.openOrders()).hasSize(1);
+      }
+      long asked = gateway.requests().stream().filter("49|1|"::equals).count();
+      assertThat(asked).isBetween(2L, 1 + Duration.ofNanos(System.nanoTime() - before).toSeconds());
+    }
+  }
+
+  @Test
+  void asksForTheTimeAgainWhenTheGatewayIgnoresTheRequest() throws Exception {
+    AtomicBoolean ignored = new AtomicBoolean();
+    PlayedTws.Play play =
+        (request, out) -> {
+          if (!request.startsWith("49|") || ignored.getAndSet(true)) {
+            out.write(ORDERS.answer(request));
+          }
+        };
+    try (PlayedTws gateway = new PlayedTws(play);
+        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+      assertThat(client.currentTime()).isEqualTo(Instant.parse("2025-07-15T19:05:07Z"));
+    }
+  }
+
+  @Test
   void saysThatTheClientIdIsInUse() throws Exception {
     String refusal = Recording.load("tws-166-notices").messages().getLast();
     PlayedTws.Play play =
@@ -203,8 +232,8 @@ final class TwsClientTest {
         TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
       assertThatThrownBy(client::openOrders)
           .hasMessage(
-              "IB Gateway's API is read-only and does not tell the open orders: clear Read-Only API"
-                  + " in the gateway's settings");
+              "IB Gateway's API is read-only and does not tell the open orders: set"
+ + " ib-gateway.read-only to false");
     }
   }
 

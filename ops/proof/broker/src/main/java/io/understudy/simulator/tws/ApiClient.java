@@ -31,6 +31,7 @@ final class ApiClient {
   private volatile int clientId = -1;
   private int version;
   private int nextId = 1;
+  private long timeAgainAt = System.nanoTime();
 
   ApiClient(ApiServer server, Socket socket) {
     this.server = server;
@@ -152,8 +153,10 @@ final class ApiClient {
     return true;
   }
 
+  /** Users of ib_insync report that the program ignores a second request within a second. */
   private void time() throws IOException {
-    if (server.fault() != ApiFault.NO_TIME) {
+    if (server.fault() != ApiFault.NO_TIME && System.nanoTime() - timeAgainAt >= 0) {
+      timeAgainAt = System.nanoTime() + Duration.ofSeconds(1).toNanos();
       send(messages.time(server.read("").time()));
     }
   }

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * The TWS API of IB Gateway: a hello, then messages of text fields. Asks for the open orders, and
- * in between for the time.
+ * in between for the accounts.
  */
 final class TwsApi implements TradingApi {
   private static final byte[] GREETING = "API\0".getBytes(US_ASCII);
@@ -30,7 +30,7 @@ final class TwsApi implements TradingApi {
   private static final String CLIENT_ID = "1";
   private static final byte[] START = message("71", "2", CLIENT_ID, "");
   private static final byte[] OPEN_ORDERS = message("5", "1");
-  private static final byte[] TIME = message("49", "1");
+  private static final byte[] WHICH_ACCOUNTS = message("17", "1");
   private static final String OPEN_ORDERS_END = "53";
   private static final String ACCOUNTS = "15";
   private static final String NEXT_ORDER = "9";
@@ -88,7 +88,7 @@ final class TwsApi implements TradingApi {
 
     @Override
     public boolean look() throws IOException {
-      return ask(TIME, "49");
+      return ask(WHICH_ACCOUNTS, ACCOUNTS);
     }
 
     private boolean ask(byte[] request, String answer) throws IOException {

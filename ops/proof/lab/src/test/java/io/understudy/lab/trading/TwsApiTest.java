@@ -28,8 +28,8 @@ final class TwsApiTest {
           new String[] {"15|1|U1|", "4|2|-1|2104|The farm is well||", "9|1|1|"},
           "5|1|",
           new String[] {"5|1|AAPL|", "3|1|Submitted|", "53|1|"},
-          "49|1|",
-          new String[] {"49|1|1767623400|"});
+          "17|1|",
+          new String[] {"15|1|U1234567|"});
 
   private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
