@@ -215,6 +215,8 @@ gateways:
     #   listen-port: 4001             # default: 4001 with mode live, 4002 with paper
     #   account: U1234567             # must be among those of the login; default: any of the right mode
     #   device: Mobile Authenticator app  # which second factor to choose where the program offers several
+    #   read-only: false              # whether the program's API refuses orders
+    #   restart-time: "23:45"         # of the daily restart, in the node's time zone
     #   display: /usr/bin/Xvfb
     #   node-addresses: {a: 198.51.100.1, b: 198.51.100.2}  # from where IBKR sees the nodes, to tell them from strangers
     #   clock: https://api.ibkr.com   # whose time a login with totp needs; asked once before each

@@ -28,7 +28,9 @@ final class OrderLines {
 
   /** What an operation ended with. */
   static List<String> result(Reconciliation report) {
-    return report.hasOrders() ? lines("orders: ", report.getOrders(), Integer.MAX_VALUE) : List.of();
+    return report.hasOrders()
+        ? lines("orders: ", report.getOrders(), Integer.MAX_VALUE)
+        : List.of();
   }
 
   private static List<String> lines(String label, OrderListing orders, int shownMax) {
@@ -42,7 +44,8 @@ final class OrderLines {
       lines.add(line(order));
     }
     if (shown < orders.getCount()) {
-      String rest = shown < orders.getFirstCount() ? "; `-o json` has " + orders.getFirstCount() : "";
+      String rest =
+          shown < orders.getFirstCount() ? "; `-o json` has " + orders.getFirstCount() : "";
       lines.add("and " + (orders.getCount() - shown) + " more" + rest);
     }
     return lines;

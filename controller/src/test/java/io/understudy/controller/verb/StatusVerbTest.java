@@ -103,13 +103,30 @@ final class StatusVerbTest {
   @Test
   void openOrdersAreListedByTheirNumber() {
     Cluster.Builder cluster = Clusters.serving().toBuilder();
-    var orders = cluster.getGatewaysBuilder(0).getCellsBuilder(0).getReconciliationBuilder().getOrdersBuilder().setCount(30);
+    var orders =
+        cluster
+            .getGatewaysBuilder(0)
+            .getCellsBuilder(0)
+            .getReconciliationBuilder()
+            .getOrdersBuilder()
+            .setCount(30);
     for (int id = 9020; id > 9000; id--) {
-      orders.addFirstBuilder().setId("" + id).setSide("BUY").setQuantity("5").setInstrument("265598").setAccount("U1").setStatus("Submitted").setReference("mine\u001b[2J");
+      orders
+          .addFirstBuilder()
+          .setId("" + id)
+          .setSide("BUY")
+          .setQuantity("5")
+          .setInstrument("265598")
+          .setAccount("U1")
+          .setStatus("Submitted")
+          .setReference("mine\u001b[2J");
     }
     FakeControlPlane node = harness.node("127.0.0.1:7101", cluster.build());
     assertThat(harness.run("status").out())
-        .contains("30 open when positions were read", "9020: BUY 5 of 265598 in U1, Submitted (mine", "and 27 more; `-o json` has 20")
+        .contains(
+            "30 open when positions were read",
+            "9020: BUY 5 of 265598 in U1, Submitted (mine",
+            "and 27 more; `-o json` has 20")
         .doesNotContain("9017", "\u001b");
 
     orders.clear().setFailure("no answer");

@@ -6,6 +6,7 @@ import java.awt.Toolkit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.time.LocalTime;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -254,8 +255,13 @@ public final class GatewayAgent {
       case "choose":
         begin(request, Tasks.choose(epoch, words.text(3), words.text(4)), () -> {});
         return;
-      case "port":
-        begin(request, new PortSetting(epoch, (int) words.number(3)), () -> {});
+      case "settings":
+        LocalTime restart = LocalTime.MIDNIGHT.plusSeconds(words.number(5));
+        begin(
+            request,
+            new ProgramSettings(
+                epoch, (int) words.number(3), words.text(4).equals("true"), restart),
+            () -> {});
         return;
       default:
         throw new Task.Refusal("The agent does not know the request " + words.text(0));

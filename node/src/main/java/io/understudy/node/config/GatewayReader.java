@@ -334,6 +334,8 @@ final class GatewayReader {
         section.optional("java", files.executable()),
         section.list("java-options", Format.TEXT, ImmutableList.of("-Xmx768m")),
         listenPort,
+        section.optional("read-only", Format.TRUTH, false),
+        section.optional("restart-time", Format.TIME, LocalTime.of(23, 45)),
         section.optional("account", Format.TEXT),
         section.optional("device", Format.TEXT),
         display,

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
  * @param java the java that runs it; empty for the one that was installed with it
  * @param javaOptions for that java, after those of the installation
  * @param listenPort its API port on this machine
+ * @param readOnly whether the API refuses orders
+ * @param restartTime of the daily restart, by the program's clock
  * @param account that must be among those of the login; empty if any will do
  * @param device the second factor to choose where the program offers several; empty for the usual
  *     name of the configured kind
@@ -32,6 +35,8 @@ public record IbGatewayConfig(
     Optional<Path> java,
     ImmutableList<String> javaOptions,
     int listenPort,
+    boolean readOnly,
+    LocalTime restartTime,
     Optional<String> account,
     Optional<String> device,
     Path display,

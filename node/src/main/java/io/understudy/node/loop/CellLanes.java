@@ -1,6 +1,5 @@
 package io.understudy.node.loop;
 
-import java.util.function.BooleanSupplier;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.failover.Effect;
@@ -12,10 +11,7 @@ import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
-import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
-import io.understudy.node.core.positions.Position;
-import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
@@ -24,7 +20,7 @@ import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -250,7 +246,8 @@ final class CellLanes implements AutoCloseable {
       Optional<ReconciliationReport> report = Optional.empty();
       String sentence = "";
       MonotonicTime end = clocks.monotonic().plus(LISTING_MAX);
-      BooleanSupplier mayWait = () -> compare.id().equals(patient) && (relayOpened || clocks.monotonic().isBefore(end));
+      BooleanSupplier mayWait =
+          () -> compare.id().equals(patient) && (relayOpened || clocks.monotonic().isBefore(end));
       try {
         report = Optional.of(comparer.report(compare, mayWait));
         if (report.get().clean() && !relayOpened) {

@@ -1,6 +1,5 @@
 package io.understudy.node.loop;
 
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.positions.Comparison;
@@ -11,6 +10,7 @@ import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PositionSource;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 

@@ -1,12 +1,12 @@
 package io.understudy.node.spi;
 
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

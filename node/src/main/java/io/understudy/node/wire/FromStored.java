@@ -2,8 +2,6 @@ package io.understudy.node.wire;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
-import io.understudy.node.core.positions.OrderListing;
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.failover.NodeRecord;
@@ -26,7 +24,9 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.GatewayProcess;
@@ -121,11 +121,21 @@ final class FromStored {
   }
 
   private static OrderListing orders(io.understudy.v1.OrderListing message) {
-    return new OrderListing(message.getCount(), message.getFirstList().stream().map(FromStored::order).collect(toImmutableList()), message.getFailure());
+    return new OrderListing(
+        message.getCount(),
+        message.getFirstList().stream().map(FromStored::order).collect(toImmutableList()),
+        message.getFailure());
   }
 
   private static WorkingOrder order(io.understudy.v1.WorkingOrder message) {
-    return new WorkingOrder(message.getId(), message.getAccount(), message.getInstrument(), message.getSide(), message.getQuantity(), message.getStatus(), message.getReference());
+    return new WorkingOrder(
+        message.getId(),
+        message.getAccount(),
+        message.getInstrument(),
+        message.getSide(),
+        message.getQuantity(),
+        message.getStatus(),
+        message.getReference());
   }
 
   private static Discrepancy discrepancy(io.understudy.v1.Discrepancy message) {

@@ -1,7 +1,5 @@
 package io.understudy.node.wire;
 
-import io.understudy.node.core.positions.OrderListing;
-import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -14,7 +12,9 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.GatewayProcess;
@@ -79,9 +79,20 @@ public final class ShownMessages {
   }
 
   private static io.understudy.v1.OrderListing orders(OrderListing orders) {
-    var message = io.understudy.v1.OrderListing.newBuilder().setCount(orders.count()).setFailure(orders.failure());
+    var message =
+        io.understudy.v1.OrderListing.newBuilder()
+            .setCount(orders.count())
+            .setFailure(orders.failure());
     for (WorkingOrder order : orders.first()) {
-      message.addFirst(io.understudy.v1.WorkingOrder.newBuilder().setId(order.id()).setAccount(order.account()).setInstrument(order.instrument()).setSide(order.side()).setQuantity(order.quantity()).setStatus(order.status()).setReference(order.reference()));
+      message.addFirst(
+          io.understudy.v1.WorkingOrder.newBuilder()
+              .setId(order.id())
+              .setAccount(order.account())
+              .setInstrument(order.instrument())
+              .setSide(order.side())
+              .setQuantity(order.quantity())
+              .setStatus(order.status())
+              .setReference(order.reference()));
     }
     return message.build();
   }

@@ -2,9 +2,6 @@ package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
-import io.understudy.node.core.positions.OrderListing;
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.failover.Effect;
@@ -14,9 +11,11 @@ import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.Tolerances;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.PositionSource;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -25,6 +24,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +58,8 @@ final class ComparingPositionsTest {
     return outcome(expected, /* strict= */ false).report().orElseThrow();
   }
 
-  private Observation.PositionsCompared outcome(Optional<PositionSource> expected, boolean strict) throws Exception {
+  private Observation.PositionsCompared outcome(Optional<PositionSource> expected, boolean strict)
+      throws Exception {
     Clocks clocks = new Clocks(InstantSource.system());
     Mailbox mailbox = new Mailbox();
     CellDrivers cell =
@@ -84,7 +85,8 @@ final class ComparingPositionsTest {
   @Test
   void positionsThatNobodyExpectsAreCountedAndNotCalledEqual() throws Exception {
     assertThat(compared(Optional.empty()))
-        .isEqualTo(new ReconciliationReport(1, 0, ImmutableList.of(), 0, -1, true, Optional.empty()));
+        .isEqualTo(
+            new ReconciliationReport(1, 0, ImmutableList.of(), 0, -1, true, Optional.empty()));
   }
 
   @Test
@@ -107,9 +109,15 @@ final class ComparingPositionsTest {
 
   @Test
   void anUncleanTakeoverCountsAllOpenOrdersAndListsThoseWithTheHighestNumbers() throws Exception {
-    gateway.lists(Optional.of(IntStream.rangeClosed(1, 1000).mapToObj(id -> new WorkingOrder("" + id, "U1", "265598", "BUY", "1", "Submitted", "")).collect(ImmutableList.toImmutableList())));
+    gateway.lists(
+        Optional.of(
+            IntStream.rangeClosed(1, 1000)
+                .mapToObj(
+                    id -> new WorkingOrder("" + id, "U1", "265598", "BUY", "1", "Submitted", ""))
+                .collect(ImmutableList.toImmutableList())));
 
-    OrderListing orders = outcome(Optional.empty(), /* strict= */ true).report().orElseThrow().orders().orElseThrow();
+    OrderListing orders =
+        outcome(Optional.empty(), /* strict= */ true).report().orElseThrow().orders().orElseThrow();
 
     assertThat(orders.count()).isEqualTo(1000);
     assertThat(orders.first()).extracting(WorkingOrder::id).hasSize(20).startsWith("1000", "999");
@@ -119,7 +127,8 @@ final class ComparingPositionsTest {
   void ordersThatCannotBeListedKeepTheGateShutOnlyIfTheEngineExpectsANumber() throws Exception {
     gateway.lists(Optional.empty());
 
-    ReconciliationReport report = outcome(Optional.of(engine(1200)), /* strict= */ true).report().orElseThrow();
+    ReconciliationReport report =
+        outcome(Optional.of(engine(1200)), /* strict= */ true).report().orElseThrow();
     assertThat(report.clean()).isTrue();
     assertThat(report.orders()).contains(OrderListing.failed("The API is read-only"));
 

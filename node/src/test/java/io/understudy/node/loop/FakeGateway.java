@@ -1,6 +1,5 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
@@ -12,6 +11,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.LoginConversation;

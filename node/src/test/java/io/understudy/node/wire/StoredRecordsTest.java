@@ -3,8 +3,6 @@ package io.understudy.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.understudy.node.core.positions.OrderListing;
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
@@ -38,7 +36,9 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.v1.StoredClaim;
 import io.understudy.v1.StoredCustody;
 import io.understudy.v1.StoredDirectives;
@@ -144,9 +144,15 @@ final class StoredRecordsTest {
   @Test
   void listedOrdersReturn() throws Exception {
     WorkingOrder order = new WorkingOrder("9000", "U1", "265598", "BUY", "5", "Submitted", "mine");
-    for (OrderListing orders : ImmutableList.of(new OrderListing(30, ImmutableList.of(order), ""), OrderListing.failed("no answer"))) {
+    for (OrderListing orders :
+        ImmutableList.of(
+            new OrderListing(30, ImmutableList.of(order), ""), OrderListing.failed("no answer"))) {
       ReconciliationReport report = ReconciliationReport.unchecked(2).with(orders);
-      NodeRecord record = node(Optional.empty(), ImmutableList.of(cell(Phase.SERVING, ProcessState.LISTENING, SessionState.ESTABLISHED, report)));
+      NodeRecord record =
+          node(
+              Optional.empty(),
+              ImmutableList.of(
+                  cell(Phase.SERVING, ProcessState.LISTENING, SessionState.ESTABLISHED, report)));
 
       assertThat(StoredRecords.decodeNode(StoredRecords.encode(record))).isEqualTo(record);
     }

@@ -19,7 +19,9 @@ public record OrderListing(int count, ImmutableList<WorkingOrder> first, String 
 
   public OrderListing {
     first =
-        first.stream().limit(ReconciliationReport.SHOWN_MAX).collect(ImmutableList.toImmutableList());
+        first.stream()
+            .limit(ReconciliationReport.SHOWN_MAX)
+            .collect(ImmutableList.toImmutableList());
     failure = Sentence.cut(failure);
   }
 

@@ -1,8 +1,8 @@
 package io.understudy.node.core.positions;
 
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import java.util.Optional;
 
 /**
  * The published part of a comparison. Its size is bounded however many positions differ, because it
@@ -51,7 +51,14 @@ public record ReconciliationReport(
 
   /** The same with the orders that were open. */
   public ReconciliationReport with(OrderListing listing) {
-    return new ReconciliationReport(compared, differing, discrepancies, listing.count(), expectedOpenOrders, unchecked, Optional.of(listing));
+    return new ReconciliationReport(
+        compared,
+        differing,
+        discrepancies,
+        listing.count(),
+        expectedOpenOrders,
+        unchecked,
+        Optional.of(listing));
   }
 
   public boolean clean() {

@@ -1,6 +1,5 @@
 package io.understudy.node.driver.clientportal;
 
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -9,6 +8,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
 import io.understudy.node.driver.clientportal.GatewayHost.Running;
 import io.understudy.node.driver.rest.Accounts;

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One login in the program's windows, from the form to an API that answers. Used once, by one
@@ -28,6 +30,7 @@ import java.util.regex.Pattern;
  * windows are only taken for failures: a login has succeeded when the API names the accounts.
  */
 final class GatewayLogin {
+  private static final Logger LOG = LoggerFactory.getLogger(GatewayLogin.class);
   private static final Duration PAUSE = Duration.ofMillis(25);
 
   /** For one request to the agent, which may wait for a control that is built late. */
@@ -86,7 +89,7 @@ final class GatewayLogin {
   private Countdown nextApiLook = Countdown.of(Duration.ZERO);
   private boolean submitted;
   private boolean deviceChosen;
-  private boolean portSet;
+  private boolean configured;
   private boolean notified;
   private int sessions;
 
@@ -140,9 +143,13 @@ final class GatewayLogin {
     this.deadline = whole;
   }
 
-  LoginResult run() {
+  /**
+   * @param clockCheck asked if a program that has restarted wants a whole login after all
+   */
+  LoginResult run(ClockCheck clockCheck) {
     try {
-      Optional<LoginResult> end = restarted ? awaitRestart() : Optional.empty();
+      Optional<LoginResult> end =
+          restarted ? awaitRestart().or(clockCheck::objection) : Optional.empty();
       if (end.isEmpty()) {
         end = fillIn();
       }
@@ -173,7 +180,8 @@ final class GatewayLogin {
               .agent()
               .find(Shown.Kind.TOO_MANY_ATTEMPTS)
               .flatMap(window -> refusals.of(window, /* codeSubmitted= */ false, clock.instant()))
-              .or(this::lookAtApi);
+              .or(this::lookAtApi)
+              .or(this::unreadMessages);
       if (end.isEmpty()) {
         end = answerWindows();
       }
@@ -181,6 +189,11 @@ final class GatewayLogin {
         return end;
       }
       if (formReturned.is(isAtForm())) {
+        if (codes > 0) {
+          return Optional.of(
+              LoginResult.of(
+                  Kind.FORM_RETURNED, "IB Gateway's login form came back after a one-time code"));
+        }
         submitted = false;
         deadline = whole;
         return Optional.empty();
@@ -512,6 +525,9 @@ final class GatewayLogin {
   }
 
   private LoginResult loggedIn() {
+    if (!configured) {
+      configure();
+    }
     return retaken
         .map(other -> LoginResult.of(Kind.SESSION_RETAKEN, other))
         .orElseGet(() -> LoginResult.of(Kind.SUBMITTED, "The login succeeded"));
@@ -527,10 +543,26 @@ final class GatewayLogin {
                 .find(Shown.Kind.MAIN)
                 .filter(window -> !window.title().startsWith("Loading"))
                 .isPresent();
-    if (!isStandard && !portSet && portMissing.is(isLoggedIn)) {
-      portSet = true;
+    if (!isStandard && !configured && portMissing.is(isLoggedIn)) {
       conversation.progress("Setting the port of IB Gateway's API to " + settings.port());
-      var _ = ask("port", Integer.toString(settings.port()));
+      configure();
+    }
+  }
+
+  /** At each login, because a program that was killed may not have saved its settings. */
+  private void configure() {
+    configured = true;
+    AgentLink.Reply reply =
+        ask(
+            "settings",
+            Integer.toString(settings.port()),
+            Boolean.toString(settings.readOnly()),
+            Integer.toString(settings.restartTime().toSecondOfDay()));
+    if (!reply.done()) {
+      LOG.warn(
+          "Could not change IB Gateway's settings gateway={} reason=\"{}\"",
+          settings.gateway(),
+          reply.text());
     }
   }
 

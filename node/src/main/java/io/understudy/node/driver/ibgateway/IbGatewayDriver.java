@@ -1,7 +1,5 @@
 package io.understudy.node.driver.ibgateway;
 
-import io.understudy.node.driver.twsapi.OpenOrder;
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.BaseEncoding;
 import io.understudy.node.core.account.AccountFigures;
@@ -14,9 +12,11 @@ import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.ibgateway.GatewayHost.Running;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.AccountValue;
+import io.understudy.node.driver.twsapi.OpenOrder;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
@@ -197,6 +197,8 @@ public final class IbGatewayDriver implements GatewayDriver {
   }
 
   private Running restarted(Cuts.Work work, String restart) throws DriverException {
+    // Somebody may have logged in while the program was down.
+    rivals.lost();
     api.close();
     nodes.refresh();
     var _ =
@@ -389,7 +391,7 @@ public final class IbGatewayDriver implements GatewayDriver {
                 folder.hasPort(settings.port()),
                 rivals,
                 () -> mayHoldSession = true)
-            .run();
+            .run(clockCheck);
     if (result.reportsSuccess()) {
       rivals.loggedIn(permit.epoch(), api.time(clock));
       folder.keepPort(settings.port());
@@ -571,7 +573,9 @@ public final class IbGatewayDriver implements GatewayDriver {
 
   @Override
   public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
-    return api.client(settings.timings().call()).openOrders().stream().map(OpenOrder::shown).collect(ImmutableList.toImmutableList());
+    return api.client(settings.timings().call()).openOrders().stream()
+        .map(OpenOrder::shown)
+        .collect(ImmutableList.toImmutableList());
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.understudy.node.spi.SecretSource;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,8 @@ import java.util.Optional;
  * @param stateDirectory the node's own directory; the driver uses {@code ib-gateway/GATEWAY} below
  *     it
  * @param port of the program's API on this machine
+ * @param readOnly whether the API refuses orders
+ * @param restartTime of the daily restart, by the program's clock
  * @param account that must be among those of the login; empty if any will do
  * @param device the second factor to choose where the program offers several; empty for the usual
  *     name of the configured kind
@@ -35,6 +38,8 @@ public record IbGatewaySettings(
     Program program,
     int port,
     Mode mode,
+    boolean readOnly,
+    LocalTime restartTime,
     Optional<String> account,
     SecondFactorKind secondFactor,
     Optional<String> device,
@@ -59,6 +64,8 @@ public record IbGatewaySettings(
             Optional.empty()),
         config.listenPort(),
         gateway.mode(),
+        config.readOnly(),
+        config.restartTime(),
         config.account(),
         gateway.secondFactor().kind(),
         config.device(),

@@ -61,7 +61,7 @@ final class Rivals {
     lost = false;
   }
 
-  /** The program asks whether to log in again. */
+  /** The program asks whether to log in again, or has ended for its restart. */
   synchronized void lost() {
     lost = true;
   }

@@ -1,12 +1,12 @@
 package io.understudy.node.driver.rest;
 
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.config.ClientPortalConfig.CountOrders;
 import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.DriverException;
@@ -93,7 +93,8 @@ public final class Accounts {
   }
 
   /** The orders that are open; after {@link #positions}. */
-  public ImmutableList<WorkingOrder> openOrders(Calls calls, Cuts.Work work, BooleanSupplier mayGoOn) throws DriverException {
+  public ImmutableList<WorkingOrder> openOrders(
+      Calls calls, Cuts.Work work, BooleanSupplier mayGoOn) throws DriverException {
     if (known.isEmpty()) {
       throw DriverException.transientError(
           "The accounts are not known: they are read with the positions");

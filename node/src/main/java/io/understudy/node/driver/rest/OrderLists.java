@@ -1,20 +1,18 @@
 package io.understudy.node.driver.rest;
 
-import java.util.LinkedHashMap;
-import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.positions.WorkingOrder;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 
 /**
  * Reads the day's orders, account by account. Lists are empty until IBKR has loaded them for the
@@ -55,7 +53,8 @@ final class OrderLists {
   }
 
   /** The working orders; reads lists again that may not be loaded yet. */
-  ImmutableList<WorkingOrder> open(Pages pages, ImmutableSet<String> accounts) throws DriverException {
+  ImmutableList<WorkingOrder> open(Pages pages, ImmutableSet<String> accounts)
+      throws DriverException {
     Map<String, WorkingOrder> open = new LinkedHashMap<>();
     Queue<String> left = new ArrayDeque<>(accounts);
     while (!left.isEmpty()) {
@@ -75,6 +74,13 @@ final class OrderLists {
   }
 
   private static WorkingOrder shown(JsonNode order, String account) {
-    return new WorkingOrder(order.path("orderId").asText(""), order.path("account").asText(account), order.path("conid").asText(""), order.path("side").asText(""), order.path("totalSize").asText(""), order.path("status").asText(""), order.path("order_ref").asText(""));
+    return new WorkingOrder(
+        order.path("orderId").asText(""),
+        order.path("account").asText(account),
+        order.path("conid").asText(""),
+        order.path("side").asText(""),
+        order.path("totalSize").asText(""),
+        order.path("status").asText(""),
+        order.path("order_ref").asText(""));
   }
 }

@@ -116,7 +116,8 @@ final class Connection implements AutoCloseable {
   }
 
   /** The same for a request that the gateway may ignore: it is sent again after each pause. */
-  <T> T ask(String what, byte[] request, Duration pause, Gatherer<T> gatherer) throws DriverException {
+  <T> T ask(String what, byte[] request, Duration pause, Gatherer<T> gatherer)
+      throws DriverException {
     Waiting<T> answer = new Waiting<>(gatherer, new CompletableFuture<>());
     waiting.add(answer);
     try {

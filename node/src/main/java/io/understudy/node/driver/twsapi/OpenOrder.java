@@ -75,7 +75,17 @@ public record OpenOrder(
 
   /** As a report lists it. */
   public WorkingOrder shown() {
-    String id = key.permanentId() != 0 ? Long.toString(key.permanentId()) : key.clientId() + "/" + key.orderId();
-    return new WorkingOrder(id, account, instrument, action, quantity.map(BigDecimal::toString).orElse(""), status.word, "");
+    String id =
+        key.permanentId() != 0
+            ? Long.toString(key.permanentId())
+            : key.clientId() + "/" + key.orderId();
+    return new WorkingOrder(
+        id,
+        account,
+        instrument,
+        action,
+        quantity.map(BigDecimal::toString).orElse(""),
+        status.word,
+        "");
   }
 }

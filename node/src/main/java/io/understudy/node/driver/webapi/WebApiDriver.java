@@ -1,8 +1,7 @@
 package io.understudy.node.driver.webapi;
 
-import io.understudy.node.config.ClientPortalConfig.CountOrders;
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.config.ClientPortalConfig.CountOrders;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -11,6 +10,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.rest.Accounts;
 import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.driver.rest.IbkrLimits;

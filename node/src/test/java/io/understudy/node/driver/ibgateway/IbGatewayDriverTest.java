@@ -13,6 +13,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.Position;
@@ -132,7 +133,10 @@ class IbGatewayDriverTest {
   }
 
   private IbGatewayDriver loggedIn(String... scenario) throws Exception {
-    IbGatewayDriver driver = started(scenario);
+    return loggedIn(started(scenario));
+  }
+
+  private IbGatewayDriver loggedIn(IbGatewayDriver driver) {
     LoginResult result = driver.login(PERMIT, new Codes(0));
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SUBMITTED);
     return driver;
@@ -333,9 +337,65 @@ class IbGatewayDriverTest {
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SUBMITTED);
   }
 
+  @IndependentTest
+  void allowsOrdersAndPlansTheDailyRestart() throws Exception {
+    var _ = loggedIn("set read-only-api yes");
+    Countdown patience = Countdown.of(STOP);
+    while (ibkr().configuration().isEmpty() && !patience.isOver()) {
+      Thread.sleep(50);
+    }
+    assertThat(ibkr().configuration())
+        .contains("read-only=false", "restart=true", "time=12\\:05", "morning=true");
+  }
+
+  @IndependentTest
+  void waitsUntilTheNotificationIsConfirmed() throws Exception {
+    install();
+    ibkr().secondFactor(SecondFactorKind.PUSH, "{\"kind\": \"push\"}");
+    Codes phone = new Codes(0);
+    phone.left = 0;
+    phone.onProgress =
+        () -> {
+          if (phone.sentences.getLast().contains("on the phone")) {
+            ibkr().control("push/" + PlayedDesktop.USER + "/approve", "");
+          }
+        };
+    LoginResult result = start().login(PERMIT, phone);
+    assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SUBMITTED);
+  }
+
+  @IndependentTest
+  void choosesTheAuthenticatorFromTheListOfDevices() throws Exception {
+    install();
+    ibkr()
+        .secondFactor(
+            SecondFactorKind.TOTP,
+            "{\"kind\": \"device-chooser\", \"tolerance\": 1, \"secret\": \"%s\"}"
+                .formatted(PlayedDesktop.SECRET_TEXT));
+    assertThat(loggedIn(start()).probe().session()).isEqualTo(SessionState.ESTABLISHED);
+  }
+
+  @IndependentTest
+  void theWeeklyLoginSubmitsNothingWhileTheClockIsWrong() throws Exception {
+    install();
+    ibkr().comparesClocks(Duration.ofSeconds(10));
+    IbGatewayDriver driver = restarting(loggedIn(start()));
+    ibkr().passes(Duration.ofDays(8));
+    assertThat(driver.login(PERMIT, new Codes(0)).detail()).endsWith("set the clock");
+    assertThat(ibkr().report().path("submissions").asInt()).isEqualTo(1);
+  }
+
+  @IndependentTest
+  void aLoginDuringTheRestartKeepsItsSessionWhereThatIsWanted() throws Exception {
+    install();
+    ibkr().yields();
+    IbGatewayDriver driver = restarting(loggedIn(start()));
+    ibkr().rivalLogin();
+    assertLeftAlone(driver);
+  }
+
   /** The program has ended for its daily restart, and the core prepares a login. */
-  private IbGatewayDriver restarting() throws Exception {
-    IbGatewayDriver driver = loggedIn();
+  private IbGatewayDriver restarting(IbGatewayDriver driver) throws Exception {
     ibkr().restart();
     awaitSession(driver, SessionState.LOGGED_OUT);
     assertThat(driver.start().process())
@@ -346,7 +406,7 @@ class IbGatewayDriverTest {
 
   @IndependentTest
   void theDailyRestartNeedsNoSecondFactorAndNoOtherLogin() throws Exception {
-    IbGatewayDriver driver = restarting();
+    IbGatewayDriver driver = restarting(loggedIn());
     Codes none = new Codes(0);
     none.left = 0;
     LoginResult result = driver.login(PERMIT, none);
@@ -357,7 +417,7 @@ class IbGatewayDriverTest {
 
   @IndependentTest
   void onceAWeekTheDailyRestartLeadsToAWholeLogin() throws Exception {
-    IbGatewayDriver driver = restarting();
+    IbGatewayDriver driver = restarting(loggedIn());
     ibkr().passes(Duration.ofDays(8));
     LoginResult result = driver.login(PERMIT, new Codes(0));
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SUBMITTED);

@@ -26,6 +26,7 @@ import java.security.InvalidKeyException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.jar.Attributes;
@@ -49,6 +50,7 @@ final class PlayedDesktop implements AutoCloseable {
   private final int port;
   private Duration clockOffset = Duration.ZERO;
   private boolean retakes = true;
+  private SecondFactorKind factor = SecondFactorKind.TOTP;
   private Optional<Duration> clockSkewMax = Optional.empty();
 
   private PlayedDesktop(Path directory, Broker broker, int port) {
@@ -141,8 +143,10 @@ final class PlayedDesktop implements AutoCloseable {
             Optional.of(agent())),
         port,
         Mode.LIVE,
+        /* readOnly= */ false,
+        LocalTime.of(0, 5),
         Optional.of(ACCOUNT),
-        SecondFactorKind.TOTP,
+        factor,
         Optional.empty(),
         retakes,
         ImmutableMap.of("a", "192.0.2.1", "b", "192.0.2.2"),
@@ -219,6 +223,21 @@ final class PlayedDesktop implements AutoCloseable {
   void rivalLogin() {
     passes(Duration.ofSeconds(5));
     control("third-party-login/" + USER, "{\"kind\": \"tws\"}");
+  }
+
+  /** What the program has saved of its configuration dialog. */
+  String configuration() throws IOException {
+    try (Stream<Path> files = Files.walk(directory.resolve("ib-gateway/live/settings"))) {
+      Optional<Path> saved =
+          files.filter(file -> file.endsWith("simulator-configuration.properties")).findFirst();
+      return saved.isPresent() ? Files.readString(saved.get()) : "";
+    }
+  }
+
+  /** The node is configured for that factor, and IBKR knows the user with this one. */
+  void secondFactor(SecondFactorKind configured, String json) {
+    factor = configured;
+    control("users/" + USER, "{\"secondFactor\": " + json + "}");
   }
 
   JsonNode report() {

@@ -2,8 +2,8 @@ package io.understudy.node.driver.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.positions.WorkingOrder;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +31,7 @@ final class OrderListsTest {
   void anEmptyListThatMayStillBeLoadingIsAskedForAgain() throws Exception {
     orders("U1", COLD, COLD, COLD, listOf("Submitted", "Filled", "PreSubmitted"));
 
-    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1")))
-        .hasSize(2);
+    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1"))).hasSize(2);
   }
 
   @Test
@@ -42,8 +41,7 @@ final class OrderListsTest {
         "{'orders': [{'orderId': 1, 'status': 'Inactive', 'order_ccp_status': 'Pending Submit'},"
             + " {'orderId': 2, 'status': 'Inactive'}]}");
 
-    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1")))
-        .hasSize(1);
+    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1"))).hasSize(1);
   }
 
   @Test
@@ -85,10 +83,13 @@ final class OrderListsTest {
 
   @Test
   void anOpenOrderIsListedInTheWordsOfIbkr() throws Exception {
-    orders("U1", "{'orders': [{'account': 'U1', 'conid': 756733, 'orderId': 473740665, 'totalSize': 1.5,"
-      + " 'side': 'BUY', 'status': 'Submitted', 'order_ref': 'mine-7'}]}");
+    orders(
+        "U1",
+        "{'orders': [{'account': 'U1', 'conid': 756733, 'orderId': 473740665, 'totalSize': 1.5,"
+            + " 'side': 'BUY', 'status': 'Submitted', 'order_ref': 'mine-7'}]}");
 
     assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1")))
-        .containsExactly(new WorkingOrder("473740665", "U1", "756733", "BUY", "1.5", "Submitted", "mine-7"));
+        .containsExactly(
+            new WorkingOrder("473740665", "U1", "756733", "BUY", "1.5", "Submitted", "mine-7"));
   }
 }

@@ -152,12 +152,7 @@ final class BrokenGatewayTest {
   void failsClearlyAfterWhicheverByteTheConnectionEnds() throws Exception {
     Recording recording = Recording.load("tws-173-positions-summary");
     int whole =
-        Arrays.stream(
-                new String[] {
-                  "hello",
-                  "71|2|7||",
-                  "49|1|", "61|1|", "16|1|", "62|1|1|All||"
-                })
+        Arrays.stream(new String[] {"hello", "71|2|7||", "49|1|", "61|1|", "16|1|", "62|1|1|All||"})
             .mapToInt(request -> recording.answer(request).length)
             .sum();
     AtomicInteger left = new AtomicInteger();

@@ -233,7 +233,7 @@ final class TwsClientTest {
       assertThatThrownBy(client::openOrders)
           .hasMessage(
               "IB Gateway's API is read-only and does not tell the open orders: set"
- + " ib-gateway.read-only to false");
+                  + " ib-gateway.read-only to false");
     }
   }
 

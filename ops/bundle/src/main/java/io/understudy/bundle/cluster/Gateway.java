@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.Immutable;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.Optional;
 
 /**
@@ -138,9 +139,18 @@ public record Gateway(
    * @param java that runs it; empty for the one that was installed with it
    * @param device the second factor to choose where the program offers several; empty for the
    *     node's default
+   * @param readOnly whether the API refuses orders
+   * @param restartTime of the daily restart; empty for the node's default
+   * @param clock a web server whose time counts; empty for IBKR's
    */
   @Immutable
-  public record IbGateway(String program, Optional<String> java, Optional<String> device)
+  public record IbGateway(
+      String program,
+      Optional<String> java,
+      Optional<String> device,
+      boolean readOnly,
+      Optional<LocalTime> restartTime,
+      Optional<String> clock)
       implements Program {
     public static final String PROGRAM_DEFAULT = "/opt/ibgateway";
   }

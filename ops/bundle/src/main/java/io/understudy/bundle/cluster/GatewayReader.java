@@ -238,7 +238,10 @@ record GatewayReader(PortPlan ports) {
     return new IbGateway(
         section.optional("program", ABSOLUTE_PATH, IbGateway.PROGRAM_DEFAULT),
         section.optional("java", ABSOLUTE_PATH),
-        section.optional("device", ONE_LINE));
+        section.optional("device", ONE_LINE),
+        section.optional("read-only", Format.TRUTH, false),
+        section.optional("restart-time", Format.TIME),
+        section.optional("clock", Format.HTTP_URI).map(URI::toString));
   }
 
   private static ClientPortal clientPortal(Section section) {

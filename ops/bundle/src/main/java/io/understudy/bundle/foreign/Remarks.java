@@ -12,17 +12,17 @@ final class Remarks {
       ImmutableMap.<Pattern, String>builder()
           .put(
               named("READ_?ONLY"),
-              "IMPORTANT: the API cannot be made read-only; programs can send orders")
+              "IMPORTANT: programs can send orders unless you set ib-gateway.read-only")
           .put(
               named("RESTART_TIME|LOGOFF|CLOSEDOWN|COLD_?RESTART"),
-              "the node logs in again by itself when IBKR ends the session")
+              "set ib-gateway.restart-time, in the time zone of the nodes")
           .put(
               named("DEVICE|IBKEY|TWO_FA_(SELECT|HANDLER)"),
               "second-factor in cluster.yaml decides; see docs/cluster-file.md")
           .put(
               named("2FA|TWO_?FA|MFA|SECOND_?FACTOR|RELOGIN|FAILED_AUTH|RESTART_CAP"),
               "a budget limits logins on all nodes together")
-          .put(named("VNC|RDP"), "there is no screen; see docs/status-page.md")
+          .put(named("VNC|RDP"), "there is no screen; see `understudy gateway picture`")
           .put(named("^TZ$|TIME_?ZONE"), "the hosts' own time zone counts")
           .put(named("^SSH_"), "nodes and trading hosts are connected by WireGuard")
           .put(named("PORT"), "the relay's port is relay-port in cluster.yaml")

@@ -248,6 +248,15 @@ final class NodeYaml {
     ibGateway
         .device()
         .ifPresent(device -> text.append("  device: %s\n".formatted(YamlText.quoted(device))));
+    if (ibGateway.readOnly()) {
+      text.append("  read-only: true\n");
+    }
+    ibGateway
+        .restartTime()
+        .ifPresent(time -> text.append("  restart-time: \"%s\"\n".formatted(time)));
+    ibGateway
+        .clock()
+        .ifPresent(clock -> text.append("  clock: %s\n".formatted(YamlText.quoted(clock))));
     return text.toString();
   }
 

@@ -113,6 +113,9 @@ gateways:
     #   program: /opt/ibgateway     # where IBKR's offline installer has put it
     #   java: /usr/lib/jvm/java-17-openjdk-amd64/bin/java  # default: the one that was installed with it
     #   device: Mobile Authenticator app  # the second factor to choose where the program offers several
+    #   read-only: false            # whether the program's API refuses orders
+    #   restart-time: "23:45"       # of the daily restart, in the node's time zone
+    #   clock: https://api.ibkr.com # a web server that tells the time
 
     # With driver web-api, instead of client-portal; without second-factor.
     # web-api:

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -100,7 +101,12 @@ final class ClusterFileTest {
     assertThat(requireNonNull(cluster.gateways().get("fund")).program())
         .isEqualTo(
             new Gateway.IbGateway(
-                "/srv/ibgateway", Optional.of("/srv/jre/bin/java"), Optional.of("IB Key")));
+                "/srv/ibgateway",
+                Optional.of("/srv/jre/bin/java"),
+                Optional.of("IB Key"),
+                true,
+                Optional.of(LocalTime.of(7, 5)),
+                Optional.of("http://127.0.0.1:8080")));
     assertThat(requireNonNull(cluster.gateways().get("fund")).positions().settings())
         .containsOnlyKeys("url", "query");
     assertThat(requireNonNull(cluster.gateways().get("paper")).positions())

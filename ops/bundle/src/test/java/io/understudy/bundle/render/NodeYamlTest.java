@@ -48,7 +48,12 @@ final class NodeYamlTest {
             config(
                 Clusters.with(
                     new Gateway.IbGateway(
-                        "/opt/ibgateway", Optional.empty(), Optional.of("IB Key")))))
+                        "/opt/ibgateway",
+                        Optional.empty(),
+                        Optional.of("IB Key"),
+                        false,
+                        Optional.empty(),
+                        Optional.empty()))))
         .contains("    driver: ib-gateway\n")
         .contains("\n    ib-gateway:\n      program: \"/opt/ibgateway\"\n")
         .contains("\n      display: /usr/bin/Xvfb\n      listen-port: 5000\n")

@@ -180,7 +180,13 @@ class SystemdUnitsTest {
         Rendered.file(
             Rendered.bundle(
                 Clusters.with(
-                    new Gateway.IbGateway("/opt/ibgateway", Optional.empty(), Optional.empty())),
+                    new Gateway.IbGateway(
+                        "/opt/ibgateway",
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        Optional.empty())),
                 Materials.STEADY,
                 Clusters.ALPHA),
             UNITS + "understudyd.service");

@@ -56,7 +56,7 @@ gateways:
       source: postgresql
       url: jdbc:postgresql://192.168.7.62:5432/trading
       query: select a, b, c, d from p
-    ib-gateway: {program: /srv/ibgateway, java: /srv/jre/bin/java, device: IB Key}
+    ib-gateway: {program: /srv/ibgateway, java: /srv/jre/bin/java, device: IB Key, read-only: true, restart-time: "07:05", clock: "http://127.0.0.1:8080"}
   keys:
     driver: web-api
     mode: live

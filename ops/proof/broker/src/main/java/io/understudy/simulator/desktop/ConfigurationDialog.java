@@ -16,7 +16,8 @@ import twslaunch.feature.messages.MessageDialog;
 
 /**
  * The dialog behind <em>Configure, Settings</em>: a tree, and a panel that follows what is chosen
- * in it. Port and read-only mode take effect; the other controls only exist.
+ * in it. Port and read-only mode take effect, the daily restart is only saved, and the other
+ * controls only exist.
  */
 final class ConfigurationDialog {
   private static final String[] BYPASSES = {
@@ -33,12 +34,27 @@ final class ConfigurationDialog {
 
   private final JTextField port = new JTextField(6);
   private final JCheckBox readOnly = new JCheckBox("Read-Only API");
+  private final JTextField time = new JTextField(5);
+  private final JRadioButton restart = new JRadioButton("Auto restart");
+  private final JRadioButton logoff = new JRadioButton("Auto logoff");
+  private final JRadioButton morning = new JRadioButton("AM");
+  private final JRadioButton evening = new JRadioButton("PM");
   private final JPanel panel = new JPanel();
 
   private ConfigurationDialog(Properties configuration) {
     port.setName("Socket port");
     port.setText(configuration.getProperty("port"));
     readOnly.setSelected(Boolean.parseBoolean(configuration.getProperty("read-only")));
+    time.setText(configuration.getProperty("time", "11:45"));
+    either(morning, evening, configuration.getProperty("morning", "false"));
+    either(restart, logoff, configuration.getProperty("restart", "false"));
+  }
+
+  private static void either(JRadioButton first, JRadioButton second, String isFirst) {
+    ButtonGroup group = new ButtonGroup();
+    group.add(first);
+    group.add(second);
+    (Boolean.parseBoolean(isFirst) ? first : second).setSelected(true);
   }
 
   /** Shows the dialog, and gives {@code changed} what was chosen with OK or Apply. */
@@ -73,6 +89,9 @@ final class ConfigurationDialog {
     Properties chosen = new Properties();
     chosen.putAll(before);
     chosen.setProperty("read-only", Boolean.toString(readOnly.isSelected()));
+    chosen.setProperty("time", time.getText());
+    chosen.setProperty("morning", Boolean.toString(morning.isSelected()));
+    chosen.setProperty("restart", Boolean.toString(restart.isSelected()));
     if (!port.getText().equals(before.getProperty("port"))) {
       String pressed =
           Prompt.show(prompt ->
@@ -134,19 +153,10 @@ final class ConfigurationDialog {
     return boxes;
   }
 
-  private static Component[] lockAndExit() {
-    JRadioButton restart = new JRadioButton("Auto restart", true);
-    JRadioButton logoff = new JRadioButton("Auto logoff");
-    JRadioButton morning = new JRadioButton("AM");
-    JRadioButton evening = new JRadioButton("PM", true);
-    for (JRadioButton[] pair : new JRadioButton[][] {{restart, logoff}, {morning, evening}}) {
-      ButtonGroup group = new ButtonGroup();
-      group.add(pair[0]);
-      group.add(pair[1]);
-    }
+  private Component[] lockAndExit() {
     return new Component[] {
-      new JLabel("Set Auto Restart Time (HH:MM)"),
-      new JTextField("11:45", 5),
+      new JLabel("Set Auto " + (restart.isSelected() ? "Restart" : "Log Off") + " Time (HH:MM)"),
+      time,
       morning,
       evening,
       restart,

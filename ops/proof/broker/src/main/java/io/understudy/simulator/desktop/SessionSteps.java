@@ -108,12 +108,9 @@ final class SessionSteps {
   }
 
   private void openApi(boolean paper) throws IOException {
-    Properties saved = folder.configuration(user);
-    String port = saved.getProperty("port", Integer.toString(paper ? PAPER_PORT : LIVE_PORT));
-    boolean readOnly =
-        Boolean.parseBoolean(
-            saved.getProperty(
-                "read-only", Boolean.toString(scenario.is(Setting.READ_ONLY_API, "yes"))));
+    Properties saved = configuration(paper);
+    String port = saved.getProperty("port");
+    boolean readOnly = Boolean.parseBoolean(saved.getProperty("read-only"));
     List<InetAddress> trusted = folder.trusted();
     ApiServer opened =
         ApiServer.open(
@@ -136,7 +133,14 @@ final class SessionSteps {
 
   /** What the configuration dialog changed takes effect at once. */
   void configure(Properties configuration, boolean paper) {
+    boolean samePort =
+        configuration(paper).getProperty("port", "").equals(configuration.getProperty("port"));
+    api.ifPresent(
+        open -> open.setReadOnly(Boolean.parseBoolean(configuration.getProperty("read-only"))));
     folder.save(user, configuration);
+    if (samePort) {
+      return;
+    }
     api.ifPresent(open ->
         open.notice(
             1300,
@@ -153,7 +157,9 @@ final class SessionSteps {
 
   Properties configuration(boolean paper) {
     Properties saved = folder.configuration(user);
-    saved.putIfAbsent("port", Integer.toString(paper ? PAPER_PORT : LIVE_PORT));
+    saved.putIfAbsent(
+        "port", Integer.toString(options.apiPort().orElse(paper ? PAPER_PORT : LIVE_PORT)));
+    saved.putIfAbsent("read-only", Boolean.toString(scenario.is(Setting.READ_ONLY_API, "yes")));
     return saved;
   }
 

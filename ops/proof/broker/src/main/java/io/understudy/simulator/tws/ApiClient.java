@@ -94,7 +94,7 @@ final class ApiClient {
     if (clientId < 0) {
       return id.equals("71") && start(Integer.parseInt(field(request, 2)));
     }
-    if (server.settings().readOnly() && CHANGING.contains(id)) {
+    if (server.isReadOnly() && CHANGING.contains(id)) {
       error(-1, 321, Notices.READ_ONLY);
       return true;
     }

@@ -46,6 +46,7 @@ public final class ApiServer implements AutoCloseable {
   private final ServerSocket server;
   private final Set<ApiClient> clients = ConcurrentHashMap.newKeySet();
   private final Map<Integer, ApiClient> started = new ConcurrentHashMap<>();
+  private volatile boolean readOnly;
   private volatile ApiFault fault = ApiFault.NONE;
   private volatile boolean wedged;
   private volatile long lostSaid = System.nanoTime();
@@ -55,6 +56,7 @@ public final class ApiServer implements AutoCloseable {
 
   private ApiServer(Settings settings, TradingDesk desk) throws IOException {
     this.settings = settings;
+    this.readOnly = settings.readOnly();
     this.desk = desk;
     told = desk.read("");
     server = new ServerSocket();
@@ -97,6 +99,14 @@ public final class ApiServer implements AutoCloseable {
 
   Settings settings() {
     return settings;
+  }
+
+  public void setReadOnly(boolean wanted) {
+    readOnly = wanted;
+  }
+
+  boolean isReadOnly() {
+    return readOnly;
   }
 
   ApiFault fault() {

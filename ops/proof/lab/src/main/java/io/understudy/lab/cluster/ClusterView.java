@@ -25,6 +25,7 @@ public record ClusterView(Optional<String> leader, long epoch, ImmutableList<Cel
    * @param since when the phase began, by the node's clock
    * @param listening whether the gateway program runs and answers
    * @param discrepancies ids that {@code reconcile --accept} takes
+   * @param orders the numbers of those that the last comparison lists
    */
   public record Cell(
       String node,
@@ -34,7 +35,8 @@ public record ClusterView(Optional<String> leader, long epoch, ImmutableList<Cel
       boolean gateOpen,
       boolean listening,
       String why,
-      ImmutableList<String> discrepancies) {}
+      ImmutableList<String> discrepancies,
+      ImmutableList<String> orders) {}
 
   /** Whether a gateway has an elected node, and whether it stays logged out. */
   record Standing(String id, boolean elected, boolean loggedOut) {}
@@ -89,7 +91,8 @@ public record ClusterView(Optional<String> leader, long epoch, ImmutableList<Cel
         cell.path("why").path("sentence").asText(),
         Streams.stream(cell.path("reconciliation").path("discrepancies"))
             .map(discrepancy -> discrepancy.path("id").asText())
-            .collect(ImmutableList.toImmutableList()));
+            .collect(ImmutableList.toImmutableList()),
+        ImmutableList.copyOf(cell.at("/reconciliation/orders/first").findValuesAsText("id")));
   }
 
   public Optional<Cell> cell(String node) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.Waiting;
 import io.understudy.lab.trading.RetryingClient;
 import java.util.Optional;
 
@@ -23,6 +24,23 @@ final class OrderExpectations {
     client = Optional.of(started);
     started.await(count / 2);
     repeatedBefore = started.repeated();
+  }
+
+  /** The node's last comparison lists open orders, under the numbers that they have at IBKR. */
+  void expectListed(String host) {
+    ImmutableList<String> listed =
+        world
+            .operator()
+            .waits(
+                Waiting.PATIENCE,
+                "A list of open orders on " + host,
+                view -> view.cell(host).filter(cell -> !cell.orders().isEmpty()).isPresent())
+            .cell(host)
+            .orElseThrow()
+            .orders();
+    if (!world.cluster().broker().orders(LabCluster.USER).values().containsAll(listed)) {
+      throw new LabException("IBKR does not have all of the listed orders " + listed);
+    }
   }
 
   /** Also that the program was told the number of the order that IBKR has. */

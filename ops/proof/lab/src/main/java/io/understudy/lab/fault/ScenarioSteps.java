@@ -209,6 +209,7 @@ final class ScenarioSteps {
         step(
             "expect each of the N orders at IBKR once",
             (lab, m) -> lab.orders.expectEachOnce(Integer.parseInt(m.group(1)))),
+        step("expect HOST to list open orders", (lab, m) -> lab.orders.expectListed(m.group(1))),
         step("start a foreign client", (lab, _) -> lab.startForeigner()),
         step(
             "expect the foreign client to trade through HOST",

@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.LocalTime;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +75,13 @@ class RenderedNodeTest {
           ImmutableList.of(),
           Gateway.Drill.DEFAULT,
           new Gateway.Positions("none", ImmutableMap.of()),
-          new Gateway.IbGateway("/opt/ibgateway", Optional.empty(), Optional.of("IB Key")));
+          new Gateway.IbGateway(
+              "/opt/ibgateway",
+              Optional.empty(),
+              Optional.of("IB Key"),
+              true,
+              Optional.of(LocalTime.of(7, 5)),
+              Optional.of("http://127.0.0.1:8080")));
   private static final Gateway BY_KEYS =
       new Gateway(
           "keys",
@@ -210,6 +217,9 @@ class RenderedNodeTest {
             "gateways.desktop.driver=ib-gateway",
             "gateways.desktop.ib-gateway.listen-port=5002",
             "gateways.desktop.ib-gateway.device=IB Key",
+            "gateways.desktop.ib-gateway.read-only=true",
+            "gateways.desktop.ib-gateway.restart-time=07:05",
+            "gateways.desktop.ib-gateway.clock=http://127.0.0.1:8080",
             "gateways.keys.web-api.listen-port=5003",
             "gateways.keys.web-api.sign-query=false",
             "gateways.book.second-factor.kind=operator",
