@@ -75,6 +75,7 @@ class LayeringTest {
           .put("driver.webapi", "driver.rest")
           .put("driver.webapi", OAUTH)
           .put("driver.ibgateway", "driver.twsapi")
+          .put("driver.ibgateway", "driver.rest")
           .put("driver.peer", PROTO)
           .put("driver.zookeeper", PROTO)
           .put("driver.undertaker", "undertaker")
