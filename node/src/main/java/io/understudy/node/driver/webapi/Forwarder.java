@@ -33,7 +33,7 @@ final class Forwarder {
   private static final String PREFIX = "/v1/api/";
   private static final String INIT = PREFIX + "iserver/auth/ssodh/init";
 
-  private static final String ACCOUNTS = PREFIX + "iserver/accounts";
+  static final String ACCOUNTS = PREFIX + "iserver/accounts";
   private static final String STREAM = PREFIX + "ws";
   private static final String TICKLE = PREFIX + "tickle";
   private static final Pattern SLASHES = Pattern.compile("/{2,}");
@@ -143,15 +143,15 @@ final class Forwarder {
       if (page.equals(TICKLE)) {
         return tickle(admitted);
       }
-      if (page.equals(INIT)) {
-        return send(asked, calls.address(INIT), INIT_BODY, admitted);
-      }
       Optional<Reply.Failed> early =
           IbkrLimits.isShared(page)
               ? calls.awaitTurn(page, () -> !admitted.getAsBoolean())
               : calls.silence();
       if (early.isPresent()) {
         return Answer.problem(503, "Not passed on: " + early.get().sentence() + ".");
+      }
+      if (page.equals(INIT)) {
+        return send(asked, calls.address(INIT), INIT_BODY, admitted);
       }
       Optional<String> account = RepeatedOrders.account(asked.method(), page);
       return account.isPresent()

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.webapi;
 
+import java.net.ConnectException;
 import io.understudy.node.program.Countdown;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,13 +67,9 @@ final class GuardedExchange {
                   504,
                   "This node has just stopped to serve: whether IBKR has the request is not known."));
     } catch (TimeoutException _) {
-      return Answer.problem(504, "IBKR did not answer in time.");
-    } catch (ExecutionException _) {
-      return Answer.problem(
-          502,
-          read.size() > 0
-              ? "IBKR's answer broke off, or was too large for this node."
-              : "IBKR cannot be reached.");
+      return Answer.problem(504, "IBKR did not answer in time: whether it has the request is not known.");
+    } catch (ExecutionException e) {
+      return Answer.problem(502, read.size() > 0 ? "IBKR's answer broke off, or was too large for this node." : unanswered(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Answer.notServing();
@@ -80,6 +77,12 @@ final class GuardedExchange {
       var _ = call.cancel(true);
       var _ = held.addAndGet(-read.size());
     }
+  }
+
+  private static String unanswered(ExecutionException failure) {
+    return failure.getCause() instanceof ConnectException
+        ? "IBKR cannot be reached."
+        : "The connection broke: whether IBKR has the request is not known.";
   }
 
   /** The answer is being written, which lasts as long as the trading program likes. */

@@ -2,6 +2,9 @@ package io.understudy.node.driver.webapi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.stream.Stream;
+import java.math.BigDecimal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -28,13 +31,16 @@ import java.util.regex.Pattern;
  *
  * <p>IBKR refuses an order whose own id ({@code cOID}) it has seen within 24 hours, from whichever
  * session that came. So the second order is never placed, and all that is left to do is to find the
- * first one in IBKR's list and to answer what it became. Any thread; blocks.
+ * first one in IBKR's lists and to answer what it became. Any thread; blocks.
  */
 final class RepeatedOrders {
   private static final String LIST = "/v1/api/iserver/account/orders";
+  private static final String TRADES = "/v1/api/iserver/account/trades";
   private static final Pattern PLACING =
       Pattern.compile("/v1/api/iserver/account/([A-Za-z0-9]{1,32})/orders");
-  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+  /** An id has at most 64 characters, with the number that follows the key. */
+  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{1,60}");
 
   /** Of IBKR's sentence {@code Local order ID=... is already registered}. */
   private static final String KNOWN = "local order id=";
@@ -60,9 +66,9 @@ final class RepeatedOrders {
 
   /** The last list that was read. */
   private volatile Reading last =
-      new Reading("", System.nanoTime(), JsonNodeFactory.instance.arrayNode());
+      new Reading("", System.nanoTime(), MissingNode.getInstance(), MissingNode.getInstance());
 
-  private record Reading(String account, long begun, JsonNode orders) {}
+  private record Reading(String account, long begun, JsonNode orders, JsonNode trades) {}
 
   /** Sends the request with this body. */
   interface Sending {
@@ -95,7 +101,7 @@ final class RepeatedOrders {
       BooleanSupplier admitted) {
     if (key.isPresent() && !KEY.matcher(key.get()).matches()) {
       return Answer.problem(
-          400, "An Idempotency-Key has up to 64 letters, digits and the characters _ -");
+          400, "An Idempotency-Key has up to 60 letters, digits and the characters _ -");
     }
     JsonNode request;
     try {
@@ -109,7 +115,8 @@ final class RepeatedOrders {
             : JsonNodeFactory.instance.arrayNode();
     boolean named = key.isPresent() && name(orders, key.get());
     Answer answer = sending.send(named ? written(request) : body);
-    return isKnown(answer) ? first(account, ids(orders), admitted).orElse(answer) : answer;
+    ImmutableList<JsonNode> sought = sought(orders);
+    return isKnown(answer) && !sought.isEmpty() ? first(account, sought, admitted).orElse(answer) : answer;
   }
 
   private static byte[] written(JsonNode request) {
@@ -126,7 +133,7 @@ final class RepeatedOrders {
   private static boolean name(ArrayNode orders, String key) {
     boolean named = false;
     for (int i = 0; i < orders.size(); i++) {
-      if (orders.get(i) instanceof ObjectNode order && order.path("cOID").asText("").isEmpty()) {
+      if (orders.get(i) instanceof ObjectNode order && order.path("cOID").asText("").isEmpty() && !isChild(order)) {
         order.put("cOID", i == 0 ? key : key + "." + (i + 1));
         named = true;
       }
@@ -134,11 +141,15 @@ final class RepeatedOrders {
     return named;
   }
 
-  private static ImmutableList<String> ids(ArrayNode orders) {
-    return orders
-        .valueStream()
-        .map(order -> order.path("cOID").asText(""))
-        .collect(ImmutableList.toImmutableList());
+  /** A child of a bracket has no id of its own: it is placed and refused with its parent. */
+  private static boolean isChild(JsonNode order) {
+    return order.path("cOID").asText("").isEmpty() && !order.path("parentId").asText("").isEmpty();
+  }
+
+  /** Those to look for; none if one of them could not be recognised. */
+  private static ImmutableList<JsonNode> sought(ArrayNode orders) {
+    ImmutableList<JsonNode> own = orders.valueStream().filter(order -> !isChild(order)).collect(ImmutableList.toImmutableList());
+    return own.stream().anyMatch(order -> order.path("cOID").asText("").isEmpty()) ? ImmutableList.of() : own;
   }
 
   private static boolean isKnown(Answer answer) {
@@ -152,43 +163,53 @@ final class RepeatedOrders {
 
   /** What IBKR answered first, as far as its list still says it; empty unless all are there. */
   private Optional<Answer> first(
-      String account, ImmutableList<String> ids, BooleanSupplier admitted) {
+      String account, ImmutableList<JsonNode> sought, BooleanSupplier admitted) {
     Reading latest = last;
     boolean isFresh = System.nanoTime() - latest.begun() < READING_MAX.toNanos();
-    Optional<Answer> results = isFresh ? results(latest, account, ids) : Optional.empty();
+    Optional<Answer> results = isFresh ? results(latest, account, sought) : Optional.empty();
     for (int i = 0; results.isEmpty() && i < READINGS_MAX && admitted.getAsBoolean(); i++) {
       Optional<Reading> next = readAfter(System.nanoTime(), account, admitted);
       if (next.isEmpty()) {
         return Optional.empty();
       }
-      results = results(next.get(), account, ids);
+      results = results(next.get(), account, sought);
     }
     return results;
   }
 
-  private static Optional<Answer> results(
-      Reading reading, String account, ImmutableList<String> ids) {
+  private static Optional<Answer> results(Reading reading, String account, ImmutableList<JsonNode> sought) {
     ArrayNode results = JsonNodeFactory.instance.arrayNode();
     if (reading.account().equals(account)) {
-      for (String id : ids) {
-        reading
-            .orders()
-            .valueStream()
-            .filter(order -> order.path("order_ref").asText("").equals(id))
+      for (JsonNode order : sought) {
+        rowsOf(order, reading.orders())
             .findFirst()
-            .ifPresent(order -> results.add(result(order)));
+            .map(row -> result(row.path("orderId"), row.path("status").asText()))
+            .or(() -> executed(order, reading.trades()))
+            .ifPresent(results::add);
       }
     }
-    return !ids.isEmpty() && !ids.contains("") && results.size() == ids.size()
-        ? Optional.of(Answer.json(results))
-        : Optional.empty();
+    return results.size() == sought.size() ? Optional.of(Answer.json(results)) : Optional.empty();
   }
 
-  private static ObjectNode result(JsonNode order) {
+  /** By IBKR's description, its list lacks the orders that were filled in another session. */
+  private static Optional<ObjectNode> executed(JsonNode order, JsonNode trades) {
+    BigDecimal filled = rowsOf(order, trades).map(row -> row.path("size").decimalValue()).reduce(BigDecimal.ZERO, BigDecimal::add);
+    boolean whole = filled.signum() > 0 && filled.compareTo(order.path("quantity").decimalValue()) == 0;
+    return rowsOf(order, trades)
+        .filter(row -> row.hasNonNull("order_id"))
+        .findFirst()
+        .map(row -> result(row.path("order_id"), whole ? "Filled" : "Submitted"));
+  }
+
+  private static Stream<JsonNode> rowsOf(JsonNode order, JsonNode rows) {
+    return rows.valueStream().filter(row -> row.path("order_ref").asText("").equals(order.path("cOID").asText()));
+  }
+
+  private static ObjectNode result(JsonNode number, String status) {
     return JsonNodeFactory.instance
         .objectNode()
-        .put("order_id", order.path("orderId").asText())
-        .put("order_status", order.path("status").asText())
+        .put("order_id", number.isNumber() ? Long.toString(number.asLong()) : number.asText())
+        .put("order_status", status)
         .put("encrypt_message", "1");
   }
 
@@ -199,18 +220,18 @@ final class RepeatedOrders {
       return Optional.of(last);
     }
     long begun = System.nanoTime();
-    Reply reply =
-        calls.bulk(
-            "GET",
-            LIST + "?accountId=" + account,
-            CALL_MAX,
-            TURN_MAX,
-            () -> !admitted.getAsBoolean());
-    if (!(reply instanceof Reply.Answered answered) || !answered.ok()) {
+    Optional<JsonNode> list = read(LIST + "?accountId=" + account, admitted);
+    if (list.isEmpty()) {
       return Optional.empty();
     }
-    Reading next = new Reading(account, begun, answered.json().path("orders"));
+    JsonNode trades = read(TRADES, admitted).orElse(MissingNode.getInstance());
+    Reading next = new Reading(account, begun, list.get().path("orders"), trades);
     last = next;
     return Optional.of(next);
+  }
+
+  private Optional<JsonNode> read(String page, BooleanSupplier admitted) {
+    Reply reply = calls.bulk("GET", page, CALL_MAX, TURN_MAX, () -> !admitted.getAsBoolean());
+    return reply instanceof Reply.Answered answered && answered.ok() ? Optional.of(answered.json()) : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.webapi;
 
+import java.nio.charset.StandardCharsets;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.RestCalls;
@@ -159,7 +160,7 @@ final class SignedCalls implements AutoCloseable {
    */
   Reply post(String path, String json, Duration timeout, BooleanSupplier isCut) {
     return calls.urgent(
-        path, () -> signed("POST", path, BodyPublishers.ofString(json)), timeout, isCut);
+        path, () -> signed("POST", path, new GuardedBody(json.getBytes(StandardCharsets.UTF_8), () -> !isCut.getAsBoolean())), timeout, isCut);
   }
 
   /**

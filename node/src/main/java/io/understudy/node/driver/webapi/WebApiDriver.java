@@ -199,6 +199,9 @@ public final class WebApiDriver implements GatewayDriver {
     if (moving) {
       // It takes the session from no one but the former token.
       reading = SessionReading.of(open(present, /* compete= */ true, () -> !mayAct()));
+      // A new session refuses calls about orders before this one, and programs stay connected.
+      Duration call = settings.timings().call();
+      var _ = present.calls().bulk("GET", Forwarder.ACCOUNTS, call, call, () -> !mayAct());
     }
     return status(ProcessState.LISTENING, reading.state(), reading.sentence());
   }

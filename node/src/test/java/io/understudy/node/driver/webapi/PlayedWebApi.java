@@ -109,9 +109,8 @@ final class PlayedWebApi implements AutoCloseable {
     return folder.resolve("keys");
   }
 
-  WebApiDriver driver() {
-    return new WebApiDriver(
-        new WebApiSettings(
+  WebApiSettings settings() {
+ return new WebApiSettings(
             GATEWAY,
             this::readKeys,
             port,
@@ -123,7 +122,11 @@ final class PlayedWebApi implements AutoCloseable {
             Optional.empty(),
             Mode.LIVE,
             CountOrders.AUTO,
-            new Timings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(1))),
+            new Timings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(1)));
+ }
+
+  WebApiDriver driver() {
+    return new WebApiDriver(settings(),
         () -> Instant.now().plus(passed),
         new IbkrLimits(folder.resolve("state"), Clock.systemUTC()),
         () -> false,

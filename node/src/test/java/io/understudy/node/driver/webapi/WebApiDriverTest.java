@@ -4,6 +4,7 @@ import static io.understudy.node.spi.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
@@ -115,6 +116,23 @@ final class WebApiDriverTest {
   }
 
   @Test
+  void aFilledBracketThatTheListLacksIsFoundByItsExecutions() throws Exception {
+    ibkr.control("users/" + PlayedWebApi.USER, "{\"coldOrderLists\": 100}");
+    var _ = logIn();
+    eventually("the session is established", () -> driver.probe().usable());
+    String orders = "/v1/api/iserver/account/" + PlayedWebApi.ACCOUNT + "/orders";
+    String bracket =
+        """
+        {"orders": [{"conid": 265598, "cOID": "one", "side": "BUY", "quantity": 3, "price": 1.5},
+          {"conid": 265598, "parentId": "one", "side": "SELL", "quantity": 3, "price": 2}]}
+        """;
+    String number = new ObjectMapper().readTree(ask("POST", orders, bracket).body()).at("/0/order_id").asText();
+    ibkr.control("fills/" + PlayedWebApi.USER, "{\"orderId\": " + number + "}");
+
+    assertThat(ask("POST", orders, bracket).body()).contains("\"order_id\":\"" + number + "\",\"order_status\":\"Filled\"");
+  }
+
+  @Test
   void aClientOfOauth2LogsInAndTrades() throws Exception {
     ibkr.byClient = true;
     LoginResult result = logIn();
@@ -157,6 +175,7 @@ final class WebApiDriverTest {
     ibkr.passes(Duration.ofHours(2));
 
     assertThat(driver.probe().session()).isEqualTo(SessionState.ESTABLISHED);
+    assertThat(ask("GET", "/v1/api/iserver/account/orders", "").statusCode()).isEqualTo(200);
     assertThat(ask("GET", "/v1/api/iserver/accounts", "").body()).contains(PlayedWebApi.ACCOUNT);
     assertThat(ibkr.report().path("violationList").toString()).isEqualTo("[]");
   }

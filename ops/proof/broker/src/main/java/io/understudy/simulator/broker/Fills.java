@@ -61,7 +61,7 @@ final class Fills {
     trade.put("sec_type", order.path("secType").asText("STK"));
     trade.put("conid", order.path("conid").asInt());
     trade.put("conidEx", order.path("conidex").asText());
-    // Not shown by IBKR's Web API; the API of IB Gateway needs it.
+    // In IBKR's description of the Web API, though not in the one recorded answer.
     trade.put("order_id", order.path("orderId").asInt());
     return trade;
   }
