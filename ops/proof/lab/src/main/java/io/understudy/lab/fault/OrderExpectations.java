@@ -1,5 +1,6 @@
 package io.understudy.lab.fault;
 
+import io.understudy.lab.process.Narrator;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import io.understudy.lab.cluster.LabCluster;
@@ -43,14 +44,16 @@ final class OrderExpectations {
     }
   }
 
-  /** Also that the program was told the number of the order that IBKR has. */
-  void expectEachOnce(int count) {
+  /** Also that the program was told the number of the order that IBKR has; returns a figure. */
+  String expectEachOnce(int count) {
     try (RetryingClient placing =
         client.orElseThrow(() -> new LabException("No program was placing orders"))) {
       placing.await(count);
       if (placing.repeated() == repeatedBefore) {
         throw new LabException("The fault disturbed no order: it came too late");
       }
+      // The fault itself seldom comes between an order and its answer.
+      placing.repeat(count / 2 - 1);
       ImmutableListMultimap<String, String> known =
           world.cluster().broker().orders(LabCluster.USER);
       placing
@@ -63,6 +66,7 @@ final class OrderExpectations {
                       .formatted(id, number, numbers));
             }
           });
+      return "last order before the fault to first one after it " + Narrator.seconds(placing.longestPause());
     }
   }
 }

@@ -121,7 +121,7 @@ public final class HostStories {
           HostStory.of("uninstall", "uninstall.sh leaves a clean host", HostsSetup::uninstall),
           HostStory.of(
               "one-to-three",
-              "a cluster of one machine grows to three hosts, and keeps its records",
+              "a cluster of one machine grows to three hosts, then survives a power cut",
               HostsGrowth::grow));
 
   private HostStories() {}

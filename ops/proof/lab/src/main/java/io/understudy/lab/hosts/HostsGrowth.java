@@ -42,6 +42,8 @@ final class HostsGrowth {
     long epoch =
         operator.waits(LIMIT, "Service by " + alpha.id(), view -> view.serves(alpha.id())).epoch();
     int logins = scene.logins();
+    HostsTrading program = scene.tradingBeside(alpha);
+    var _ = program.awaitFirst(alpha, System.nanoTime());
 
     var _ =
         world.administrates(
@@ -64,10 +66,29 @@ final class HostsGrowth {
       throw new LabException("The records of the single machine are lost: " + history);
     }
     int more = scene.logins() - logins;
+    if (more > 1) {
+      throw new LabException("The growth took " + more + " logins, expected at most one");
+    }
     var _ = operator.types(0, LIMIT, "failover", "--to", beta.id(), "--reason", "growth", "--yes");
+    var _ = alpha.says("systemctl", "restart", "understudyd");
+    Duration outage = cutPower(world, operator, program);
     scene.judge();
-    return "%d logins for the growth; epoch %d before, %d after; %s took over when asked"
-        .formatted(more, epoch, view.epoch(), beta.id());
+    return "%d logins for the growth; a power cut of %s, orders passed after %s"
+        .formatted(more, beta.id(), Narrator.seconds(outage));
+  }
+
+  /** The program of the first day trades through the new node, and goes on when that is lost. */
+  private static Duration cutPower(HostsWorld world, Operator operator, HostsTrading program) {
+    DebianHost alpha = world.host("primary");
+    String beta = world.host("standby").id();
+    var _ = operator.waits(LIMIT, "Service by " + beta, view -> view.serves(beta) && view.standsBy(alpha.id()));
+    var _ = program.awaitFirst(alpha, System.nanoTime());
+    // A fourth login within minutes would call an operator.
+    var _ = operator.types(0, LIMIT, "unlock", "--reason", "growth", "--yes");
+    long cut = System.nanoTime();
+    var _ = world.plumbing("power_off", beta);
+    var _ = operator.waits(LIMIT, "A takeover by " + alpha.id(), view -> view.leader().filter(alpha.id()::equals).isPresent());
+    return Duration.ofNanos(program.awaitFirst(alpha, System.nanoTime()) - cut);
   }
 
   private static void begin(HostsWorld world, DebianHost alpha) {

@@ -1,5 +1,6 @@
 package io.understudy.lab.hosts;
 
+import com.google.common.collect.ImmutableList;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.lab.cluster.ClusterView;
 import io.understudy.lab.cluster.Operator;
@@ -59,9 +60,14 @@ final class HostsScene implements AutoCloseable {
   /** They start with the first question. */
   HostsTrading trading() {
     if (trading.isEmpty()) {
-      trading = Optional.of(HostsTrading.start(processes, world, relayPort()));
+      trading = Optional.of(HostsTrading.start(processes, world, world.host("trading"), world.nodes(), relayPort()));
     }
     return trading.orElseThrow();
+  }
+
+  /** A trading client that runs on a node, and knows only the relay there. */
+  HostsTrading tradingBeside(DebianHost node) {
+    return HostsTrading.start(processes, world, node, ImmutableList.of(node), relayPort());
   }
 
   /** The node that serves now. */

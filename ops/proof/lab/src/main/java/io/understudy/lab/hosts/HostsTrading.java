@@ -1,5 +1,6 @@
 package io.understudy.lab.hosts;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import io.understudy.lab.process.JavaCommand;
@@ -26,12 +27,11 @@ final class HostsTrading {
     this.logs = logs;
   }
 
-  static HostsTrading start(LabProcesses processes, HostsWorld world, int relayPort) {
-    DebianHost engine = world.host("trading");
-    Path folder = PrivateFiles.directory(world.folder().resolve("trading"));
+  static HostsTrading start(LabProcesses processes, HostsWorld world, DebianHost engine, ImmutableList<DebianHost> nodes, int relayPort) {
+    Path folder = PrivateFiles.directory(world.folder().resolve("trading-on-" + engine.id()));
     return new HostsTrading(
         Maps.toMap(
-            world.nodes().stream().map(DebianHost::id).toList(),
+            nodes.stream().map(DebianHost::id).toList(),
             id -> {
               Path log = folder.resolve(id + ".log");
               create(log);

@@ -1,5 +1,6 @@
 package io.understudy.lab.trading;
 
+import java.util.concurrent.atomic.AtomicLong;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.cluster.LabCluster;
@@ -41,6 +42,7 @@ public final class RetryingClient implements AutoCloseable {
   private final Map<String, String> placed = new ConcurrentHashMap<>();
 
   private final AtomicInteger repeated = new AtomicInteger();
+  private final AtomicLong longestPause = new AtomicLong();
   private final Thread thread;
   private volatile String lastAnswer = "none";
   private volatile boolean closed;
@@ -86,15 +88,29 @@ public final class RetryingClient implements AutoCloseable {
     return "lab-" + number;
   }
 
+  /** The longest time between the answers to two orders that follow each other. */
+  public Duration longestPause() {
+    return Duration.ofNanos(longestPause.get());
+  }
+
+  /** Sends an order again, as if its answer had been lost; after all were answered. */
+  public void repeat(int number) {
+    if (!Waiting.until(Waiting.PATIENCE, RETRY_PAUSE, () -> place(relays.getLast(), id(number)))) {
+      throw new LabException("An order that was sent again was answered with: " + lastAnswer);
+    }
+  }
+
   private void run() {
     int relay = 0;
     for (int i = 0; i < orders && !closed; i++) {
+      long before = System.nanoTime();
+      rest(PAUSE);
       while (!place(relays.get(relay), id(i)) && !closed) {
         repeated.incrementAndGet();
         relay = (relay + 1) % relays.size();
         rest(RETRY_PAUSE);
       }
-      rest(PAUSE);
+      longestPause.accumulateAndGet(System.nanoTime() - before, Math::max);
     }
   }
 
