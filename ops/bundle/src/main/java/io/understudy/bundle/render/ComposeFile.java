@@ -1,5 +1,8 @@
 package io.understudy.bundle.render;
 
+import com.google.common.collect.ImmutableSet;
+import java.util.stream.Stream;
+import java.util.Objects;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.DriverNeeds;
@@ -30,6 +33,9 @@ final class ComposeFile {
 
   /** Added to what the first process allows the daemon and the undertaker. */
   private static final Duration STOP_MARGIN = Duration.ofSeconds(5);
+
+  /** A container has its own of these. */
+  private static final ImmutableSet<String> OWN_FOLDERS = ImmutableSet.of("/etc", "/etc/understudy", "/run", "/tmp", "/var/lib/understudy");
 
   private static final int PORT_STEP = 10_000;
 
@@ -233,14 +239,19 @@ final class ComposeFile {
                 name,
                 secrets));
     cluster.gateways().values().stream()
-        .map(DriverNeeds::of)
-        .filter(DriverNeeds::hasProgram)
-        .map(DriverNeeds::directory)
+        .flatMap(ComposeFile::folders)
         .distinct()
-        .forEach(program ->
+        .forEach(folder ->
             text.append(
-                "      - %s\n".formatted(YamlText.quoted(program + ":" + program + ":ro"))));
+                "      - %s\n".formatted(YamlText.quoted(folder + ":" + folder + ":ro"))));
     text.append("    tmpfs: [\"/run:mode=755\", \"/tmp:exec\", \"/etc/understudy:mode=755\"]\n");
+  }
+
+  /** What the node reads of its machine. A mount of the positions file alone would miss a rename. */
+  private static Stream<String> folders(Gateway gateway) {
+    String positions = Objects.requireNonNullElse(gateway.positions().settings().get("path"), "/");
+    return Stream.of(DriverNeeds.of(gateway).directory(), positions.substring(0, positions.lastIndexOf('/')))
+        .filter(folder -> !folder.isEmpty() && !OWN_FOLDERS.contains(folder));
   }
 
   /** The daemon's limit, the undertaker's, and a margin. */

@@ -87,6 +87,11 @@ class ComposeFileTest {
   }
 
   @Test
+  void aNodeSeesTheFolderOfItsPositionsFile() throws Exception {
+    assertThat(together()).contains("\"/var/lib/understudy/positions:/var/lib/understudy/positions:ro\"");
+  }
+
+  @Test
   void everyContainerHasTimeToStop() throws Exception {
     assertThat(services(together()))
         .allSatisfy((name, service) -> {
