@@ -108,10 +108,7 @@ final class AccountPages {
         || currency.isEmpty()) {
       return Optional.empty();
     }
-    Exposure exposure = Exposure.NONE;
-    for (JsonNode row : new PositionPages(pages).read(account).values()) {
-      exposure = exposure.with(row, currency);
-    }
+    Exposure exposure = new PositionPages<>(pages, row -> Exposure.of(row, currency)).read(account).values().stream().reduce(Exposure.NONE, Exposure::plus);
     return Optional.of(
         new AccountFigures(
             account,
@@ -125,13 +122,14 @@ final class AccountPages {
   private record Exposure(BigDecimal gross, BigDecimal net, boolean known) {
     static final Exposure NONE = new Exposure(BigDecimal.ZERO, BigDecimal.ZERO, true);
 
-    Exposure with(JsonNode row, String currency) {
+    static Exposure of(JsonNode row, String currency) {
       boolean own = row.path("currency").asText("").equals(currency);
       JsonNode value = row.path(own ? "mktValue" : "baseMktValue");
-      return value.isNumber()
-          ? new Exposure(
-              gross.add(value.decimalValue().abs()), net.add(value.decimalValue()), known)
-          : new Exposure(gross, net, false);
+      return new Exposure(value.decimalValue().abs(), value.decimalValue(), value.isNumber());
+    }
+
+    Exposure plus(Exposure other) {
+      return new Exposure(gross.add(other.gross), net.add(other.net), known && other.known);
     }
   }
 

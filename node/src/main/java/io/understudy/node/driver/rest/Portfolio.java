@@ -19,6 +19,8 @@ import java.util.Map;
 final class Portfolio {
   private record Key(String account, String instrument, String instrumentClass) {}
 
+  private record Amount(String instrumentClass, BigDecimal quantity) {}
+
   private final Pages pages;
 
   Portfolio(Pages pages) {
@@ -33,24 +35,24 @@ final class Portfolio {
   ImmutableList<Position> positions(ImmutableSet<String> accounts) throws DriverException {
     // An advisor's account may list holdings of clients, which appear again in the clients'
     // accounts.
-    Map<Holding, JsonNode> holdings = new LinkedHashMap<>();
+    Map<Holding, Amount> holdings = new LinkedHashMap<>();
     for (String account : accounts) {
       // IBKR answers {"message": "success"}; the fresh positions come with the pages.
       var _ =
           pages.post(
               "/v1/api/portfolio/" + account + "/positions/invalidate",
               "fresh positions of " + account);
-      holdings.putAll(new PositionPages(pages).read(account));
+      holdings.putAll(new PositionPages<>(pages, Portfolio::amount).read(account));
     }
     Map<Key, BigDecimal> quantities = new LinkedHashMap<>();
-    for (Map.Entry<Holding, JsonNode> entry : holdings.entrySet()) {
-      JsonNode row = entry.getValue();
+    for (Map.Entry<Holding, Amount> entry : holdings.entrySet()) {
+      Amount amount = entry.getValue();
       Key key =
           new Key(
               entry.getKey().account(),
               entry.getKey().contract(),
-              row.path("assetClass").asText(row.path("secType").asText("")));
-      var _ = quantities.merge(key, quantity(row.path("position")), BigDecimal::add);
+              amount.instrumentClass());
+      var _ = quantities.merge(key, amount.quantity(), BigDecimal::add);
     }
     return quantities.entrySet().stream()
         .filter(entry -> entry.getValue().signum() != 0)
@@ -61,6 +63,10 @@ final class Portfolio {
                 entry.getKey().instrumentClass(),
                 entry.getValue()))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  private static Amount amount(JsonNode row) throws DriverException {
+    return new Amount(row.path("assetClass").asText(row.path("secType").asText("")).intern(), quantity(row.path("position")));
   }
 
   private static BigDecimal quantity(JsonNode node) throws DriverException {

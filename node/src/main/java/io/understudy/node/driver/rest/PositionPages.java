@@ -14,8 +14,10 @@ import java.util.Map;
  * is therefore asked to wait for the names, and if a holding still appears twice, the account is
  * read again.
  */
-final class PositionPages {
-  private static final int PAGES_MAX = 200;
+final class PositionPages<T> {
+  /** 50,000 positions, and the empty page that ends them. */
+  private static final int PAGES_MAX = 501;
+
   private static final int ATTEMPTS_MAX = 3;
 
   /**
@@ -25,16 +27,23 @@ final class PositionPages {
    */
   record Holding(String account, String contract, String model) {}
 
-  private final Pages pages;
+  /** Takes what is needed of a row: whole rows of a large account would not fit into memory. */
+  interface Extract<T> {
+    T from(JsonNode row) throws DriverException;
+  }
 
-  PositionPages(Pages pages) {
+  private final Pages pages;
+  private final Extract<T> extract;
+
+  PositionPages(Pages pages, Extract<T> extract) {
+    this.extract = extract;
     this.pages = pages;
   }
 
-  /** The rows as IBKR returns them. */
-  ImmutableMap<Holding, JsonNode> read(String account) throws DriverException {
+  /** What was taken of each row. */
+  ImmutableMap<Holding, T> read(String account) throws DriverException {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Map<Holding, JsonNode> rows = new LinkedHashMap<>();
+      Map<Holding, T> rows = new LinkedHashMap<>();
       if (readOnce(account, rows)) {
         return ImmutableMap.copyOf(rows);
       }
@@ -44,7 +53,7 @@ final class PositionPages {
   }
 
   /** Whether each holding appeared once. */
-  private boolean readOnce(String account, Map<Holding, JsonNode> found) throws DriverException {
+  private boolean readOnce(String account, Map<Holding, T> found) throws DriverException {
     String path = "/v1/api/portfolio/" + account + "/positions/";
     for (int page = 0; page < PAGES_MAX; page++) {
       JsonNode rows =
@@ -53,7 +62,7 @@ final class PositionPages {
         return true;
       }
       for (JsonNode row : rows) {
-        if (found.put(holding(account, row), row) != null) {
+        if (found.put(holding(account, row), extract.from(row)) != null) {
           return false;
         }
       }
@@ -66,6 +75,6 @@ final class PositionPages {
     if (contract.isBlank()) {
       throw Pages.unusable("a position without a contract in " + account);
     }
-    return new Holding(row.path("acctId").asText(account), contract, row.path("model").asText(""));
+    return new Holding(row.path("acctId").asText(account).intern(), contract, row.path("model").asText(""));
   }
 }

@@ -3,6 +3,7 @@ package io.understudy.node.driver.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.IntStream;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Position;
@@ -83,5 +84,15 @@ final class PortfolioTest {
     assertThatThrownBy(() -> positions("U1", "U2"))
         .isInstanceOf(DriverException.class)
         .hasMessageContaining("did not return the positions of U2 (503)");
+  }
+
+  @Test
+  void anAccountMayHoldFiftyThousandPositions() throws Exception {
+    for (int number = 0; number < 500; number++) {
+      page("U1", number, IntStream.rangeClosed(number * 100 + 1, number * 100 + 100).mapToObj(contract -> row("" + contract, "1", "")).toList().toString());
+    }
+    page("U1", 500, "[]");
+
+    assertThat(positions("U1")).hasSize(50_000);
   }
 }
