@@ -161,8 +161,9 @@ public record Gateway(
    * @param upstream IBKR, or the simulated one
    * @param signQuery whether a signature covers the query of an address
    * @param clientToken whether trading programs must show a token
+   * @param countOrders whether the daemon may read the list of orders
    */
   @Immutable
-  public record WebApi(Optional<String> upstream, boolean signQuery, boolean clientToken)
+  public record WebApi(Optional<String> upstream, boolean signQuery, boolean clientToken, boolean countOrders)
       implements Program {}
 }

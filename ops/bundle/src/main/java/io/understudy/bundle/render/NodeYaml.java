@@ -230,6 +230,9 @@ final class NodeYaml {
     if (!webApi.signQuery()) {
       text.append("  sign-query: false\n");
     }
+    if (!webApi.countOrders()) {
+ text.append("  count-orders: false\n");
+ }
     if (webApi.clientToken()) {
       text.append(
           "  client-token-file: %s\n".formatted(GatewayCredential.CLIENT_TOKEN.readAt(gateway)));

@@ -120,6 +120,7 @@ gateways:
     # With driver web-api, instead of client-portal; without second-factor.
     # web-api:
     #   sign-query: true            # false if IBKR refuses calls with a query
+    #   count-orders: true          # false: no metrics of orders, and a takeover waits for no list of them
     #   client-token: false         # true: trading programs must show a token
 
 # Who has a certificate.

@@ -64,7 +64,7 @@ final class NodeYamlTest {
 
   @Test
   void keysTakeThePlaceOfAProgram() {
-    assertThat(config(Clusters.with(new Gateway.WebApi(Optional.empty(), true, true))))
+    assertThat(config(Clusters.with(new Gateway.WebApi(Optional.empty(), true, true, true))))
         .contains("    driver: web-api\n")
         .contains(
             """

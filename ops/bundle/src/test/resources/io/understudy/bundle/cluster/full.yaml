@@ -62,7 +62,7 @@ gateways:
     mode: live
     relay-port: 4004
     program-port: 5004
-    web-api: {upstream: https://ibkr.example.org, sign-query: false, client-token: true}
+    web-api: {upstream: https://ibkr.example.org, sign-query: false, client-token: true, count-orders: false}
 operators:
   anna: {role: operator, host: desk}
   bert: {role: viewer, host: laptop, devices: {phone: 192.168.7.40}}

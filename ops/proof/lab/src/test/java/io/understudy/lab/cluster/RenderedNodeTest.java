@@ -95,7 +95,7 @@ class RenderedNodeTest {
           ImmutableList.of(),
           Gateway.Drill.DEFAULT,
           new Gateway.Positions("none", ImmutableMap.of()),
-          new Gateway.WebApi(Optional.empty(), false, true));
+          new Gateway.WebApi(Optional.empty(), false, true, false));
   private static final ClusterFile CLUSTER =
       new ClusterFile(
           "main",
@@ -221,7 +221,7 @@ class RenderedNodeTest {
             "gateways.desktop.ib-gateway.restart-time=07:05",
             "gateways.desktop.ib-gateway.clock=http://127.0.0.1:8080",
             "gateways.keys.web-api.listen-port=5003",
-            "gateways.keys.web-api.sign-query=false",
+            "gateways.keys.web-api.sign-query=false", "gateways.keys.web-api.count-orders=false",
             "gateways.book.second-factor.kind=operator",
             "gateways.book.maintenance-region=europe",
             "gateways.book.client-portal.pre-submit-delay=6s",
