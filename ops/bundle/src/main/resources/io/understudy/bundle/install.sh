@@ -217,7 +217,8 @@ check_packages() {
 }
 install_from_debian() {
   export DEBIAN_FRONTEND=noninteractive
-  [ -n "$(find /var/lib/apt/lists -name '*_Packages*' -print -quit)" ] || quietly apt-get update -q || true
+  # Mirrors drop old versions, so lists that are some weeks old name files that are gone.
+  quietly apt-get update -q || true
   quietly apt-get install -q -y --no-install-recommends "$@" ||
     fail "Debian's packages $* could not be installed, see above; check the network and /etc/apt, and run it again"
 }
@@ -417,13 +418,23 @@ run_units() {
   run_monitoring
 }
 
+parts_of() { # INDEX of a gateway program
+  awk -F'"' -v wanted="$1" '/"parts" :/ { inside = count++ == wanted && !/]/; next } /]/ { inside = 0 } inside { print $2 }' "$BUNDLE/files$INSTALLED"
+}
+has_part() { # DIRECTORY PART: IB Gateway may have a folder for its version.
+  [ -e "$1/$2" ] || { [ "$2" = jars ] && { compgen -G "$1/*/jars" || compgen -G "$1/ibgateway/*/jars"; } >/dev/null; }
+}
 # IBKR alone may distribute its programs, so an operator installs them. Without them understudyd does not start.
 missing_programs() {
-  local i directories sources
+  local i part directories sources
   mapfile -t directories < <(json_texts "$BUNDLE/files$INSTALLED" directory)
   mapfile -t sources < <(json_texts "$BUNDLE/files$INSTALLED" source)
   for i in "${!directories[@]}"; do
-    [ -n "$(ls -A "${directories[i]}" 2>/dev/null)" ] || echo "IBKR's gateway program is missing in ${directories[i]}: ${sources[i]}"
+    for part in $(parts_of "$i"); do
+      has_part "${directories[i]}" "$part" && continue
+      echo "IBKR's gateway program is missing in ${directories[i]}, which has no $part: ${sources[i]}"
+      break
+    done
   done | sort -u
 }
 check_programs() {
@@ -432,9 +443,16 @@ check_programs() {
   missing=$(missing_programs)
   [ -z "$missing" ] || fail "$missing; then run install.sh again"
 }
+# Only a warning, because the trading engine writes the file. The check needs the secrets of a unit that runs.
+tell_unusable_positions() {
+  local config=/etc/understudy/understudyd.yaml
+  grep -qs '^ *source: [a-z]*-file$' "$config" && systemctl is-active --quiet understudyd.service || return 0
+  /opt/understudy/node/bin/understudyd config "$config" 2>&1 >/dev/null | grep positions || true
+}
 report() {
   local unit target
   missing_programs
+  tell_unusable_positions
   for unit in "${DUE[@]}"; do
     if [ "$unit" = understudy-zookeeper.service ]; then
       echo "restart due: $unit still runs with the previous files. This host cannot tell whether all other servers serve; if not, no node could lead during a restart. When \`understudy cluster doctor\` on a node reports no ZooKeeper problem, run install.sh --restart-zookeeper"

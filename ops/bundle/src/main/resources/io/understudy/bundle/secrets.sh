@@ -106,6 +106,20 @@ take_secrets() {
     fi
   done
   forget_reader
+  check_usernames
+}
+# As for the daemon, two spellings of one name are one user. It alone sees the names that are sealed.
+check_usernames() {
+  local name user
+  local -A seen=()
+  for name in "${DAEMON_SECRETS[@]}"; do
+    [[ $name == *-username ]] || continue
+    user=${SECRET_VALUES[$name]:-$(cat "$CREDENTIALS/$name" 2>/dev/null || true)}
+    user=${user//[[:space:]]/}
+    [ -n "$user" ] || continue
+    [ -z "${seen[${user,,}]:-}" ] || fail "$name is the same user as ${seen[${user,,}]}; each gateway needs a user name of its own"
+    seen[${user,,}]=$name
+  done
 }
 
 write_secret() { # NAME: never in an argument of a program or in the environment
