@@ -108,7 +108,9 @@ final class AccountPages {
         || currency.isEmpty()) {
       return Optional.empty();
     }
-    Exposure exposure = new PositionPages<>(pages, row -> Exposure.of(row, currency)).read(account).values().stream().reduce(Exposure.NONE, Exposure::plus);
+    Exposure exposure =
+        new PositionPages<>(pages, row -> Exposure.of(row, currency))
+            .read(account).values().stream().reduce(Exposure.NONE, Exposure::plus);
     return Optional.of(
         new AccountFigures(
             account,

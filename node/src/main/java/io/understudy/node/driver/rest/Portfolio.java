@@ -48,10 +48,7 @@ final class Portfolio {
     for (Map.Entry<Holding, Amount> entry : holdings.entrySet()) {
       Amount amount = entry.getValue();
       Key key =
-          new Key(
-              entry.getKey().account(),
-              entry.getKey().contract(),
-              amount.instrumentClass());
+          new Key(entry.getKey().account(), entry.getKey().contract(), amount.instrumentClass());
       var _ = quantities.merge(key, amount.quantity(), BigDecimal::add);
     }
     return quantities.entrySet().stream()
@@ -66,7 +63,9 @@ final class Portfolio {
   }
 
   private static Amount amount(JsonNode row) throws DriverException {
-    return new Amount(row.path("assetClass").asText(row.path("secType").asText("")).intern(), quantity(row.path("position")));
+    return new Amount(
+        row.path("assetClass").asText(row.path("secType").asText("")).intern(),
+        quantity(row.path("position")));
   }
 
   private static BigDecimal quantity(JsonNode node) throws DriverException {

@@ -75,6 +75,7 @@ final class PositionPages<T> {
     if (contract.isBlank()) {
       throw Pages.unusable("a position without a contract in " + account);
     }
-    return new Holding(row.path("acctId").asText(account).intern(), contract, row.path("model").asText(""));
+    return new Holding(
+        row.path("acctId").asText(account).intern(), contract, row.path("model").asText(""));
   }
 }

@@ -1,10 +1,10 @@
 package io.understudy.node.driver.webapi;
 
-import java.net.ConnectException;
 import io.understudy.node.program.Countdown;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -67,9 +67,14 @@ final class GuardedExchange {
                   504,
                   "This node has just stopped to serve: whether IBKR has the request is not known."));
     } catch (TimeoutException _) {
-      return Answer.problem(504, "IBKR did not answer in time: whether it has the request is not known.");
+      return Answer.problem(
+          504, "IBKR did not answer in time: whether it has the request is not known.");
     } catch (ExecutionException e) {
-      return Answer.problem(502, read.size() > 0 ? "IBKR's answer broke off, or was too large for this node." : unanswered(e));
+      return Answer.problem(
+          502,
+          read.size() > 0
+              ? "IBKR's answer broke off, or was too large for this node."
+              : unanswered(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Answer.notServing();

@@ -2,9 +2,6 @@ package io.understudy.node.driver.webapi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.util.stream.Stream;
-import java.math.BigDecimal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -14,16 +11,19 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.driver.rest.Reply;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Places an order once, however often a trading program sends it: after a takeover, the program
@@ -116,7 +116,9 @@ final class RepeatedOrders {
     boolean named = key.isPresent() && name(orders, key.get());
     Answer answer = sending.send(named ? written(request) : body);
     ImmutableList<JsonNode> sought = sought(orders);
-    return isKnown(answer) && !sought.isEmpty() ? first(account, sought, admitted).orElse(answer) : answer;
+    return isKnown(answer) && !sought.isEmpty()
+        ? first(account, sought, admitted).orElse(answer)
+        : answer;
   }
 
   private static byte[] written(JsonNode request) {
@@ -133,7 +135,9 @@ final class RepeatedOrders {
   private static boolean name(ArrayNode orders, String key) {
     boolean named = false;
     for (int i = 0; i < orders.size(); i++) {
-      if (orders.get(i) instanceof ObjectNode order && order.path("cOID").asText("").isEmpty() && !isChild(order)) {
+      if (orders.get(i) instanceof ObjectNode order
+          && order.path("cOID").asText("").isEmpty()
+          && !isChild(order)) {
         order.put("cOID", i == 0 ? key : key + "." + (i + 1));
         named = true;
       }
@@ -148,8 +152,14 @@ final class RepeatedOrders {
 
   /** Those to look for; none if one of them could not be recognised. */
   private static ImmutableList<JsonNode> sought(ArrayNode orders) {
-    ImmutableList<JsonNode> own = orders.valueStream().filter(order -> !isChild(order)).collect(ImmutableList.toImmutableList());
-    return own.stream().anyMatch(order -> order.path("cOID").asText("").isEmpty()) ? ImmutableList.of() : own;
+    ImmutableList<JsonNode> own =
+        orders
+            .valueStream()
+            .filter(order -> !isChild(order))
+            .collect(ImmutableList.toImmutableList());
+    return own.stream().anyMatch(order -> order.path("cOID").asText("").isEmpty())
+        ? ImmutableList.of()
+        : own;
   }
 
   private static boolean isKnown(Answer answer) {
@@ -177,7 +187,8 @@ final class RepeatedOrders {
     return results;
   }
 
-  private static Optional<Answer> results(Reading reading, String account, ImmutableList<JsonNode> sought) {
+  private static Optional<Answer> results(
+      Reading reading, String account, ImmutableList<JsonNode> sought) {
     ArrayNode results = JsonNodeFactory.instance.arrayNode();
     if (reading.account().equals(account)) {
       for (JsonNode order : sought) {
@@ -193,8 +204,12 @@ final class RepeatedOrders {
 
   /** By IBKR's description, its list lacks the orders that were filled in another session. */
   private static Optional<ObjectNode> executed(JsonNode order, JsonNode trades) {
-    BigDecimal filled = rowsOf(order, trades).map(row -> row.path("size").decimalValue()).reduce(BigDecimal.ZERO, BigDecimal::add);
-    boolean whole = filled.signum() > 0 && filled.compareTo(order.path("quantity").decimalValue()) == 0;
+    BigDecimal filled =
+        rowsOf(order, trades)
+            .map(row -> row.path("size").decimalValue())
+            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    boolean whole =
+        filled.signum() > 0 && filled.compareTo(order.path("quantity").decimalValue()) == 0;
     return rowsOf(order, trades)
         .filter(row -> row.hasNonNull("order_id"))
         .findFirst()
@@ -202,7 +217,8 @@ final class RepeatedOrders {
   }
 
   private static Stream<JsonNode> rowsOf(JsonNode order, JsonNode rows) {
-    return rows.valueStream().filter(row -> row.path("order_ref").asText("").equals(order.path("cOID").asText()));
+    return rows.valueStream()
+        .filter(row -> row.path("order_ref").asText("").equals(order.path("cOID").asText()));
   }
 
   private static ObjectNode result(JsonNode number, String status) {
@@ -232,6 +248,8 @@ final class RepeatedOrders {
 
   private Optional<JsonNode> read(String page, BooleanSupplier admitted) {
     Reply reply = calls.bulk("GET", page, CALL_MAX, TURN_MAX, () -> !admitted.getAsBoolean());
-    return reply instanceof Reply.Answered answered && answered.ok() ? Optional.of(answered.json()) : Optional.empty();
+    return reply instanceof Reply.Answered answered && answered.ok()
+        ? Optional.of(answered.json())
+        : Optional.empty();
   }
 }

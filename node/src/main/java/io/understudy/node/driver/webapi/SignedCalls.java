@@ -1,6 +1,5 @@
 package io.understudy.node.driver.webapi;
 
-import java.nio.charset.StandardCharsets;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.RestCalls;
@@ -15,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -160,7 +160,15 @@ final class SignedCalls implements AutoCloseable {
    */
   Reply post(String path, String json, Duration timeout, BooleanSupplier isCut) {
     return calls.urgent(
-        path, () -> signed("POST", path, new GuardedBody(json.getBytes(StandardCharsets.UTF_8), () -> !isCut.getAsBoolean())), timeout, isCut);
+        path,
+        () ->
+            signed(
+                "POST",
+                path,
+                new GuardedBody(
+                    json.getBytes(StandardCharsets.UTF_8), () -> !isCut.getAsBoolean())),
+        timeout,
+        isCut);
   }
 
   /**

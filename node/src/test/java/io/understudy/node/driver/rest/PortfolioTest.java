@@ -3,12 +3,12 @@ package io.understudy.node.driver.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.IntStream;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +89,13 @@ final class PortfolioTest {
   @Test
   void anAccountMayHoldFiftyThousandPositions() throws Exception {
     for (int number = 0; number < 500; number++) {
-      page("U1", number, IntStream.rangeClosed(number * 100 + 1, number * 100 + 100).mapToObj(contract -> row("" + contract, "1", "")).toList().toString());
+      page(
+          "U1",
+          number,
+          IntStream.rangeClosed(number * 100 + 1, number * 100 + 100)
+              .mapToObj(contract -> row("" + contract, "1", ""))
+              .toList()
+              .toString());
     }
     page("U1", 500, "[]");
 

@@ -110,23 +110,24 @@ final class PlayedWebApi implements AutoCloseable {
   }
 
   WebApiSettings settings() {
- return new WebApiSettings(
-            GATEWAY,
-            this::readKeys,
-            port,
-            URI.create("http://127.0.0.1:" + broker.port() + "/"),
-            true,
-            clientToken.map(token -> () -> Secret.of(token)),
-            () -> Secret.of(USER),
-            Optional.of("127.0.0.1"),
-            Optional.empty(),
-            Mode.LIVE,
-            CountOrders.AUTO,
-            new Timings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(1)));
- }
+    return new WebApiSettings(
+        GATEWAY,
+        this::readKeys,
+        port,
+        URI.create("http://127.0.0.1:" + broker.port() + "/"),
+        true,
+        clientToken.map(token -> () -> Secret.of(token)),
+        () -> Secret.of(USER),
+        Optional.of("127.0.0.1"),
+        Optional.empty(),
+        Mode.LIVE,
+        CountOrders.AUTO,
+        new Timings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(1)));
+  }
 
   WebApiDriver driver() {
-    return new WebApiDriver(settings(),
+    return new WebApiDriver(
+        settings(),
         () -> Instant.now().plus(passed),
         new IbkrLimits(folder.resolve("state"), Clock.systemUTC()),
         () -> false,

@@ -49,7 +49,8 @@ final class SignedCallsTest {
     assertThat(calls.post(STATUS, "{}", PATIENCE, () -> false)).isInstanceOf(Reply.Answered.class);
     int before = readings.get();
 
-    assertThat(calls.post(STATUS, "{}", PATIENCE, () -> readings.get() > before)).isInstanceOf(Reply.Failed.class);
+    assertThat(calls.post(STATUS, "{}", PATIENCE, () -> readings.get() > before))
+        .isInstanceOf(Reply.Failed.class);
   }
 
   @Test
@@ -72,7 +73,11 @@ final class SignedCallsTest {
   private int status(String signature) throws Exception {
     URI address = calls.address(STATUS);
     try (HttpClient client = SignedCalls.client(ibkr.settings())) {
-      HttpRequest request = HttpRequest.newBuilder(address).header("Authorization", signature).POST(HttpRequest.BodyPublishers.ofString("{}")).build();
+      HttpRequest request =
+          HttpRequest.newBuilder(address)
+              .header("Authorization", signature)
+              .POST(HttpRequest.BodyPublishers.ofString("{}"))
+              .build();
       return client.send(request, BodyHandlers.discarding()).statusCode();
     }
   }

@@ -126,10 +126,12 @@ final class WebApiDriverTest {
         {"orders": [{"conid": 265598, "cOID": "one", "side": "BUY", "quantity": 3, "price": 1.5},
           {"conid": 265598, "parentId": "one", "side": "SELL", "quantity": 3, "price": 2}]}
         """;
-    String number = new ObjectMapper().readTree(ask("POST", orders, bracket).body()).at("/0/order_id").asText();
+    String number =
+        new ObjectMapper().readTree(ask("POST", orders, bracket).body()).at("/0/order_id").asText();
     ibkr.control("fills/" + PlayedWebApi.USER, "{\"orderId\": " + number + "}");
 
-    assertThat(ask("POST", orders, bracket).body()).contains("\"order_id\":\"" + number + "\",\"order_status\":\"Filled\"");
+    assertThat(ask("POST", orders, bracket).body())
+        .contains("\"order_id\":\"" + number + "\",\"order_status\":\"Filled\"");
   }
 
   @Test

@@ -164,6 +164,7 @@ public record Gateway(
    * @param countOrders whether the daemon may read the list of orders
    */
   @Immutable
-  public record WebApi(Optional<String> upstream, boolean signQuery, boolean clientToken, boolean countOrders)
+  public record WebApi(
+      Optional<String> upstream, boolean signQuery, boolean clientToken, boolean countOrders)
       implements Program {}
 }

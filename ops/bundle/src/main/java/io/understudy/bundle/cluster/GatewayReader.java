@@ -231,7 +231,8 @@ record GatewayReader(PortPlan ports) {
     return new WebApi(
         section.optional("upstream", Format.HTTP_URI).map(URI::toString),
         section.optional("sign-query", Format.TRUTH, true),
-        section.optional("client-token", Format.TRUTH, false), section.optional("count-orders", Format.TRUTH, true));
+        section.optional("client-token", Format.TRUTH, false),
+        section.optional("count-orders", Format.TRUTH, true));
   }
 
   private static IbGateway ibGateway(Section section) {

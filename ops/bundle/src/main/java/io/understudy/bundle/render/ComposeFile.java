@@ -1,9 +1,7 @@
 package io.understudy.bundle.render;
 
-import com.google.common.collect.ImmutableSet;
-import java.util.stream.Stream;
-import java.util.Objects;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.DriverNeeds;
 import io.understudy.bundle.cluster.Gateway;
@@ -11,8 +9,10 @@ import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.cluster.Subnet;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What starts hosts as containers: {@code compose.yaml}, for Docker and Podman. The image is that
@@ -35,7 +35,8 @@ final class ComposeFile {
   private static final Duration STOP_MARGIN = Duration.ofSeconds(5);
 
   /** A container has its own of these. */
-  private static final ImmutableSet<String> OWN_FOLDERS = ImmutableSet.of("/etc", "/etc/understudy", "/run", "/tmp", "/var/lib/understudy");
+  private static final ImmutableSet<String> OWN_FOLDERS =
+      ImmutableSet.of("/etc", "/etc/understudy", "/run", "/tmp", "/var/lib/understudy");
 
   private static final int PORT_STEP = 10_000;
 
@@ -242,15 +243,17 @@ final class ComposeFile {
         .flatMap(ComposeFile::folders)
         .distinct()
         .forEach(folder ->
-            text.append(
-                "      - %s\n".formatted(YamlText.quoted(folder + ":" + folder + ":ro"))));
+            text.append("      - %s\n".formatted(YamlText.quoted(folder + ":" + folder + ":ro"))));
     text.append("    tmpfs: [\"/run:mode=755\", \"/tmp:exec\", \"/etc/understudy:mode=755\"]\n");
   }
 
-  /** What the node reads of its machine. A mount of the positions file alone would miss a rename. */
+  /**
+   * What the node reads of its machine. A mount of the positions file alone would miss a rename.
+   */
   private static Stream<String> folders(Gateway gateway) {
     String positions = Objects.requireNonNullElse(gateway.positions().settings().get("path"), "/");
-    return Stream.of(DriverNeeds.of(gateway).directory(), positions.substring(0, positions.lastIndexOf('/')))
+    return Stream.of(
+            DriverNeeds.of(gateway).directory(), positions.substring(0, positions.lastIndexOf('/')))
         .filter(folder -> !folder.isEmpty() && !OWN_FOLDERS.contains(folder));
   }
 

@@ -231,8 +231,8 @@ final class NodeYaml {
       text.append("  sign-query: false\n");
     }
     if (!webApi.countOrders()) {
- text.append("  count-orders: false\n");
- }
+      text.append("  count-orders: false\n");
+    }
     if (webApi.clientToken()) {
       text.append(
           "  client-token-file: %s\n".formatted(GatewayCredential.CLIENT_TOKEN.readAt(gateway)));

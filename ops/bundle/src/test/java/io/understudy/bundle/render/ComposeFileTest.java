@@ -88,7 +88,8 @@ class ComposeFileTest {
 
   @Test
   void aNodeSeesTheFolderOfItsPositionsFile() throws Exception {
-    assertThat(together()).contains("\"/var/lib/understudy/positions:/var/lib/understudy/positions:ro\"");
+    assertThat(together())
+        .contains("\"/var/lib/understudy/positions:/var/lib/understudy/positions:ro\"");
   }
 
   @Test

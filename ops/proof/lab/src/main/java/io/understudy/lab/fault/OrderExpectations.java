@@ -1,10 +1,10 @@
 package io.understudy.lab.fault;
 
-import io.understudy.lab.process.Narrator;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
 import io.understudy.lab.trading.RetryingClient;
 import java.util.Optional;
@@ -66,7 +66,8 @@ final class OrderExpectations {
                       .formatted(id, number, numbers));
             }
           });
-      return "last order before the fault to first one after it " + Narrator.seconds(placing.longestPause());
+      return "last order before the fault to first one after it "
+          + Narrator.seconds(placing.longestPause());
     }
   }
 }

@@ -208,7 +208,8 @@ final class ScenarioSteps {
             (lab, m) -> lab.orders.begin(Integer.parseInt(m.group(1)))),
         step(
             "expect each of the N orders at IBKR once",
-            (lab, m) -> lab.expectations.note(lab.orders.expectEachOnce(Integer.parseInt(m.group(1))))),
+            (lab, m) ->
+                lab.expectations.note(lab.orders.expectEachOnce(Integer.parseInt(m.group(1))))),
         step("expect HOST to list open orders", (lab, m) -> lab.orders.expectListed(m.group(1))),
         step("start a foreign client", (lab, _) -> lab.startForeigner()),
         step(

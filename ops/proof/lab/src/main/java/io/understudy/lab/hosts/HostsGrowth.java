@@ -81,13 +81,19 @@ final class HostsGrowth {
   private static Duration cutPower(HostsWorld world, Operator operator, HostsTrading program) {
     DebianHost alpha = world.host("primary");
     String beta = world.host("standby").id();
-    var _ = operator.waits(LIMIT, "Service by " + beta, view -> view.serves(beta) && view.standsBy(alpha.id()));
+    var _ =
+        operator.waits(
+            LIMIT, "Service by " + beta, view -> view.serves(beta) && view.standsBy(alpha.id()));
     var _ = program.awaitFirst(alpha, System.nanoTime());
     // A fourth login within minutes would call an operator.
     var _ = operator.types(0, LIMIT, "unlock", "--reason", "growth", "--yes");
     long cut = System.nanoTime();
     var _ = world.plumbing("power_off", beta);
-    var _ = operator.waits(LIMIT, "A takeover by " + alpha.id(), view -> view.leader().filter(alpha.id()::equals).isPresent());
+    var _ =
+        operator.waits(
+            LIMIT,
+            "A takeover by " + alpha.id(),
+            view -> view.leader().filter(alpha.id()::equals).isPresent());
     return Duration.ofNanos(program.awaitFirst(alpha, System.nanoTime()) - cut);
   }
 

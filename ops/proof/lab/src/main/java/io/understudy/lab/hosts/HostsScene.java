@@ -1,7 +1,7 @@
 package io.understudy.lab.hosts;
 
-import com.google.common.collect.ImmutableList;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.ClusterView;
 import io.understudy.lab.cluster.Operator;
 import io.understudy.lab.process.CommandLine;
@@ -60,7 +60,10 @@ final class HostsScene implements AutoCloseable {
   /** They start with the first question. */
   HostsTrading trading() {
     if (trading.isEmpty()) {
-      trading = Optional.of(HostsTrading.start(processes, world, world.host("trading"), world.nodes(), relayPort()));
+      trading =
+          Optional.of(
+              HostsTrading.start(
+                  processes, world, world.host("trading"), world.nodes(), relayPort()));
     }
     return trading.orElseThrow();
   }

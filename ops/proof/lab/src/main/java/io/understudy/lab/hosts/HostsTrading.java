@@ -27,7 +27,12 @@ final class HostsTrading {
     this.logs = logs;
   }
 
-  static HostsTrading start(LabProcesses processes, HostsWorld world, DebianHost engine, ImmutableList<DebianHost> nodes, int relayPort) {
+  static HostsTrading start(
+      LabProcesses processes,
+      HostsWorld world,
+      DebianHost engine,
+      ImmutableList<DebianHost> nodes,
+      int relayPort) {
     Path folder = PrivateFiles.directory(world.folder().resolve("trading-on-" + engine.id()));
     return new HostsTrading(
         Maps.toMap(
