@@ -93,7 +93,7 @@ final class ClusterSchemaTest {
             assertThat(standard.asText()).as(path).isEqualTo(value);
           }
         });
-    assertThat(byPath.values().stream().filter(node -> node.has("default"))).hasSize(29);
+    assertThat(byPath.values().stream().filter(node -> node.has("default"))).hasSize(31);
   }
 
   @Test
