@@ -393,6 +393,8 @@ public final class IbGatewayDriver implements GatewayDriver {
                 () -> mayHoldSession = true)
             .run(clockCheck);
     if (result.reportsSuccess()) {
+      // The login's connection has a limit that is too short for long lists.
+      api.close();
       rivals.loggedIn(permit.epoch(), api.time(clock));
       folder.keepPort(settings.port());
       folder.forgetRestart();
@@ -573,14 +575,20 @@ public final class IbGatewayDriver implements GatewayDriver {
 
   @Override
   public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
-    return api.client(settings.timings().call()).openOrders().stream()
-        .map(OpenOrder::shown)
-        .collect(ImmutableList.toImmutableList());
+    try {
+      return api.client(settings.timings().call()).openOrders().stream()
+          .map(OpenOrder::shown)
+          .collect(ImmutableList.toImmutableList());
+    } catch (DriverException e) {
+      // The connection has ended, which the next look must not take for a program that hangs.
+      api.close();
+      throw e;
+    }
   }
 
   @Override
   public boolean listsOrders() {
-    return true;
+    return !settings.readOnly();
   }
 
   /** The program answers each client by itself, and has no limit that all of them share. */
