@@ -211,9 +211,9 @@ final class RepeatedOrders {
     boolean whole =
         filled.signum() > 0 && filled.compareTo(order.path("quantity").decimalValue()) == 0;
     return rowsOf(order, trades)
-        .filter(row -> row.hasNonNull("order_id"))
+        .filter(row -> whole && row.hasNonNull("order_id"))
         .findFirst()
-        .map(row -> result(row.path("order_id"), whole ? "Filled" : "Submitted"));
+        .map(row -> result(row.path("order_id"), "Filled"));
   }
 
   private static Stream<JsonNode> rowsOf(JsonNode order, JsonNode rows) {
