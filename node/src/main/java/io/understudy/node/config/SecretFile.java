@@ -131,7 +131,16 @@ public final class SecretFile {
       throw new Format.Rejected(
           "%s: owned by another user (%s)"
               .formatted(
-                  file, credentials.remedy(file).orElse("run: chown " + user() + " " + file)));
+                  file,
+                  credentials
+                      .remedy(file)
+                      .orElse(
+                          "run this as the daemon's user; if that is "
+                              + user()
+                              + ", run: chown "
+                              + user()
+                              + " "
+                              + file)));
     }
     Set<PosixFilePermission> permissions = EnumSet.copyOf(Files.getPosixFilePermissions(file));
     if (credentials.holds(file)) {

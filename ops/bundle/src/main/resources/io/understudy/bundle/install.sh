@@ -447,7 +447,8 @@ check_programs() {
 tell_unusable_positions() {
   local config=/etc/understudy/understudyd.yaml
   grep -qs '^ *source: [a-z]*-file$' "$config" && systemctl is-active --quiet understudyd.service || return 0
-  /opt/understudy/node/bin/understudyd config "$config" 2>&1 >/dev/null | grep positions || true
+  runuser -u understudy -- env -C / CREDENTIALS_DIRECTORY=/run/credentials/understudyd.service \
+    /opt/understudy/node/bin/understudyd config "$config" >/dev/null || true
 }
 report() {
   local unit target
