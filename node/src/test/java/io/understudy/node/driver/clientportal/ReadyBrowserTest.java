@@ -131,7 +131,7 @@ final class ReadyBrowserTest {
       var _ = driver.start();
 
       awaitReady(2);
-      assertThat(former).noneMatch(ProcessHandle::isAlive);
+      assertThat(former).noneMatch(ReadyBrowserTest::runsBrowser);
       assertThat(browsers()).isNotEmpty();
       driver.fence(END);
     }
@@ -231,8 +231,12 @@ final class ReadyBrowserTest {
   private static ImmutableList<ProcessHandle> browsers() {
     return ProcessHandle.current()
         .descendants()
-        .filter(
-            process -> process.info().command().filter(name -> name.contains("chrom")).isPresent())
+        .filter(ReadyBrowserTest::runsBrowser)
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** A killed orphan counts as alive until init has collected it, but it has no program. */
+  private static boolean runsBrowser(ProcessHandle process) {
+    return process.info().command().filter(name -> name.contains("chrom")).isPresent();
   }
 }
