@@ -288,6 +288,10 @@ final class Daemon {
   }
 
   /** A lease is known, whether it runs or is over. */
+  boolean hasReadSince(MonotonicTime time) {
+    return seen.snapshotStartedAt().isAfter(time);
+  }
+
   boolean hadLease() {
     return leaseEnd != NEVER;
   }

@@ -58,7 +58,15 @@ final class Election {
   }
 
   Optional<NodeId> first() {
-    return tickets.isEmpty() ? Optional.empty() : Optional.of(tickets.getFirst().node());
+    return firstTicket().map(Ticket::node);
+  }
+
+  Optional<Ticket> firstTicket() {
+    return tickets.stream().findFirst();
+  }
+
+  boolean has(Ensemble.Session session) {
+    return ticketOf(session).isPresent();
   }
 
   boolean stands(ElectionTicket wanted) {

@@ -1,6 +1,7 @@
 package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.LastDrill;
 import io.understudy.node.core.failover.CoordinationSnapshot;
@@ -486,6 +487,21 @@ final class Ensemble {
   boolean electedEverywhere(NodeId node) {
     return stores.values().stream()
         .allMatch(store -> store.election.first().filter(node::equals).isPresent());
+  }
+
+  /** The entry with which that node is the first in the election, if it is. */
+  Optional<Election.Ticket> firstTicket(GatewayId gateway, NodeId node) {
+    return store(gateway).election.firstTicket().filter(ticket -> ticket.node().equals(node));
+  }
+
+  /** The nodes that stand in the election and say that they could take over. */
+  ImmutableSet<NodeId> ready(GatewayId gateway) {
+    return nodes.values().stream()
+        .filter(node -> store(gateway).election.has(node.session))
+        .map(Registered::record)
+        .filter(record -> record.cell(gateway).filter(NodeRecord.CellRecord::ready).isPresent())
+        .map(NodeRecord::node)
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   boolean alive(SessionId id) {

@@ -47,6 +47,7 @@ final class Judge {
   private final CoreJudge core = new CoreJudge(checks);
   private final RecordJudge records;
   private final PaceJudge pace;
+  private final SuccessionJudge succession;
 
   Judge(World world, Cluster cluster) {
     this.world = world;
@@ -54,6 +55,7 @@ final class Judge {
     drills = new DrillJudge(cluster, this);
     records = new RecordJudge(world, cluster, this);
     pace = new PaceJudge(world, cluster, this);
+    succession = new SuccessionJudge(cluster, this);
   }
 
   DrillJudge drills() {
@@ -98,8 +100,10 @@ final class Judge {
 
   void decided(Daemon daemon, Decision decision) {
     passes++;
+    succession.passed();
     for (Decision.Transition transition : decision.transitions()) {
       pace.decided(daemon, transition);
+      succession.decided(daemon, transition);
       records.decided(daemon.id(), transition);
       switch (transition.signal()) {
         case FENCED -> mustBeFenced(daemon, transition.gateway());

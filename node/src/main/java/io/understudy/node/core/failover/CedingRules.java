@@ -56,6 +56,9 @@ final class CedingRules {
     if (cell.leaseHeld() && !deposed && !asked) {
       return false;
     }
+    if (!cell.leaseHeld()) {
+      cell.leaseLost();
+    }
     String code = asked ? "Relinquished" : deposed ? "Deposed" : "LeaseEnding";
     String sentence =
         asked

@@ -196,6 +196,11 @@ class CellMemory extends CellFacts {
     return candidacy.standAgainAt();
   }
 
+  /** Whether it is still elected with the entry that it had when it lost its lease. */
+  boolean electedDespiteLostLease() {
+    return elected() && records().orElseThrow().election().own().equals(candidacy.lostLeaseWith());
+  }
+
   Optional<EffectId> probe() {
     return looks.inFlight();
   }
@@ -314,6 +319,12 @@ class CellMemory extends CellFacts {
   void claimed(Epoch next) {
     term = CellState.Term.of(next);
     actedUnder = next;
+    candidacy = candidacy.withLostLease(Optional.empty());
+  }
+
+  /** The lease has ended while this cell was elected. */
+  void leaseLost() {
+    candidacy = candidacy.withLostLease(records().flatMap(r -> r.election().own()));
   }
 
   void outlive(NodeId former) {

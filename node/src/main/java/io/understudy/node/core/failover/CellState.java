@@ -2,6 +2,7 @@ package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.leadership.ElectionTicket;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -88,20 +89,29 @@ record CellState(
    * @param change a join or leave in flight
    * @param standAgainAt not in the election before that (hold-down after ceding for bad health)
    * @param cedes when this cell ceded for bad health, within the last hour
+   * @param lostLeaseWith the entry with which this cell was elected when it lost its lease, until
+   *     it claims again
    */
   @Immutable
   record Candidacy(
-      Optional<EffectId> change, MonotonicTime standAgainAt, ImmutableList<MonotonicTime> cedes) {
+      Optional<EffectId> change,
+      MonotonicTime standAgainAt,
+      ImmutableList<MonotonicTime> cedes,
+      Optional<ElectionTicket> lostLeaseWith) {
     static Candidacy from(MonotonicTime now) {
-      return new Candidacy(Optional.empty(), now, ImmutableList.of());
+      return new Candidacy(Optional.empty(), now, ImmutableList.of(), Optional.empty());
     }
 
     Candidacy changing(Optional<EffectId> next) {
-      return new Candidacy(next, standAgainAt, cedes);
+      return new Candidacy(next, standAgainAt, cedes, lostLeaseWith);
     }
 
     Candidacy standingAgain(MonotonicTime at) {
-      return new Candidacy(change, at, cedes);
+      return new Candidacy(change, at, cedes, lostLeaseWith);
+    }
+
+    Candidacy withLostLease(Optional<ElectionTicket> entry) {
+      return new Candidacy(change, standAgainAt, cedes, entry);
     }
 
     /** After one more cede for bad health. */
@@ -110,7 +120,8 @@ record CellState(
       return new Candidacy(
           change,
           standAgain,
-          ImmutableList.<MonotonicTime>builder().addAll(recent).add(now).build());
+          ImmutableList.<MonotonicTime>builder().addAll(recent).add(now).build(),
+          lostLeaseWith);
     }
   }
 

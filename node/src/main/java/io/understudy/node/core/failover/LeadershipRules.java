@@ -146,11 +146,32 @@ final class LeadershipRules {
     if (!cell.elected()) {
       return AddressRules.hindrance(cell).or(() -> Optional.of(standbyOf(cell)));
     }
+    Optional<NodeId> successor = successorAfterLostLease(cell);
+    if (successor.isPresent()) {
+      return reason(
+          "MakingWay", "lost its lease, so it makes way for node " + successor.orElseThrow());
+    }
     // A directive is an obstacle whether or not the records are the newest.
     Optional<Reason> directive = directivesAgainst(cell);
     return directive.isEmpty() && cell.freshRecords().isEmpty()
         ? Optional.of(standbyOf(cell))
         : directive;
+  }
+
+  /**
+   * A ZooKeeper session can outlive many leases, on a bad line or an overloaded host. Each of them
+   * would cost a login, so a cell that has lost one goes to the end of the election if another node
+   * is ready. It keeps its place where an operator has decided who leads.
+   */
+  private static Optional<NodeId> successorAfterLostLease(CellPass cell) {
+    if (!cell.electedDespiteLostLease()
+        || cell.directives().paused()
+        || cell.loginOrdered()
+        || cell.switchover().isPresent()) {
+      return Optional.empty();
+    }
+    ImmutableList<NodeId> candidates = cell.records().orElseThrow().election().candidates();
+    return cell.elsewhere(NodeRecord.CellRecord::ready).filter(candidates::contains).findFirst();
   }
 
   private static Optional<Reason> directivesAgainst(CellPass cell) {
@@ -216,7 +237,8 @@ final class LeadershipRules {
             && candidates.stream().anyMatch(other -> !other.equals(cell.node.self()));
     boolean cannotRenew =
         !cell.leaseHeld() && cell.due(cell.since().plus(cell.node.lease().sessionTimeout()));
-    if (cell.seen.stopRequested() || !cell.harmless() || heldDown || cannotRenew) {
+    boolean makesWay = successorAfterLostLease(cell).isPresent();
+    if (cell.seen.stopRequested() || !cell.harmless() || heldDown || cannotRenew || makesWay) {
       return false;
     }
     Optional<NodeId> target = cell.switchover().map(Directives.Switchover::target);
@@ -274,6 +296,7 @@ final class LeadershipRules {
     }
     Stage back = Stage.Standby.fresh(cell.now.monotonic());
     if (!cell.leaseHeld()) {
+      cell.leaseLost();
       cell.transition(Signal.CLAIM_LOST, back, "LeaseEnding", "lost the lease before the claim");
       return;
     }
@@ -335,6 +358,9 @@ final class LeadershipRules {
       return;
     }
     if (!cell.leaseHeld() || cell.freshRecords().map(r -> !r.election().ownFirst()).orElse(false)) {
+      if (!cell.leaseHeld()) {
+        cell.leaseLost();
+      }
       cell.transition(
           Signal.CLAIM_LOST,
           Stage.Standby.fresh(cell.now.monotonic()),

@@ -11,9 +11,7 @@ import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
-import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.model.Reason;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
@@ -40,33 +38,9 @@ class AddressRulesTest {
     node = OneNode.begun(ensemble, SecondFactorKind.TOTP);
   }
 
-  private NodeRecord recordOfB(boolean ready, Optional<Instant> shutOutUntil) {
-    return new NodeRecord(
-        B,
-        new InstanceId("life-b"),
-        "b:1",
-        "test",
-        node.now().wall(),
-        Optional.of(Duration.ofSeconds(4)),
-        ImmutableList.of(
-            new NodeRecord.CellRecord(
-                OneNode.LIVE,
-                Phase.STANDBY,
-                Epoch.NONE,
-                node.now().wall(),
-                new Reason("Standby", "standby"),
-                ready,
-                false,
-                ProcessState.LISTENING,
-                SessionState.LOGGED_OUT,
-                "logged out",
-                Optional.empty(),
-                new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
-                Optional.empty())));
-  }
-
   private void standsByAtB(boolean ready, Optional<Instant> shutOutUntil) throws DriverException {
-    b.start(recordOfB(ready, shutOutUntil), new DrilledNode.Deaf(), Duration.ofSeconds(1));
+    b.start(
+        node.standbyRecord(B, ready, shutOutUntil), new DrilledNode.Deaf(), Duration.ofSeconds(1));
     b.join(OneNode.LIVE);
     node.waits(Duration.ofMillis(500));
   }
@@ -171,7 +145,8 @@ class AddressRulesTest {
     node.waits(Duration.ofSeconds(5));
     assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
 
-    assertThat(b.renew(recordOfB(true, Optional.empty()))).isEqualTo(b.session().orElseThrow());
+    assertThat(b.renew(node.standbyRecord(B, true, Optional.empty())))
+        .isEqualTo(b.session().orElseThrow());
     node.waits(Duration.ofMinutes(5));
     assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
     assertThat(node.record().reason().code()).isEqualTo("ShutOut");

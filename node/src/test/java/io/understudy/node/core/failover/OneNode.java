@@ -21,11 +21,13 @@ import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerProbe;
 import io.understudy.node.core.peers.TunnelSight;
@@ -175,6 +177,32 @@ final class OneNode implements CoordinationDriver.Listener {
   /** What it publishes of its cell. */
   NodeRecord.CellRecord record() {
     return NodeDecider.decide(settings, seen, state, now()).self().cell(LIVE).orElseThrow();
+  }
+
+  /** What another node would publish now as a standby. */
+  NodeRecord standbyRecord(NodeId other, boolean ready, Optional<Instant> shutOutUntil) {
+    return new NodeRecord(
+        other,
+        new InstanceId("life-" + other),
+        other + ":1",
+        "test",
+        wall,
+        Optional.of(Duration.ofSeconds(4)),
+        ImmutableList.of(
+            new NodeRecord.CellRecord(
+                LIVE,
+                Phase.STANDBY,
+                Epoch.NONE,
+                wall,
+                new Reason("Standby", "standby"),
+                ready,
+                false,
+                ProcessState.LISTENING,
+                SessionState.LOGGED_OUT,
+                "logged out",
+                Optional.empty(),
+                new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
+                Optional.empty())));
   }
 
   Optional<MonotonicTime> leaseEnd() {

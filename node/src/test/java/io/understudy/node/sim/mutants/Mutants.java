@@ -102,6 +102,11 @@ final class Mutants {
               CEDING,
               "if (cell.succeeded(fence.orElseThrow())) {",
               "if (cell.finished(fence.orElseThrow())) {"),
+          new Mutant(
+              "a node that has lost its lease stays elected",
+              "core/failover/CellMemory.java",
+              "withLostLease(records().flatMap(r -> r.election().own()))",
+              "withLostLease(Optional.empty())"),
           // ---- the login
           new Mutant(
               "a permit is written without the leadership check",
