@@ -109,6 +109,14 @@ public record LeaseTimings(
     return sessionTimeout.dividedBy(8);
   }
 
+  /**
+   * The longest round trip with which a change of the server fits into those 0.19 T: T/40. It takes
+   * about seven of them: to connect, for TLS, to move the session, and to renew.
+   */
+  public static Duration roundTripMax(Duration sessionTimeout) {
+    return sessionTimeout.dividedBy(40);
+  }
+
   private static boolean positive(Duration duration) {
     return duration.compareTo(Duration.ZERO) > 0;
   }

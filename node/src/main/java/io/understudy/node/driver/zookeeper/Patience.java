@@ -10,15 +10,25 @@ import java.time.Duration;
  *
  * <p>It doubles with each server that is left, up to the limit of any call, until a renewal
  * succeeds: if all servers are slow, switching between them would only take longer.
+ *
+ * <p>On a {@linkplain LeaseTimings#roundTripMax long line} it is that limit from the beginning. A
+ * late answer there mostly means a lost packet, and may still save the lease. Another server could
+ * not be reached in time.
  */
 final class Patience {
+  /** So many slow writes in a row show a long line, and not a moment's delay. */
+  private static final int LONG_LINE_AFTER = 3;
+
   private final Duration first;
   private final Duration most;
+  private final Duration roundTripMax;
   private Duration present;
+  private int slowWrites;
 
   Patience(ZooKeeperSettings settings) {
     this.most = settings.callTimeout();
     this.first = shorter(LeaseTimings.answerMax(settings.sessionTimeout()), most);
+    this.roundTripMax = LeaseTimings.roundTripMax(settings.sessionTimeout());
     this.present = first;
   }
 
@@ -33,7 +43,7 @@ final class Patience {
    * server.
    */
   <T> T await(EnsembleConnection connection, Call<T> call) throws DriverException {
-    Deadline deadline = Deadline.in(present);
+    Deadline deadline = Deadline.in(slowWrites < LONG_LINE_AFTER ? present : most);
     try {
       return call.by(deadline);
     } catch (DriverException e) {
@@ -43,6 +53,15 @@ final class Patience {
       }
       throw e;
     }
+  }
+
+  /** The same for a write. It needs a quorum, so its time shows how far the other hosts are. */
+  <T> T awaitWrite(EnsembleConnection connection, Call<T> write) throws DriverException {
+    long begun = System.nanoTime();
+    T answer = await(connection, write);
+    boolean slow = System.nanoTime() - begun > roundTripMax.toNanos();
+    slowWrites = slow ? Math.min(slowWrites + 1, LONG_LINE_AFTER) : 0;
+    return answer;
   }
 
   /** A renewal has succeeded. */

@@ -114,7 +114,7 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
 
   @Override
   public SessionId renew(NodeRecord self) throws DriverException {
-    return patience.await(started().connection(), deadline -> renew(self, deadline));
+    return patience.awaitWrite(started().connection(), deadline -> renew(self, deadline));
   }
 
   private SessionId renew(NodeRecord self, Deadline deadline) throws DriverException {

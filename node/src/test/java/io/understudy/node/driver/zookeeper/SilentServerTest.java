@@ -28,7 +28,7 @@ import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingCluster;
 import org.junit.jupiter.api.Test;
 
-/** Three real servers, of which the one that a node speaks to says nothing more. */
+/** Real servers, of which the one that a node speaks to answers late, or says nothing more. */
 final class SilentServerTest {
   private static final Duration T = Duration.ofSeconds(6);
   private static final LeaseTimings TIMINGS = LeaseTimings.of(T);
@@ -60,6 +60,36 @@ final class SilentServerTest {
     }
   }
 
+  @Test
+  void onALongLineALateAnswerIsAwaited() throws Exception {
+    NodeId node = new NodeId("far");
+    try (TestingCluster cluster = new TestingCluster(TestServers.spec(TICK_MILLIS))) {
+      cluster.start();
+      try (TestLink line = new TestLink(cluster.getInstances().iterator().next().getPort())) {
+        ZooKeeperCoordination driver = driver(line.address());
+        try {
+          driver.start(record(node), new RecordingListener(), START_TIMEOUT);
+          line.delayAnswers(LeaseTimings.roundTripMax(T).plusMillis(10));
+          for (int i = 0; i < 3; i++) {
+            Lease _ = renewed(driver, node, Optional.empty());
+          }
+          int connections = line.connections();
+          line.delayAnswers(LeaseTimings.answerMax(T).plusMillis(100));
+          SessionId _ = driver.renew(record(node));
+          assertThat(line.connections()).isEqualTo(connections);
+        } finally {
+          driver.close();
+        }
+      }
+    }
+  }
+
+  private static ZooKeeperCoordination driver(String connect) {
+    return new ZooKeeperCoordination(
+        ZooKeeperSettings.of(
+            connect, "demo", T, ImmutableList.of(new GatewayId("live")), Optional.empty()));
+  }
+
   /** The least time that the node had until self-fencing, while its server fell silent. */
   private static Duration leftBeforeSelfFencing(NodeId node, ImmutableList<InstanceSpec> servers)
       throws Exception {
@@ -69,10 +99,7 @@ final class SilentServerTest {
                   Stream.of(local.address()),
                   servers.stream().skip(1).map(server -> "127.0.0.1:" + server.getPort()))
               .collect(Collectors.joining(","));
-      ZooKeeperCoordination driver =
-          new ZooKeeperCoordination(
-              ZooKeeperSettings.of(
-                  connect, "demo", T, ImmutableList.of(new GatewayId("live")), Optional.empty()));
+      ZooKeeperCoordination driver = driver(connect);
       try {
         driver.start(record(node), new RecordingListener(), START_TIMEOUT);
         Lease before = renewed(driver, node, Optional.empty());

@@ -5,8 +5,11 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A TCP forwarder on loopback between one client and a server, which can be cut, lose answers or
@@ -24,6 +27,8 @@ final class TestLink implements AutoCloseable {
   private final int serverPort;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private volatile Mode mode = Mode.OPEN;
+  private volatile Duration answerDelay = Duration.ZERO;
+  private final AtomicInteger connections = new AtomicInteger();
 
   TestLink(int serverPort) {
     this.serverPort = serverPort;
@@ -37,6 +42,15 @@ final class TestLink implements AutoCloseable {
 
   String address() {
     return "127.0.0.1:" + listening.getLocalPort();
+  }
+
+  /** How many clients have connected so far. */
+  int connections() {
+    return connections.get();
+  }
+
+  void delayAnswers(Duration delay) {
+    answerDelay = delay;
   }
 
   void cut() {
@@ -87,6 +101,7 @@ final class TestLink implements AutoCloseable {
     }
     Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
     sockets.add(server);
+    connections.incrementAndGet();
     Thread.ofVirtual().start(() -> copy(client, server, false));
     Thread.ofVirtual().start(() -> copy(server, client, true));
   }
@@ -97,12 +112,15 @@ final class TestLink implements AutoCloseable {
         to) {
       int read = from.getInputStream().read(buffer);
       while (read >= 0) {
+        if (answers) {
+          TimeUnit.NANOSECONDS.sleep(answerDelay.toNanos());
+        }
         if (mode != Mode.SILENT && (!answers || mode != Mode.LOSING_ANSWERS)) {
           to.getOutputStream().write(buffer, 0, read);
         }
         read = from.getInputStream().read(buffer);
       }
-    } catch (IOException _) {
+    } catch (IOException | InterruptedException _) {
       // One side went away; both are closed.
     } finally {
       sockets.remove(from);
