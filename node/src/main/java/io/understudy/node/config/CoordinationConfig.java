@@ -16,5 +16,12 @@ import java.util.Optional;
 public record CoordinationConfig(
     String connect, Duration sessionTimeout, Duration startTimeout, Optional<TlsFiles> tls) {
   public static final Duration SESSION_TIMEOUT_DEFAULT = Duration.ofSeconds(6);
-  public static final Duration START_TIMEOUT_DEFAULT = Duration.ofSeconds(15);
+
+  /**
+   * Long enough for the session of a previous run to expire, and shorter than the minute that
+   * systemd waits for a start.
+   */
+  static Duration startTimeoutDefault(Duration sessionTimeout) {
+    return Duration.ofSeconds(Math.clamp(sessionTimeout.toSeconds() + 9, 15, 50));
+  }
 }

@@ -94,7 +94,7 @@ final class NodeConfigReader {
         section.optional(
             "start-timeout",
             Format.durationWithin(SECOND, Duration.ofMinutes(10)),
-            CoordinationConfig.START_TIMEOUT_DEFAULT);
+            CoordinationConfig.startTimeoutDefault(sessionTimeout));
     Optional<TlsFiles> tls = section.optionalSection("tls").map(this::tls);
     return new CoordinationConfig(connect, sessionTimeout, startTimeout, tls);
   }

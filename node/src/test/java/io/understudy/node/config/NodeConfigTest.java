@@ -166,6 +166,8 @@ final class NodeConfigTest {
     for (int seconds = 2; seconds <= 60; seconds++) {
       String yaml = MINIMAL.replace("2181", "2181\n  session-timeout: " + seconds + "s");
 
+      assertThat(fixture.load(yaml).coordination().startTimeout().toSeconds())
+          .isGreaterThan(Math.min(seconds, 49));
       assertThat(fixture.load(yaml).coordination().sessionTimeout())
           .isEqualTo(Duration.ofSeconds(seconds));
     }
