@@ -73,6 +73,7 @@ final class ClusterVerbTest {
 
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(ClusterFile.load(file).hosts()).containsOnlyKeys("alpha");
+    assertThat(ClusterFile.load(file).sessionTimeout()).hasSeconds(20);
 
     Harness.Run grown = grow("--standby=beta=198.51.100.2", "--witness=gamma=198.51.100.3");
 
@@ -86,6 +87,8 @@ final class ClusterVerbTest {
             tuple("alpha", HostRole.PRIMARY, "10.77.0.1"),
             tuple("beta", HostRole.STANDBY, "10.77.0.2"),
             tuple("gamma", HostRole.WITNESS, "10.77.0.3"));
+
+    assertThat(ClusterFile.load(file).sessionTimeout()).hasSeconds(6);
 
     Harness.Run again = grow("--standby=delta=198.51.100.4", "--witness=eps=198.51.100.5");
     assertThat(again.exitCode()).isEqualTo(1);

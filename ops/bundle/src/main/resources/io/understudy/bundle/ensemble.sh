@@ -7,7 +7,7 @@ ZOO_CFG=/etc/understudy-zookeeper/zoo.cfg
 SERVING_MAX=60
 
 voters() { sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$ZOO_CFG"; }
-session_timeout() { sed -n 's/^minSessionTimeout=//p' "$1"; } # FILE
+session_timeout() { sed -n "s/^$1SessionTimeout=//p" "$2"; } # min|max FILE
 # serving: the hosts whose servers answered and serve. The doctor of a node asks all of them, that of the witness its own.
 serving() {
   { understudy cluster doctor -o json </dev/null 2>/dev/null || true; } | tr '\n' ' ' | { grep -o '{[^{}]*}' || true; } |
@@ -18,7 +18,11 @@ serving() {
 check_session_timeout() {
   local now next
   if $FORCE || [ ! -e "$ZOO_CFG" ] || [ ! -e "$BUNDLE/files$ZOO_CFG" ]; then return 0; fi
-  now=$(session_timeout "$ZOO_CFG") next=$(session_timeout "$BUNDLE/files$ZOO_CFG")
+  now=$(session_timeout min "$ZOO_CFG") next=$(session_timeout min "$BUNDLE/files$ZOO_CFG")
+  # The node of a single server has the maximum.
+  if [[ $now == "$next" && $(voters | wc -l) -eq 1 ]]; then
+    now=$(session_timeout max "$ZOO_CFG") next=$(session_timeout max "$BUNDLE/files$ZOO_CFG")
+  fi
   [ "$now" = "$next" ] ||
     fail "this bundle changes the session timeout from $now to $next ms, which all hosts must do together; while markets are closed, stop understudyd on all nodes (systemctl stop understudyd, which logs out), then run install.sh --force --restart-zookeeper on every host"
 }

@@ -107,9 +107,17 @@ public record ClusterDraft(
             tunnel:
               subnet: %s
 
-            hosts:
             """
                 .formatted(name, subnet));
+    if (standbys.isEmpty() && witnesses.isEmpty()) {
+      text.append(
+          """
+          timings:
+            session-timeout-alone: 20s    # keeps the login while ZooKeeper restarts, as when the cluster grows
+
+          """);
+    }
+    text.append("hosts:\n");
     int next = 1;
     text.append(line(primary, HostRole.PRIMARY, next++));
     for (PublicHost standby : standbys) {

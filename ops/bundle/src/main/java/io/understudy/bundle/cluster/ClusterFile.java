@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.ConfigException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -60,6 +61,11 @@ public record ClusterFile(
         .addAll(nodes())
         .addAll(hosts(host -> host.role() == HostRole.WITNESS))
         .build();
+  }
+
+  /** T of the nodes. */
+  public Duration sessionTimeout() {
+    return voters().size() == 1 ? timings.sessionTimeoutAlone() : timings.sessionTimeout();
   }
 
   /**

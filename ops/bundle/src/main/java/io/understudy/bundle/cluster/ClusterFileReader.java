@@ -1,5 +1,6 @@
 package io.understudy.bundle.cluster;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.settings.ConfigException;
@@ -126,24 +127,30 @@ final class ClusterFileReader {
 
   private static Timings timings(Section section) {
     Duration tick = section.optional("tick", TICK, Timings.DEFAULT.tick());
-    Duration sessionTimeout =
+    Duration usual = timeout(section, "session-timeout", Timings.DEFAULT.sessionTimeout(), tick);
+    Duration alone = timeout(section, "session-timeout-alone", usual, tick);
+    return new Timings(usual, tick, Comparators.max(usual, alone));
+  }
+
+  private static Duration timeout(Section section, String key, Duration standard, Duration tick) {
+    Duration timeout =
         section.optional(
-            "session-timeout",
+            key,
             Format.durationWithin(Timings.SESSION_TIMEOUT_MIN, Timings.SESSION_TIMEOUT_MAX),
-            Timings.DEFAULT.sessionTimeout());
-    if (section.sound("tick", "session-timeout")
-        && sessionTimeout.toMillis() % tick.toMillis() != 0) {
-      long ticks = sessionTimeout.toMillis() / tick.toMillis() + 1;
+            standard);
+    if (section.sound("tick", "session-timeout", key)
+        && timeout.toMillis() % tick.toMillis() != 0) {
+      long ticks = timeout.toMillis() / tick.toMillis() + 1;
       section.reject(
-          "session-timeout",
-          Format.printDuration(sessionTimeout)
+          key,
+          Format.printDuration(timeout)
               + " (expected: a whole number of ticks of "
               + Format.printDuration(tick)
               + ", such as "
               + Format.printDuration(tick.multipliedBy(ticks))
               + ")");
     }
-    return new Timings(sessionTimeout, tick);
+    return timeout;
   }
 
   private static Log log(Section section) {

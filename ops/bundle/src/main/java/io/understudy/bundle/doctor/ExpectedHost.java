@@ -204,7 +204,7 @@ record ExpectedHost(
             : ImmutableList.of();
     return new Coordination(
         servers,
-        Math.toIntExact(cluster.timings().sessionTimeout().toMillis()),
+        Math.toIntExact(cluster.sessionTimeout().toMillis()),
         Math.toIntExact(cluster.timings().tick().toMillis()));
   }
 

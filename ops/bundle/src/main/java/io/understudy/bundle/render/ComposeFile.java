@@ -259,7 +259,7 @@ final class ComposeFile {
 
   /** The daemon's limit, the undertaker's, and a margin. */
   private Duration stop() {
-    Duration timeout = cluster.timings().sessionTimeout();
+    Duration timeout = cluster.sessionTimeout();
     return NodeUnit.stop(timeout).plus(timeout).plus(STOP_MARGIN);
   }
 

@@ -135,8 +135,8 @@ final class NodeUnit {
     """
             .formatted(
                 NodeYaml.CONFIG,
-                Place.printed(stop(place.cluster().timings().sessionTimeout())),
-                Place.printed(watchdog(place.cluster().timings().sessionTimeout())))
+                Place.printed(stop(place.cluster().sessionTimeout())),
+                Place.printed(watchdog(place.cluster().sessionTimeout())))
         + afterwards(place);
   }
 

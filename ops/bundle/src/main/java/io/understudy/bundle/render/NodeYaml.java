@@ -99,7 +99,7 @@ final class NodeYaml {
                 STATE,
                 TunnelUnits.SOCKET_PATH,
                 YamlText.quoted(connect(place)),
-                Place.printed(place.cluster().timings().sessionTimeout()),
+                Place.printed(place.cluster().sessionTimeout()),
                 YamlText.quoted(own + ":" + ports.api()),
                 TLS);
     String http =

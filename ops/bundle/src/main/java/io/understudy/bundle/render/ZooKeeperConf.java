@@ -46,15 +46,16 @@ final class ZooKeeperConf {
         tickTime=%1$d
         initLimit=%2$d
         syncLimit=%3$d
-        # Every client is granted this session timeout in milliseconds, whatever it asks for.
+        # A client is granted a session timeout within these milliseconds, whatever it asks for.
         minSessionTimeout=%4$d
-        maxSessionTimeout=%4$d
+        maxSessionTimeout=%5$d
         """
             .formatted(
                 tick.toMillis(),
                 ticks(INIT_SPAN, tick),
                 ticks(syncSpan(session), tick),
-                session.toMillis())
+                session.toMillis(),
+                place.cluster().timings().sessionTimeoutAlone().toMillis())
         + """
 
         # No clientPort: it would accept connections without TLS.

@@ -74,6 +74,15 @@ class ZooKeeperConfTest {
   }
 
   @Test
+  void allServersGrantTheTimeoutThatTheFirstNodeHadAlone() {
+    Timings grown =
+        new Timings(Duration.ofSeconds(6), Duration.ofMillis(500), Duration.ofSeconds(20));
+    assertThat(config(grown))
+        .contains("\nsyncLimit=3\n", "\nminSessionTimeout=6000\n", "\nmaxSessionTimeout=20000\n");
+    assertThat(Clusters.with(grown).sessionTimeout()).isEqualTo(Duration.ofSeconds(6));
+  }
+
+  @Test
   void onlyTheTunnelAddressIsListenedTo() {
     assertThat(config(Timings.DEFAULT))
         .contains("\nsecureClientPortAddress=10.77.0.1\n", "\nquorumListenOnAllIPs=false\n")

@@ -5,6 +5,7 @@ import io.understudy.lab.cluster.Operator;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
+import io.understudy.lab.process.Pace;
 import io.understudy.lab.process.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +17,11 @@ import java.time.Duration;
 final class HostsGrowth {
   private static final Duration LIMIT = Duration.ofMinutes(4);
   private static final String FIRST_DAY = "the first day of a single machine";
+
+  /** The session timeout that {@code init --single} writes, and the longest that there is. */
+  private static final Duration ALONE = Duration.ofSeconds(20);
+
+  private static final Duration ALONE_MAX = Duration.ofSeconds(60);
 
   private HostsGrowth() {}
 
@@ -66,15 +72,15 @@ final class HostsGrowth {
       throw new LabException("The records of the single machine are lost: " + history);
     }
     int more = scene.logins() - logins;
-    if (more > 1) {
-      throw new LabException("The growth took " + more + " logins, expected at most one");
+    if (more > 0) {
+      throw new LabException("The growth took " + more + " logins, expected none");
     }
     var _ = operator.types(0, LIMIT, "failover", "--to", beta.id(), "--reason", "growth", "--yes");
     var _ = alpha.says("systemctl", "restart", "understudyd");
     Duration outage = cutPower(world, operator, program);
     scene.judge();
-    return "%d logins for the growth; a power cut of %s, orders passed after %s"
-        .formatted(more, beta.id(), Narrator.seconds(outage));
+    return "no login for the growth; a power cut of %s, orders passed after %s"
+        .formatted(beta.id(), Narrator.seconds(outage));
   }
 
   /** The program of the first day trades through the new node, and goes on when that is lost. */
@@ -98,16 +104,20 @@ final class HostsGrowth {
   }
 
   private static void begin(HostsWorld world, DebianHost alpha) {
-    var _ =
-        world.administrates(
-            "cluster", "init", "--single=" + alpha.id(), "--operator=" + HostsScene.OPERATOR);
+    Pace pace = HostsSetup.init(world, "--single=" + alpha.id());
+    String timings =
+        "session-timeout: %ds\n  session-timeout-alone: %ds"
+            .formatted(
+                pace.stretchToSeconds(HostsSetup.SESSION_TIMEOUT).toSeconds(),
+                Math.min(pace.stretchToSeconds(ALONE).toSeconds(), ALONE_MAX.toSeconds()));
     Path file = world.cluster().resolve("cluster.yaml");
     try {
       var _ =
           Files.writeString(
               file,
               HostsSetup.inserted(
-                  Files.readString(file),
+                  Files.readString(file)
+                      .replace("session-timeout-alone: " + ALONE.toSeconds() + "s", timings),
                   "\n\noperators:",
                   """
 

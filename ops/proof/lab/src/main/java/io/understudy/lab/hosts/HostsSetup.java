@@ -16,12 +16,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /** Stories of how a cluster comes to be, and how it goes. */
 final class HostsSetup {
   private static final Duration LOGIN_LIMIT = Duration.ofMinutes(4);
   private static final Duration UNITS_LIMIT = Duration.ofMinutes(5);
-  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
+  static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
 
   /** What the command line takes for a cluster file on a machine that keeps up. */
   private static final Duration VERB = Duration.ofSeconds(1);
@@ -182,16 +183,12 @@ final class HostsSetup {
    * engine, more operators, and the simulated broker in IBKR's place.
    */
   private static void initialise(HostsWorld world, Path file) {
-    long begun = System.nanoTime();
-    var _ =
-        world.administrates(
-            "cluster",
-            "init",
+    Pace pace =
+        init(
+            world,
             "--primary=alpha=198.51.100.1",
             "--standby=beta=198.51.100.2",
-            "--witness=gamma=198.51.100.3",
-            "--operator=" + HostsScene.OPERATOR);
-    Pace pace = Pace.of(VERB, Duration.ofNanos(System.nanoTime() - begun));
+            "--witness=gamma=198.51.100.3");
     try {
       String text = Files.readString(file);
       text = inserted(text, "\n\ngateways:", "\n  engine: {role: trading, address: 10.77.0.20}");
@@ -217,6 +214,14 @@ final class HostsSetup {
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot change " + file, e);
     }
+  }
+
+  /** Writes a first cluster file, and tells by that how slow this machine is. */
+  static Pace init(HostsWorld world, String... hosts) {
+    Stream<String> verb = Stream.of("cluster", "init", "--operator=" + HostsScene.OPERATOR);
+    long begun = System.nanoTime();
+    var _ = world.administrates(Stream.concat(verb, Stream.of(hosts)).toArray(String[]::new));
+    return Pace.of(VERB, Duration.ofNanos(System.nanoTime() - begun));
   }
 
   static String inserted(String text, String before, String addition) {
