@@ -11,7 +11,7 @@
   <name>Understudy: the agent inside IB Gateway</name>
 
   <properties>
-    <!-- IB Gateway brings its own Java. Older ones can load the agent, which then says what it lacks. -->
+    <!-- IB Gateway brings its own Java, and the agent works in each one from this version on. -->
     <maven.compiler.release>8</maven.compiler.release>
     <maven.compiler.testRelease>17</maven.compiler.testRelease>
   </properties>

@@ -2,11 +2,6 @@ package io.understudy.agent;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.ProtocolFamily;
-import java.net.SocketAddress;
-import java.net.StandardProtocolFamily;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +16,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class DaemonSocket implements Reports {
   private static final int LINE_MAX = 65_536;
 
+  /** More than the buffer of a child's output, which is then bypassed and keeps no password. */
+  private static final int READ_MAX = 65_536;
+
   /** Lines that wait for a daemon that does not read: then it is as good as gone. */
   private static final int WAITING_MAX = 1_000;
 
@@ -30,15 +28,15 @@ final class DaemonSocket implements Reports {
           PosixFilePermission.OWNER_WRITE,
           PosixFilePermission.OWNER_EXECUTE);
 
-  private final SocketChannel channel;
+  private final Wire wire;
   private final BlockingQueue<byte[]> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
 
-  private DaemonSocket(SocketChannel channel) {
-    this.channel = channel;
+  private DaemonSocket(Wire wire) {
+    this.wire = wire;
   }
 
   /**
-   * Connects.
+   * Connects, by way of a {@link Bridge} if its system property is set.
    *
    * @throws IOException with one sentence if this Java has no Unix sockets, others may enter the
    *     socket's directory, or nobody listens
@@ -48,27 +46,10 @@ final class DaemonSocket implements Reports {
     if (!OWNER.containsAll(Files.getPosixFilePermissions(directory))) {
       throw new IOException("others may enter " + directory + ", so its socket is not trusted");
     }
-    // Java 8 compiles this, and Java 16 brought it.
-    SocketChannel channel;
-    try {
-      ProtocolFamily unix = StandardProtocolFamily.valueOf("UNIX");
-      Object address =
-          Class.forName("java.net.UnixDomainSocketAddress")
-              .getMethod("of", Path.class)
-              .invoke(null, socket);
-      channel =
-          (SocketChannel)
-              SocketChannel.class.getMethod("open", ProtocolFamily.class).invoke(null, unix);
-      channel.connect((SocketAddress) address);
-    } catch (ReflectiveOperationException | IllegalArgumentException e) {
-      throw new IOException(
-          "Java "
-              + System.getProperty("java.version")
-              + " has no Unix domain sockets: run IB Gateway with Java 16 or later, for example the"
-              + " one that it was installed with",
-          e);
-    }
-    DaemonSocket connected = new DaemonSocket(channel);
+    String bridge = System.getProperty(Bridge.PROPERTY, "");
+    DaemonSocket connected =
+        new DaemonSocket(
+            bridge.isEmpty() ? UnixSocket.connect(socket) : Bridge.connect(bridge, socket));
     GatewayAgent.thread("understudy-agent-send", connected::write);
     return connected;
   }
@@ -82,21 +63,19 @@ final class DaemonSocket implements Reports {
 
   /** Hands each line to the taker, and returns when the connection has ended. */
   void read(Taker taker) {
-    ByteBuffer buffer = ByteBuffer.allocate(4_096);
+    byte[] bytes = new byte[READ_MAX];
     Line line = new Line();
     try {
-      while (channel.read(buffer) >= 0) {
-        buffer.flip();
-        while (buffer.hasRemaining()) {
-          byte next = buffer.get();
+      for (int count = wire.read(bytes); count >= 0; count = wire.read(bytes)) {
+        for (int i = 0; i < count; i++) {
+          byte next = bytes[i];
           if (next != '\n') {
             line.write(next);
           } else {
             taker.take(Words.of(line.take()));
           }
         }
-        Arrays.fill(buffer.array(), (byte) 0);
-        buffer.clear();
+        Arrays.fill(bytes, 0, count, (byte) 0);
         if (line.size() > LINE_MAX) {
           return;
         }
@@ -117,7 +96,7 @@ final class DaemonSocket implements Reports {
   private static final class Line extends ByteArrayOutputStream {
     Line() {
       // A longer line would leave parts of it in outgrown arrays.
-      super(LINE_MAX + 4_096);
+      super(LINE_MAX + READ_MAX);
     }
 
     byte[] take() {
@@ -130,11 +109,9 @@ final class DaemonSocket implements Reports {
 
   private void write() {
     try {
-      while (channel.isOpen()) {
-        ByteBuffer line = ByteBuffer.wrap(waiting.take());
-        while (line.hasRemaining()) {
-          channel.write(line);
-        }
+      while (true) {
+        byte[] line = waiting.take();
+        wire.write(line, line.length);
       }
     } catch (IOException | InterruptedException e) {
       close();
@@ -143,7 +120,7 @@ final class DaemonSocket implements Reports {
 
   private void close() {
     try {
-      channel.close();
+      wire.close();
     } catch (IOException e) {
       // It is gone either way.
     }

@@ -12,8 +12,9 @@
  * <h2>Connection</h2>
  *
  * <p>The daemon listens on a Unix socket in a directory that only its own user may enter, and the
- * agent connects once, at the start. Java has such sockets from version 16 on; with an older one
- * the agent says so and ends the program. When the connection ends, the agent closes the program.
+ * agent connects once, at the start. Java has such sockets from version 16 on; in an older one the
+ * agent connects through a {@link io.understudy.agent.Bridge}. When the connection ends, the agent
+ * closes the program.
  *
  * <h2>Lines</h2>
  *

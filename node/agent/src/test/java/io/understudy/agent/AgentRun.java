@@ -1,5 +1,6 @@
 package io.understudy.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,6 +12,8 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -28,11 +31,14 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /** The agent in a program of the test's, with the test as its daemon. */
 final class AgentRun implements AutoCloseable {
   private static final Path XVFB = Path.of("/usr/bin/Xvfb");
   private static final long PATIENCE_SECONDS = 30;
+
+  private static boolean compiled;
 
   private final Process display;
   private final ServerSocketChannel server;
@@ -42,6 +48,7 @@ final class AgentRun implements AutoCloseable {
   private final long epoch;
   private final Process program;
   private final SocketChannel agent;
+  private final Thread reading;
   private volatile long leaseMillis;
   private int requests;
 
@@ -74,8 +81,24 @@ final class AgentRun implements AutoCloseable {
     server.bind(UnixDomainSocketAddress.of(socket));
     program = start(directory, java, scenario, socket, number, options);
     collect(program.getInputStream(), output::add);
-    agent = server.accept();
-    collect(Channels.newInputStream(agent), this::take);
+    agent = accept();
+    reading = collect(Channels.newInputStream(agent), this::take);
+  }
+
+  private SocketChannel accept() throws IOException {
+    server.configureBlocking(false);
+    try (Selector selector = Selector.open()) {
+      server.register(selector, SelectionKey.OP_ACCEPT);
+      selector.select(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+    }
+    SocketChannel accepted = server.accept();
+    if (accepted == null) {
+      program.destroyForcibly();
+      display.destroy();
+      server.close();
+      return fail("The agent did not connect; the program said " + output);
+    }
+    return accepted;
   }
 
   static Process start(
@@ -88,12 +111,37 @@ final class AgentRun implements AutoCloseable {
             "-XX:TieredStopAtLevel=1",
             "-javaagent:" + jar(directory) + "=" + socket,
             "-cp",
-            location(PlayedProgram.class).toString(),
+            played().toString(),
             "io.understudy.agent.PlayedProgram",
             scenario);
     builder.command().addAll(1, List.of(options));
     builder.environment().put("DISPLAY", ":" + display);
     return builder.redirectErrorStream(true).start();
+  }
+
+  /** The program's classes for Java 8; the build compiles the tests for a newer one. */
+  private static synchronized Path played() {
+    Path classes = location(PlayedProgram.class).resolveSibling("played-classes");
+    if (!compiled) {
+      String sources = "src/test/java/io/understudy/agent/";
+      int status =
+          ToolProvider.getSystemJavaCompiler()
+              .run(
+                  null,
+                  null,
+                  null,
+                  "--release",
+                  "8",
+                  "-Xlint:-options",
+                  "-proc:none",
+                  "-d",
+                  classes.toString(),
+                  sources + "PlayedProgram.java",
+                  sources + "KnownWindows.java");
+      assertThat(status).as("the played program compiles for Java 8").isZero();
+      compiled = true;
+    }
+    return classes;
   }
 
   static Path location(Class<?> type) {
@@ -124,7 +172,7 @@ final class AgentRun implements AutoCloseable {
     return new InputStreamReader(stream, StandardCharsets.UTF_8);
   }
 
-  private static void collect(InputStream stream, java.util.function.Consumer<String> taker) {
+  private static Thread collect(InputStream stream, java.util.function.Consumer<String> taker) {
     Thread thread =
         new Thread(() -> {
           try (BufferedReader lines = new BufferedReader(reader(stream))) {
@@ -137,6 +185,7 @@ final class AgentRun implements AutoCloseable {
         });
     thread.setDaemon(true);
     thread.start();
+    return thread;
   }
 
   private void take(String line) {
@@ -230,6 +279,21 @@ final class AgentRun implements AutoCloseable {
 
   long pid() {
     return program.pid();
+  }
+
+  /** The processes that the agent has started. */
+  List<ProcessHandle> children() {
+    return program.children().toList();
+  }
+
+  /** The program dies without a word. */
+  void kill() {
+    program.toHandle().destroyForcibly();
+  }
+
+  void awaitEndOfConnection() throws InterruptedException {
+    reading.join(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+    assertThat(reading.isAlive()).as("the connection is still open").isFalse();
   }
 
   int awaitExit() throws InterruptedException {

@@ -3,6 +3,7 @@ package io.understudy.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
@@ -24,11 +27,45 @@ class GatewayAgentTest {
 
   @TempDir Path directory;
 
+  /** A Java for the program, with the options that the daemon would give it. */
+  record Java(Path program, List<String> options) {
+    static Java plain(Path program) {
+      return new Java(program, List.of());
+    }
+
+    static Java bridged(Path program) {
+      return new Java(program, List.of("-D" + Bridge.PROPERTY + "=" + OWN_JAVA));
+    }
+  }
+
   /** The one that IB Gateway brings is 17. */
-  static Stream<Path> javas() {
-    return Stream.of(OWN_JAVA, Path.of("/usr/lib/jvm/java-17-openjdk-amd64/bin/java"))
-        .filter(Files::isExecutable)
-        .distinct();
+  static Stream<Java> javas() {
+    return Stream.concat(
+        Stream.of(OWN_JAVA, Path.of("/usr/lib/jvm/java-17-openjdk-amd64/bin/java"))
+            .filter(Files::isExecutable)
+            .distinct()
+            .map(Java::plain),
+        bridged());
+  }
+
+  static Stream<Java> bridged() {
+    return Stream.concat(Stream.of(Java.bridged(OWN_JAVA)), old());
+  }
+
+  static Stream<Java> ownAndOld() {
+    return Stream.concat(Stream.of(Java.plain(OWN_JAVA)), old());
+  }
+
+  /** Javas from 8 to 15, if {@code -Dold.javas=PATH,PATH} names their programs. */
+  private static Stream<Java> old() {
+    return Stream.of(System.getProperty("old.javas", "").split(",", -1))
+        .filter(path -> !path.isEmpty())
+        .map(path -> Java.bridged(Path.of(path)));
+  }
+
+  private AgentRun run(Java java, String scenario, long epoch) throws Exception {
+    return new AgentRun(
+        directory, java.program(), scenario, epoch, java.options().toArray(String[]::new));
   }
 
   private AgentRun run(String scenario, long epoch) throws Exception {
@@ -44,8 +81,8 @@ class GatewayAgentTest {
 
   @ParameterizedTest
   @MethodSource("javas")
-  void logsInWithACodeAndClosesTheProgramCleanly(Path java) throws Exception {
-    try (AgentRun run = new AgentRun(directory, java, "login", 7)) {
+  void logsInWithACodeAndClosesTheProgramCleanly(Java java) throws Exception {
+    try (AgentRun run = run(java, "login", 7)) {
       logIn(run);
       assertThat(run.awaitWindow("device-list").get(5))
           .isEqualTo("IB Key\\nMobile Authenticator app");
@@ -74,9 +111,10 @@ class GatewayAgentTest {
     }
   }
 
-  @Test
-  void closesTheProgramWhenTheDaemonDies() throws Exception {
-    try (AgentRun run = run("login", 7)) {
+  @ParameterizedTest
+  @MethodSource("ownAndOld")
+  void closesTheProgramWhenTheDaemonDies(Java java) throws Exception {
+    try (AgentRun run = run(java, "login", 7)) {
       logIn(run);
       run.awaitWindow("device-list");
       run.disconnect();
@@ -89,9 +127,10 @@ class GatewayAgentTest {
     }
   }
 
-  @Test
-  void closesTheProgramWhenTheLeaseRunsOut() throws Exception {
-    try (AgentRun run = run("login", 7)) {
+  @ParameterizedTest
+  @MethodSource("ownAndOld")
+  void closesTheProgramWhenTheLeaseRunsOut(Java java) throws Exception {
+    try (AgentRun run = run(java, "login", 7)) {
       logIn(run);
       run.stopRenewing();
       assertThat(run.await("closing", fields -> fields.get(0).equals("closing")).get(1))
@@ -136,9 +175,10 @@ class GatewayAgentTest {
     }
   }
 
-  @Test
-  void picturesHideWhatStandsInFields() throws Exception {
-    try (AgentRun run = run("login", 7)) {
+  @ParameterizedTest
+  @MethodSource("ownAndOld")
+  void picturesHideWhatStandsInFields(Java java) throws Exception {
+    try (AgentRun run = run(java, "login", 7)) {
       run.awaitWindow("login-form");
       assertThat(run.ask("fill", 7, "live", "someone", "password")).containsExactly("done", "");
       byte[] one = Base64.getDecoder().decode(run.ask("picture").get(1));
@@ -149,9 +189,10 @@ class GatewayAgentTest {
     }
   }
 
-  @Test
-  void knowsEachWindowOfTheTable() throws Exception {
-    try (AgentRun run = run("rows", 0)) {
+  @ParameterizedTest
+  @MethodSource("ownAndOld")
+  void knowsEachWindowOfTheTable(Java java) throws Exception {
+    try (AgentRun run = run(java, "rows", 0)) {
       Map<String, String> kinds = new HashMap<>();
       Map<String, String> pressed = new HashMap<>();
       Map<String, String> titles = new HashMap<>();
@@ -160,7 +201,7 @@ class GatewayAgentTest {
         titles.put(window.get(1), window.get(3) + "|" + window.get(4));
         kinds.put(window.get(3) + "|" + window.get(4), window.get(2));
       }
-      long answered = KnownWindows.ALL.stream().filter(row -> !row.answer().isEmpty()).count();
+      long answered = KnownWindows.ALL.stream().filter(row -> !row.answer.isEmpty()).count();
       while (run.seen().stream().filter(fields -> fields.get(0).equals("pressed")).count()
           < answered) {
         Thread.onSpinWait();
@@ -171,11 +212,74 @@ class GatewayAgentTest {
         }
       }
       for (KnownWindows row : KnownWindows.ALL) {
-        String name = Plain.line(row.title()) + "|" + Plain.line(row.text());
-        assertThat(kinds).as(name).containsEntry(name, row.kind());
-        assertThat(pressed.getOrDefault(name, "")).as(name).isEqualTo(row.answer());
+        String name = Plain.line(row.title) + "|" + Plain.line(row.text);
+        assertThat(kinds).as(name).containsEntry(name, row.kind);
+        assertThat(pressed.getOrDefault(name, "")).as(name).isEqualTo(row.answer);
       }
     }
+  }
+
+  @Test
+  void allClassesAreForJava8() throws Exception {
+    try (JarFile jar = new JarFile(AgentRun.jar(directory).toFile())) {
+      List<JarEntry> classes = jar.stream().filter(it -> it.getName().endsWith(".class")).toList();
+      assertThat(classes).isNotEmpty();
+      for (JarEntry entry : classes) {
+        ByteBuffer head = ByteBuffer.wrap(jar.getInputStream(entry).readNBytes(8));
+        assertThat(head.getShort(6)).as(entry.getName()).isEqualTo((short) 52);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("bridged")
+  void theEndOfTheDaemonPassesTheBridge(Java java) throws Exception {
+    // Without a session, so that no lease can run out and close it instead.
+    try (AgentRun run = run(java, "login", 0)) {
+      run.awaitWindow("login-form");
+      run.disconnect();
+      assertThat(run.awaitExit()).isZero();
+      assertThat(directory.resolve("closing")).content().startsWith(run.pid() + " ");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("bridged")
+  void theEndOfTheBridgeClosesTheProgram(Java java) throws Exception {
+    try (AgentRun run = run(java, "login", 0)) {
+      run.awaitWindow("login-form");
+      assertThat(run.children()).hasSize(1).allMatch(ProcessHandle::destroyForcibly);
+      assertThat(run.awaitExit()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("bridged")
+  void theBridgeEndsWithAProgramThatIsKilled(Java java) throws Exception {
+    try (AgentRun run = run(java, "login", 0)) {
+      run.stopRenewing();
+      run.await("its greeting", fields -> fields.get(0).equals("hello"));
+      run.kill();
+      run.awaitEndOfConnection();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("bridged")
+  void theProgramDoesNotBeginIfTheBridgeFindsNoDaemon(Java java) throws Exception {
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+    Path socket = directory.resolve("agent.socket");
+    Process program =
+        AgentRun.start(
+            directory,
+            java.program(),
+            "login",
+            socket,
+            "none",
+            java.options().toArray(String[]::new));
+    assertThat(new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .endsWith("did not connect to " + socket + "\n");
+    assertThat(program.waitFor()).isEqualTo(70);
   }
 
   @Test

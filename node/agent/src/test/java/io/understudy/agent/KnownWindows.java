@@ -4,6 +4,7 @@ import static io.understudy.agent.PlayedProgram.dialog;
 import static io.understudy.agent.PlayedProgram.pressed;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import javax.swing.JButton;
 import javax.swing.JComponent;
@@ -15,11 +16,11 @@ import javax.swing.JTextPane;
  * One window for each row of the table: its title, a text, its buttons, the kind that it must be
  * taken for, and the button that the agent presses by itself, if any.
  */
-record KnownWindows(String title, String text, List<String> buttons, String kind, String answer) {
+final class KnownWindows {
   private static final String NOTHING = "";
 
   static final List<KnownWindows> ALL =
-      List.of(
+      Arrays.asList(
           row("Gateway", "Are you sure you want to exit?", "exit-question", "No", "Yes", "No"),
           row("Restart", "Would you like to restart now?", "restart-question", "No", "Yes", "No"),
           row("Shutdown progress", "Saving", "shutdown-progress", NOTHING),
@@ -145,9 +146,24 @@ record KnownWindows(String title, String text, List<String> buttons, String kind
           row("Second Factor Authentication", "Open the app", "push-page", NOTHING, "Cancel"),
           row("Something else", "?", "unknown", NOTHING, "OK", "Yes", "Close"));
 
+  final String title;
+  final String text;
+  final List<String> buttons;
+  final String kind;
+  final String answer;
+
+  private KnownWindows(
+      String title, String text, List<String> buttons, String kind, String answer) {
+    this.title = title;
+    this.text = text;
+    this.buttons = buttons;
+    this.kind = kind;
+    this.answer = answer;
+  }
+
   private static KnownWindows row(
       String title, String text, String kind, String answer, String... buttons) {
-    return new KnownWindows(title, text, List.of(buttons), kind, answer);
+    return new KnownWindows(title, text, Arrays.asList(buttons), kind, answer);
   }
 
   /** All of them at once. */
@@ -171,7 +187,7 @@ record KnownWindows(String title, String text, List<String> buttons, String kind
       if (row.kind.equals("push-page")) {
         components.remove(components.size() - 1);
       }
-      dialog(row.title, components.toArray(JComponent[]::new));
+      dialog(row.title, components.toArray(new JComponent[0]));
     }
   }
 }

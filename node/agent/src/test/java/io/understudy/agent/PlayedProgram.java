@@ -22,23 +22,29 @@ import javax.swing.JTextField;
 import javax.swing.JToggleButton;
 import javax.swing.SwingUtilities;
 
-/** Windows for the agent to find, in a JVM of their own. Says on its output what was done to it. */
+/**
+ * Windows for the agent to find, in a JVM of their own. Says on its output what was done to it.
+ * Written in Java 8, like {@link KnownWindows}, because it runs in each Java that the agent
+ * supports.
+ */
 public final class PlayedProgram {
   private PlayedProgram() {}
 
   public static void main(String[] arguments) {
     SwingUtilities.invokeLater(() -> {
-      switch (arguments[0]) {
-        case "login" -> loginForm();
-        case "rows" -> KnownWindows.show();
-        case "unknown" ->
-            dialog(
-                "Something new",
-                new JLabel("Delete all orders of U1234567?"),
-                new JTextField("typed by someone"),
-                locked("typed and locked"),
-                pressed("OK", window -> {}));
-        default -> throw new IllegalArgumentException(arguments[0]);
+      if (arguments[0].equals("login")) {
+        loginForm();
+      } else if (arguments[0].equals("rows")) {
+        KnownWindows.show();
+      } else if (arguments[0].equals("unknown")) {
+        dialog(
+            "Something new",
+            new JLabel("Delete all orders of U1234567?"),
+            new JTextField("typed by someone"),
+            locked("typed and locked"),
+            pressed("OK", window -> {}));
+      } else {
+        throw new IllegalArgumentException(arguments[0]);
       }
     });
   }
