@@ -210,7 +210,7 @@ gateways:
     # With driver ib-gateway, in place of client-portal. start-timeout is 90s and logout-timeout 10s by default.
     # ib-gateway:
     #   program: /opt/ibgateway       # required; where IBKR's offline installer has put it
-    #   java: /usr/lib/jvm/java-17-openjdk-amd64/bin/java  # default: the one that was installed with it; 16 or later
+    #   java: /usr/lib/jvm/java-17-openjdk-amd64/bin/java  # default: the one that was installed with it; 8 or later
     #   java-options: [-Xmx768m]
     #   listen-port: 4001             # default: 4001 with mode live, 4002 with paper
     #   account: U1234567             # must be among those of the login; default: any of the right mode

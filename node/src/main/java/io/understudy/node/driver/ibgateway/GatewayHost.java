@@ -33,24 +33,6 @@ final class GatewayHost {
 
   private static final String MAIN_CLASS = "ibgateway.GWClient";
 
-  /** What the program needs of Java since version 17, as its own launcher gives it. */
-  private static final ImmutableList<String> MODULES =
-      ImmutableList.of(
-          "--add-opens=java.base/java.util=ALL-UNNAMED",
-          "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
-          "--add-exports=java.base/sun.util=ALL-UNNAMED",
-          "--add-exports=java.desktop/com.sun.java.swing.plaf.motif=ALL-UNNAMED",
-          "--add-opens=java.desktop/java.awt=ALL-UNNAMED",
-          "--add-opens=java.desktop/java.awt.dnd=ALL-UNNAMED",
-          "--add-opens=java.desktop/javax.swing=ALL-UNNAMED",
-          "--add-opens=java.desktop/javax.swing.event=ALL-UNNAMED",
-          "--add-opens=java.desktop/javax.swing.plaf.basic=ALL-UNNAMED",
-          "--add-opens=java.desktop/javax.swing.table=ALL-UNNAMED",
-          "--add-opens=java.desktop/sun.awt=ALL-UNNAMED",
-          "--add-exports=java.desktop/sun.awt.X11=ALL-UNNAMED",
-          "--add-exports=java.desktop/sun.swing=ALL-UNNAMED",
-          "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
-
   /** A program that was started, whether it still lives or not. */
   record Running(ChildProgram process, Display display, AgentLink agent) {
     boolean isAlive() {
@@ -123,11 +105,12 @@ final class GatewayHost {
             ? settings.program().agent().get()
             : AgentJar.installed();
     folder.prepare();
+    GatewayJava java = GatewayJava.ask(installed.java(), folder.settings(), work::isCut);
     demandUncut(work);
     AgentLink agent = AgentLink.listen(settings.gateway(), folder.socket(), right);
     Running started;
     try {
-      started = launch(command(installed, jar, options), agent);
+      started = launch(command(installed, java, jar, options), agent);
     } catch (DriverException e) {
       agent.close();
       throw e;
@@ -144,10 +127,11 @@ final class GatewayHost {
       throw e;
     }
     LOG.info(
-        "Started IB Gateway gateway={} pid={} version={}",
+        "Started IB Gateway gateway={} pid={} version={} java={}",
         settings.gateway(),
         started.process().pid(),
-        installed.directory().getFileName());
+        installed.directory().getFileName(),
+        java.version());
     return started;
   }
 
@@ -183,22 +167,20 @@ final class GatewayHost {
   }
 
   private ImmutableList<String> command(
-      InstalledGateway installed, Path agent, ImmutableList<String> options) {
+      InstalledGateway installed, GatewayJava java, Path agent, ImmutableList<String> options) {
     return ImmutableList.<String>builder()
-        .add(installed.java().toString())
-        .addAll(MODULES)
+        .add(java.program().toString())
+        .addAll(java.options())
         .addAll(installed.options())
         .addAll(settings.program().javaOptions())
-        // Its memory holds the password.
-        .add("-XX:-HeapDumpOnOutOfMemoryError", "-XX:-CreateCoredumpOnCrash")
+        .addAll(java.withoutDumps())
         .add("-javaagent:" + agent + "=" + folder.socket())
         .add(OwnProcesses.marker(folder.base()))
         .add("-DjtsConfigDir=" + folder.settings())
         // Preferences of Java, in a home that a service's user may not have.
         .add("-Duser.home=" + folder.settings())
         .add("-Djava.net.preferIPv4Stack=true")
-        // The bridge for screen readers was reported to stop logins for ever.
-        .add("-Djavax.accessibility.assistive_technologies=")
+        .add(java.withoutScreenReaders())
         .add(
             "-Dtwslaunch.autoupdate.serviceImpl="
                 + "com.ib.tws.twslaunch.install4j.Install4jAutoUpdateService")
