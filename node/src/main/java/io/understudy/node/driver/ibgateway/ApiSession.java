@@ -34,10 +34,12 @@ final class ApiSession {
   record Look(boolean answers, boolean connected, String sentence) {}
 
   private final IbGatewaySettings settings;
+  private final TwsClient.Connector connector;
   private @Nullable TwsClient client;
 
-  ApiSession(IbGatewaySettings settings) {
+  ApiSession(IbGatewaySettings settings, TwsClient.Connector connector) {
     this.settings = settings;
+    this.connector = connector;
   }
 
   /**
@@ -115,7 +117,7 @@ final class ApiSession {
       }
     }
     int id = ThreadLocalRandom.current().nextInt(CLIENT_ID_MIN, CLIENT_ID_MAX);
-    TwsClient fresh = TwsClient.connect(settings.port(), id, limit);
+    TwsClient fresh = connector.connect(settings.port(), id, limit);
     synchronized (this) {
       if (client == null) {
         client = fresh;

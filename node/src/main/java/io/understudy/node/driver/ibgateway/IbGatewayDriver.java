@@ -18,6 +18,7 @@ import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.AccountValue;
 import io.understudy.node.driver.twsapi.OpenOrder;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.driver.twsapi.TextClient;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.program.Lasting;
@@ -114,7 +115,7 @@ public final class IbGatewayDriver implements GatewayDriver {
     this.folder = new GatewayFolder(settings.stateDirectory(), settings.gateway());
     this.host = new GatewayHost(settings, folder, this::right);
     this.diagnosis = new Diagnosis(folder.diagnosis());
-    this.api = new ApiSession(settings);
+    this.api = new ApiSession(settings, TextClient::connect);
     this.nodes = new NodeAddresses(settings.nodeAddresses());
     this.rivals = new Rivals(settings.retakes(), nodes);
     this.orders = orders;

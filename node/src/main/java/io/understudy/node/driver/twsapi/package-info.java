@@ -1,8 +1,9 @@
 /**
  * A small client of the TWS API, the socket interface of IB Gateway, for its driver.
  *
- * <p>{@link io.understudy.node.driver.twsapi.TwsClient} is the entry. It asks for what a driver
- * must know (accounts, time, positions, open orders, account summary) and places no orders. {@link
+ * <p>{@link io.understudy.node.driver.twsapi.TwsClient} is the interface, and {@link
+ * io.understudy.node.driver.twsapi.TextClient} implements it. It asks for what a driver must know
+ * (accounts, time, positions, open orders, account summary) and places no orders. {@link
  * io.understudy.node.driver.twsapi.OrderWatch} counts the orders of trading programs.
  *
  * <h2>The protocol</h2>

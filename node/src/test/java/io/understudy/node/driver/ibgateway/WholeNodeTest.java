@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.driver.twsapi.TextClient;
 import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.DriverException;
@@ -79,7 +80,7 @@ class WholeNodeTest {
   }
 
   private static boolean sees(int relay) {
-    try (TwsClient client = TwsClient.connect(relay, 5, Duration.ofSeconds(5))) {
+    try (TwsClient client = TextClient.connect(relay, 5, Duration.ofSeconds(5))) {
       return client
           .positions()
           .contains(new Position(PlayedDesktop.ACCOUNT, "265598", "STK", new BigDecimal(100)));

@@ -31,7 +31,7 @@ final class BrokenGatewayTest {
 
   /** Everything that a driver asks. */
   static void askAll(int port, Duration limit) throws DriverException {
-    try (TwsClient client = TwsClient.connect(port, 7, limit)) {
+    try (TwsClient client = TextClient.connect(port, 7, limit)) {
       client.checkReady("DU1234567");
       var _ = client.positions();
       var _ = client.openOrders();
@@ -193,7 +193,7 @@ final class BrokenGatewayTest {
           }
         };
     try (PlayedTws gateway = new PlayedTws(play)) {
-      TwsClient client = TwsClient.connect(gateway.port(), 7, LONG);
+      TwsClient client = TextClient.connect(gateway.port(), 7, LONG);
       CompletableFuture<Object> positions = new CompletableFuture<>();
       var _ =
           Thread.ofVirtual()
@@ -225,7 +225,7 @@ final class BrokenGatewayTest {
           }
         };
     try (PlayedTws gateway = new PlayedTws(withoutTime);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LONG)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LONG)) {
       Thread.currentThread().interrupt();
       assertThatThrownBy(client::positions).isInstanceOf(DriverException.class);
       assertThat(Thread.interrupted()).isTrue();

@@ -27,7 +27,7 @@ final class TwsClientTest {
   @Test
   void readsPositionsAndSummaryOfARecordedSession() throws Exception {
     try (PlayedTws gateway = new PlayedTws(POSITIONS.and("9|1|5|"))) {
-      try (TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+      try (TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
         client.checkReady(ACCOUNT);
         assertThat(client.accounts()).containsExactly(ACCOUNT);
         assertThat(client.nextOrderId()).hasValue(5);
@@ -64,7 +64,7 @@ final class TwsClientTest {
                 .orElseThrow()
                 .replace("|0|9000|", "|3|9001|"));
     try (PlayedTws gateway = new PlayedTws(withSecond);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThat(client.openOrders())
           .extracting(order -> order.key().permanentId(), OpenOrder::status)
           .containsExactly(
@@ -79,7 +79,7 @@ final class TwsClientTest {
   @Test
   void anOrderThatIsFilledMeanwhileIsNotOpen() throws Exception {
     try (PlayedTws gateway = new PlayedTws(Recording.load("tws-165-orders").and("15|1|DU1|"));
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThat(client.openOrders()).isEmpty();
     }
   }
@@ -89,7 +89,7 @@ final class TwsClientTest {
     Recording closed =
         ORDERS.and("61|3|DU1234567|3691937|AMZN|STK||0.0|||NASDAQ|USD|AMZN|NMS|0|0.0|");
     try (PlayedTws gateway = new PlayedTws(closed);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThat(client.positions()).isEmpty();
     }
   }
@@ -104,7 +104,7 @@ final class TwsClientTest {
           out.write(ORDERS.answer(request));
         };
     try (PlayedTws gateway = new PlayedTws(play);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       client.checkReady(ACCOUNT);
       assertThat(client.openOrders()).hasSize(1);
     }
@@ -122,7 +122,7 @@ final class TwsClientTest {
           out.write(ORDERS.answer(request));
         };
     try (PlayedTws gateway = new PlayedTws(play);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThat(client.openOrders()).hasSize(1);
     }
   }
@@ -136,7 +136,7 @@ final class TwsClientTest {
           }
         };
     try (PlayedTws gateway = new PlayedTws(play);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThat(client.positions()).hasSize(1);
       assertThat(client.openOrders()).hasSize(1);
     }
@@ -145,7 +145,7 @@ final class TwsClientTest {
   @Test
   void isNotReadyWithoutTheExpectedAccount() throws Exception {
     try (PlayedTws gateway = new PlayedTws(ORDERS);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThatThrownBy(() -> client.checkReady("DU7654321"))
           .isInstanceOf(DriverException.class)
           .hasMessage(
@@ -163,7 +163,7 @@ final class TwsClientTest {
           }
         };
     try (PlayedTws gateway = new PlayedTws(play);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, Duration.ofSeconds(3))) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, Duration.ofSeconds(3))) {
       assertThatThrownBy(() -> client.checkReady(ACCOUNT))
           .isInstanceOf(DriverException.class)
           .hasMessageContaining("did not tell the time within 3 s");
@@ -174,7 +174,7 @@ final class TwsClientTest {
   @Test
   void asksForTheTimeAtMostOnceASecond() throws Exception {
     try (PlayedTws gateway = new PlayedTws(ORDERS);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       long before = System.nanoTime();
       for (int i = 0; i < 2; i++) {
         client.checkReady(ACCOUNT);
@@ -196,7 +196,7 @@ final class TwsClientTest {
           }
         };
     try (PlayedTws gateway = new PlayedTws(play);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThat(client.currentTime()).isEqualTo(Instant.parse("2025-07-15T19:05:07Z"));
     }
   }
@@ -214,7 +214,7 @@ final class TwsClientTest {
           }
         };
     try (PlayedTws gateway = new PlayedTws(play)) {
-      assertThatThrownBy(() -> TwsClient.connect(gateway.port(), 7, LIMIT))
+      assertThatThrownBy(() -> TextClient.connect(gateway.port(), 7, LIMIT))
           .hasMessage(
               "IB Gateway's API already has a client with the id 7: connect with another one");
       gateway.checkNothingLeft();
@@ -229,7 +229,7 @@ final class TwsClientTest {
             out.write(
                 request.startsWith("16|") ? Recording.frame(refusal) : ORDERS.answer(request));
     try (PlayedTws gateway = new PlayedTws(play);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThatThrownBy(client::openOrders)
           .hasMessage(
               "IB Gateway's API is read-only and does not tell the open orders: set"
@@ -248,7 +248,7 @@ final class TwsClientTest {
           out.write(ORDERS.answer(request));
         };
     try (PlayedTws gateway = new PlayedTws(play);
-        TwsClient client = TwsClient.connect(gateway.port(), 7, LIMIT)) {
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
       assertThat(client.isBrokerConnected()).isTrue();
       var _ = client.currentTime();
       assertThat(client.isBrokerConnected()).isFalse();
@@ -267,7 +267,7 @@ final class TwsClientTest {
     try (PlayedTws gateway =
         new PlayedTws(
             (request, out) -> out.write(Recording.frame(version + "|20260102 10:00:00 GMT|")))) {
-      assertThatThrownBy(() -> TwsClient.connect(gateway.port(), 7, LIMIT))
+      assertThatThrownBy(() -> TextClient.connect(gateway.port(), 7, LIMIT))
           .isInstanceOfSatisfying(
               DriverException.class,
               e -> assertThat(e.kind()).isEqualTo(DriverException.Kind.PERMANENT))

@@ -1,0 +1,284 @@
+package io.understudy.node.driver.twsapi;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Position;
+import io.understudy.node.spi.DriverException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The client for the text form of the protocol, server versions 100 to 187. */
+public final class TextClient implements TwsClient {
+  private static final int NOTICES_MAX = 100;
+  private static final int ENTRIES_MAX = 50_000;
+
+  private final Connection connection;
+  private final GatewayTime time;
+  private final Duration limit;
+  private final AtomicLong requests = new AtomicLong();
+
+  /** Positions and orders come without the number of their request: one list at a time. */
+  private final Semaphore turn = new Semaphore(1, true);
+
+  private final BlockingQueue<Notice> notices = new ArrayBlockingQueue<>(NOTICES_MAX);
+  private volatile ImmutableSet<String> accounts = ImmutableSet.of();
+  private volatile OptionalLong nextOrderId = OptionalLong.empty();
+  private volatile boolean brokerConnected = true;
+  private volatile boolean positionsAsked;
+
+  private TextClient(int port, Duration limit) throws DriverException {
+    this.limit = limit;
+    this.connection = Connection.open(port, limit, this::note);
+    this.time = new GatewayTime(connection);
+  }
+
+  /** A {@link TwsClient.Connector}. */
+  public static TwsClient connect(int port, int clientId, Duration limit) throws DriverException {
+    TextClient client = new TextClient(port, limit);
+    try {
+      client.start(clientId);
+      return client;
+    } catch (DriverException | RuntimeException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private void start(int clientId) throws DriverException {
+    var _ =
+        connection.ask(
+            "its version",
+            Request.hello(),
+            answer -> Optional.of(answer).filter(Answer.Greeting.class::isInstance));
+    // Whether a read-only gateway tells the next order id was not verified: it is not waited for.
+    var _ =
+        connection.ask(
+            "the accounts",
+            Request.start(clientId),
+            answer -> {
+              if (answer instanceof Answer.Told(Notice notice)
+                  && notice.kind() == Notice.Kind.DUPLICATE_CLIENT_ID) {
+                throw DriverException.transientError(
+                    "IB Gateway's API already has a client with the id "
+                        + clientId
+                        + ": connect with another one");
+              }
+              return Optional.of(answer).filter(Answer.Accounts.class::isInstance);
+            });
+  }
+
+  @Override
+  public void checkReady(String account) throws DriverException {
+    if (!accounts.contains(account)) {
+      throw DriverException.permanentError(
+          "IB Gateway is logged in, but the configured account is not among its "
+              + accounts.size()
+              + " accounts: correct the account or the user");
+    }
+    var _ = currentTime();
+  }
+
+  @Override
+  public ImmutableSet<String> accounts() {
+    return accounts;
+  }
+
+  @Override
+  public OptionalLong nextOrderId() {
+    return nextOrderId;
+  }
+
+  @Override
+  public Instant currentTime() throws DriverException {
+    return time.recent();
+  }
+
+  @Override
+  public ImmutableList<Position> positions() throws DriverException {
+    record Key(String account, String instrument) {}
+
+    Map<Key, Position> held = new LinkedHashMap<>();
+    return inTurn(() -> {
+      if (positionsAsked) {
+        // Positions that changed came until the gateway had read that no more were wanted.
+        var _ = time.fresh();
+      }
+      positionsAsked = true;
+      ImmutableList<Position> positions =
+          connection.ask(
+              "the positions",
+              Request.positions(),
+              answer -> {
+                checkNotRefused(answer, Notice.NO_REQUEST, "the positions");
+                if (answer instanceof Answer.Held(Position position)) {
+                  var _ = held.put(new Key(position.account(), position.instrument()), position);
+                  checkSize(held.size(), "positions");
+                }
+                return answer instanceof Answer.PositionsEnd
+                    ? Optional.of(
+                        held.values().stream()
+                            .filter(position -> position.quantity().signum() != 0)
+                            .collect(ImmutableList.toImmutableList()))
+                    : Optional.empty();
+              });
+      connection.send(Request.noMorePositions());
+      return positions;
+    });
+  }
+
+  @Override
+  public ImmutableList<OpenOrder> openOrders() throws DriverException {
+    // Apart, because an order may come again after its last status.
+    Map<OpenOrder.Key, OpenOrder> orders = new LinkedHashMap<>();
+    Map<OpenOrder.Key, OpenOrder.Status> statuses = new LinkedHashMap<>();
+    return inTurn(() ->
+        connection.ask(
+            "the open orders",
+            Request.openOrders(),
+            answer -> {
+              checkNotRefused(answer, Notice.NO_REQUEST, "the open orders");
+              if (answer instanceof Answer.Ordered(OpenOrder order)) {
+                var _ = orders.put(order.key(), order);
+              } else if (answer instanceof Answer.OrderMoved(var key, var status)) {
+                var _ = statuses.put(key, status);
+              }
+              checkSize(orders.size() + statuses.size(), "orders");
+              return answer instanceof Answer.OrdersEnd
+                  ? Optional.of(
+                      orders.values().stream()
+                          .map(order ->
+                              order.with(statuses.getOrDefault(order.key(), order.status())))
+                          .filter(order -> !order.status().isFinal())
+                          .collect(ImmutableList.toImmutableList()))
+                  : Optional.empty();
+            }));
+  }
+
+  @Override
+  public ImmutableList<AccountValue> accountSummary(ImmutableList<String> tags)
+      throws DriverException {
+    long request = requests.incrementAndGet();
+    List<AccountValue> values = new ArrayList<>();
+    return inTurn(() -> {
+      ImmutableList<AccountValue> summary =
+          connection.ask(
+              "the account summary",
+              Request.accountSummary(request, tags),
+              answer -> {
+                checkNotRefused(answer, request, "the account summary");
+                if (answer instanceof Answer.Summed(long of, AccountValue value) && of == request) {
+                  values.add(value);
+                  checkSize(values.size(), "values");
+                }
+                return answer instanceof Answer.SummaryEnd(long of) && of == request
+                    ? Optional.of(ImmutableList.copyOf(values))
+                    : Optional.empty();
+              });
+      connection.send(Request.noMoreAccountSummary(request));
+      return summary;
+    });
+  }
+
+  @Override
+  public ImmutableList<Notice> notices() {
+    List<Notice> taken = new ArrayList<>();
+    var _ = notices.drainTo(taken);
+    return ImmutableList.copyOf(taken);
+  }
+
+  @Override
+  public boolean isBrokerConnected() {
+    return brokerConnected;
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+
+  /** By the reader. */
+  private void note(Answer answer) {
+    switch (answer) {
+      case Answer.Accounts(var told) -> accounts = told;
+      case Answer.NextOrderId(long id) -> nextOrderId = OptionalLong.of(id);
+      case Answer.Told(Notice notice) -> note(notice);
+      case Answer.Greeting _,
+          Answer.Time _,
+          Answer.Held _,
+          Answer.PositionsEnd _,
+          Answer.Ordered _,
+          Answer.OrderMoved _,
+          Answer.OrdersEnd _,
+          Answer.Summed _,
+          Answer.SummaryEnd _,
+          Answer.Unasked _ -> {
+        // Only for those who asked.
+      }
+    }
+  }
+
+  private void note(Notice notice) {
+    switch (notice.kind()) {
+      case CONNECTION_LOST -> brokerConnected = false;
+      case CONNECTION_RESTORED -> brokerConnected = true;
+      case READ_ONLY, DUPLICATE_CLIENT_ID, INFORMATIONAL, ERROR -> {}
+    }
+    while (!notices.offer(notice)) {
+      var _ = notices.poll();
+    }
+  }
+
+  private interface Reading<T> {
+    T read() throws DriverException;
+  }
+
+  private <T> T inTurn(Reading<T> reading) throws DriverException {
+    try {
+      if (!turn.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+        throw DriverException.transientError(
+            "IB Gateway's API was still busy with the list asked for before: ask again");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw DriverException.transientError("Interrupted while waiting for IB Gateway's API", e);
+    }
+    try {
+      // The gateway sends orders by itself at the start, with an end of their own. They have been
+      // read once the time was told (that the gateway answers in order was not verified).
+      var _ = currentTime();
+      return reading.read();
+    } finally {
+      turn.release();
+    }
+  }
+
+  private static void checkNotRefused(Answer answer, long request, String what)
+      throws DriverException {
+    if (answer instanceof Answer.Told(Notice notice) && notice.refuses(request)) {
+      throw DriverException.transientError(
+          notice.kind() == Notice.Kind.READ_ONLY
+              ? "IB Gateway's API is read-only and does not tell "
+                  + what
+                  + ": set ib-gateway.read-only to false"
+              : "IB Gateway's API refused to tell " + what + ": " + notice.text());
+    }
+  }
+
+  private static void checkSize(int size, String what) throws DriverException {
+    if (size > ENTRIES_MAX) {
+      throw DriverException.transientError(
+          "IB Gateway's API sent more than " + ENTRIES_MAX + " " + what + ": restart the gateway");
+    }
+  }
+}
