@@ -117,6 +117,11 @@ final class Look {
     return false;
   }
 
+  /** Whether the title or one of the texts contains that. */
+  boolean mentions(String part) {
+    return isTitled(part) || says(part);
+  }
+
   /** Whether a text is that and nothing else. */
   boolean saysExactly(String whole) {
     return textKeys.contains(Plain.key(whole));

@@ -14,7 +14,7 @@ import javax.swing.JList;
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes them after the start.
 enum WindowKind {
-  // ---- questions about the end of the program
+  // ---- the end of the program, and its lock
 
   EXIT_QUESTION(look -> look.says("Are you sure you want to exit?"), Answer.exitOnly("Yes", "No")),
   /** Nothing here restarts the program from within: the daemon starts it. */
@@ -24,6 +24,13 @@ enum WindowKind {
               || look.says("Would you like to restart now?"),
       Answer.press("No")),
   SHUTDOWN_PROGRESS(look -> look.isTitled("Shutdown progress"), Answer.report()),
+
+  /** It wants the password, which only a login may submit. Its title and buttons are not known. */
+  APP_LOCKED(
+      look ->
+          !look.hasTree()
+              && (look.mentions("password to unlock") || look.mentions("application is locked")),
+      Answer.report()),
 
   // ---- what a login leads to
 

@@ -144,6 +144,36 @@ final class KnownWindows {
           row("Gateway", "Connecting to server...", "connecting", NOTHING, "OK"),
           row("Attempt 2: Authenticating...", "", "connecting", NOTHING, "Cancel"),
           row("Second Factor Authentication", "Open the app", "push-page", NOTHING, "Cancel"),
+          row(
+              "IBKR 6",
+              "Enter trader workstation password to unlock the application",
+              "app-locked",
+              NOTHING,
+              "OK"),
+          row("Application is locked", "?", "app-locked", NOTHING, "I Accept"),
+          row(
+              "IBKR 7",
+              "Are you sure you would like to restart the application?",
+              "restart-question",
+              "No",
+              "Yes",
+              "No"),
+          row("Login Error", "?", "login-failed", "OK", "OK"),
+          row(
+              "Gateway 10",
+              "Soft token=0 received instead of expected permanent",
+              "token-expired",
+              NOTHING,
+              "OK"),
+          row(
+              "IBKR 8",
+              "Are you sure you want to execute \"simulate disconnect\"?",
+              "simulation",
+              NOTHING,
+              "OK"),
+          row("IBKR 9", "This version is no longer supported", "version-notice", "OK", "OK"),
+          row("Enter export filename", "?", "log-export", NOTHING, "Open"),
+          row("Starting application...", "", "connecting", NOTHING),
           row("Something else", "?", "unknown", NOTHING, "OK", "Yes", "Close"));
 
   final String title;

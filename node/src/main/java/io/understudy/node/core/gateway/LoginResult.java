@@ -56,7 +56,9 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
      * be confirmed on its website first. Another login from here cannot help.
      */
     ADDRESS_NOT_CONFIRMED(Verdict.UNKNOWN, false),
-    /** IBKR has messages for the user, and the login goes on only when somebody has read them. */
+    /**
+     * The login goes on only when an operator has read IBKR's messages, or unlocked the program.
+     */
     MESSAGES_UNREAD(Verdict.UNKNOWN, false),
     /** The empty form came back after a submission, without a word about why. */
     FORM_RETURNED(Verdict.UNKNOWN, true),

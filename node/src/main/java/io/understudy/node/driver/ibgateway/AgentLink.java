@@ -303,15 +303,59 @@ final class AgentLink implements AutoCloseable {
   }
 
   private void show(Shown window) {
+    Shown before;
     synchronized (showing) {
       // Last, because it is the newest.
-      showing.remove(window.id());
+      before = showing.remove(window.id());
       showing.put(window.id(), window);
       seen.add(window);
       if (seen.size() > SEEN_MAX) {
         seen.removeFirst();
         forgotten++;
       }
+    }
+    if (before == null || before.kind() != window.kind()) {
+      log(window);
+    }
+  }
+
+  /** Those of a login are part of its result, and the agent reports unknown ones in full. */
+  private void log(Shown window) {
+    switch (window.kind()) {
+      case PASSWORD_NOTICE, VERSION_NOTICE ->
+          LOG.warn("Found a warning in IB Gateway gateway={} window={}", gateway, window.words());
+      case APP_LOCKED,
+          LOGIN_MESSAGES,
+          HANDOFF,
+          BLIND_TRADING,
+          CRYPTO_ORDER,
+          ORDER_CONFIRMATION,
+          SIMULATION,
+          NSE_COMPLIANCE,
+          LOG_EXPORT ->
+          LOG.warn(
+              "Left a window of IB Gateway to an operator gateway={} kind={} window={}",
+              gateway,
+              window.kind().word(),
+              window.words());
+      case SHUTDOWN_PROGRESS -> LOG.info("Found IB Gateway shutting down gateway={}", gateway);
+      case LOGIN_FORM,
+          DEVICE_LIST,
+          CODE_PAGE,
+          PUSH_PAGE,
+          SECURITY_CARD,
+          PASSKEY_REQUIRED,
+          EXISTING_SESSION,
+          RELOGIN,
+          LOGIN_FAILED,
+          TOO_MANY_ATTEMPTS,
+          CONNECTION_FAILED,
+          SERVER_AWAY,
+          API_UNSUPPORTED,
+          CONNECTING,
+          MAIN,
+          UNKNOWN,
+          OTHER -> {}
     }
   }
 

@@ -85,6 +85,7 @@ final class GatewayLogin {
   private final Lasting codePageMissing = new Lasting(FORM_SETTLE);
   private final Lasting portMissing;
   private final Lasting messagesUnread = new Lasting(MESSAGES_SETTLE);
+  private final Lasting locked = new Lasting(MESSAGES_SETTLE);
   private Countdown deadline;
   private Countdown nextApiLook = Countdown.of(Duration.ZERO);
   private boolean submitted;
@@ -181,7 +182,8 @@ final class GatewayLogin {
               .find(Shown.Kind.TOO_MANY_ATTEMPTS)
               .flatMap(window -> refusals.of(window, /* codeSubmitted= */ false, clock.instant()))
               .or(this::lookAtApi)
-              .or(this::unreadMessages);
+              .or(this::unreadMessages)
+              .or(this::lock);
       if (end.isEmpty()) {
         end = answerWindows();
       }
@@ -260,7 +262,7 @@ final class GatewayLogin {
         end = lookAtApi();
       }
       if (end.isEmpty()) {
-        end = unreadMessages();
+        end = unreadMessages().or(this::lock);
       }
       if (end.isPresent()) {
         return end.get();
@@ -320,6 +322,17 @@ final class GatewayLogin {
                 "IBKR has messages for this username, and the login goes on only when somebody has"
                     + " read them: log in with it at IBKR's website or in TWS, answer them, then"
                     + " run 'understudy login'"))
+        : Optional.empty();
+  }
+
+  /** No login of ours passes this window: it would submit the password outside the budget. */
+  private Optional<LoginResult> lock() {
+    return locked.is(program.agent().find(Shown.Kind.APP_LOCKED).isPresent())
+        ? Optional.of(
+            LoginResult.of(
+                Kind.MESSAGES_UNREAD,
+                "IB Gateway has locked itself and asks for the password again: run 'understudy"
+                    + " login' to try with a new program, and ask IBKR if the lock comes back"))
         : Optional.empty();
   }
 

@@ -327,7 +327,10 @@ public final class IbGatewayDriver implements GatewayDriver {
     return GatewayStatus.of(
         ProcessState.LISTENING,
         look.connected() ? SessionState.ESTABLISHED : SessionState.UNKNOWN,
-        look.sentence());
+        look.sentence()
+            + (program.agent().find(Shown.Kind.APP_LOCKED).isPresent()
+                ? "; its windows are locked until the next login"
+                : ""));
   }
 
   private static String shows(Running program) {

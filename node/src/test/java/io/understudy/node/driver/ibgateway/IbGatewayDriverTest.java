@@ -320,6 +320,29 @@ class IbGatewayDriverTest {
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.MESSAGES_UNREAD);
   }
 
+  @IndependentTest
+  void aLockThatHoldsTheLoginUpIsForAnOperator() throws Exception {
+    LoginResult result = started("at login ask app-locked").login(PERMIT, new Codes(0));
+    assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.MESSAGES_UNREAD);
+    assertThat(result.detail()).startsWith("IB Gateway has locked itself");
+  }
+
+  @IndependentTest
+  void aLockedProgramServesWhileItsApiAnswers() throws Exception {
+    IbGatewayDriver driver = loggedIn();
+    ibkr().order("show app-locked");
+    Countdown patience = Countdown.of(STOP);
+    while (!driver.probe().detail().contains("locked") && !patience.isOver()) {
+      Thread.sleep(50);
+    }
+    GatewayStatus status = driver.probe();
+    assertThat(status.detail()).endsWith("its windows are locked until the next login");
+    assertThat(status.session()).isEqualTo(SessionState.ESTABLISHED);
+
+    driver.logout(STOP);
+    assertThat(ibkr().report().path("logouts").asInt()).isEqualTo(1);
+  }
+
   /** A program that is killed leaves its session at IBKR. */
   @Test
   void aFenceGivesTheProgramMostOfTheTimeToEndItsSession() throws Exception {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.swing.JButton;
 import javax.swing.JLabel;
+import javax.swing.JPasswordField;
 import javax.swing.Timer;
 import twslaunch.feature.messages.MessageDialog;
 
@@ -25,7 +26,8 @@ final class NoticeTable {
    * One window.
    *
    * @param frame whether it is a frame and not a modal dialog
-   * @param component {@code label}, {@code area} or {@code pane}: what shows the text
+   * @param component {@code label}, {@code area} or {@code pane}: what shows the text; {@code
+   *     password} is a label with a field for one
    * @param buttons one that begins with {@code +} comes later
    */
   private record Notice(
@@ -74,10 +76,13 @@ final class NoticeTable {
     List<Component> components = new ArrayList<>();
     components.add(
         switch (notice.component()) {
-          case "label" -> new JLabel(notice.text());
+          case "label", "password" -> new JLabel(notice.text());
           case "area" -> Texts.area(notice.text());
           default -> Texts.pane(notice.text());
         });
+    if (notice.component().equals("password")) {
+      components.add(new JPasswordField(12));
+    }
     for (String caption : notice.buttons()) {
       boolean late = caption.startsWith("+");
       JButton button = prompt.button(late ? caption.substring(1) : caption);
