@@ -45,6 +45,13 @@ public enum MeterName {
       by("gateway", "reason"),
       "1 for the reason why this node, which does not lead, could not take the gateway over now, "
           + "0 for the others"),
+  CELL_NOT_READY_MESSAGE(
+      "understudy.cell.not.ready.message",
+      Kind.GAUGE,
+      "",
+      by("gateway", "message"),
+      "1, with the sentence why this node could not take the gateway over now; absent while it "
+          + "could, or leads"),
   GATE_OPEN(
       "understudy.gate.open",
       Kind.GAUGE,

@@ -1,5 +1,6 @@
 package io.understudy.node.metrics;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.micrometer.core.instrument.Tags;
@@ -9,6 +10,8 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.understudy.node.core.failover.CellSettings;
+import io.understudy.node.core.failover.NodeRecord.CellRecord;
+import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
@@ -26,6 +29,9 @@ import java.util.function.ToDoubleFunction;
  * the daemon.
  */
 public final class NodeMetrics implements AutoCloseable {
+  private static final CharMatcher BREAKS =
+      CharMatcher.javaIsoControl().or(CharMatcher.whitespace());
+
   private final Meters meters = new Meters();
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final NodeControl control;
@@ -94,7 +100,17 @@ public final class NodeMetrics implements AutoCloseable {
         _ -> 1.0);
     meters.counter(MeterName.LOOP_PASSES, Tags.empty(), control, c -> (double) c.status().passes());
     meters.gauges(MeterName.PEER_LAST_CONTACT, this::addContacts);
+    meters.gauges(MeterName.CELL_NOT_READY_MESSAGE, this::addObstacles);
     PeerGauges.register(meters, control);
+  }
+
+  /** The sentence that the status shows: it is already redacted, and limited in length. */
+  private void addObstacles(Meters.Points points) {
+    for (CellRecord cell : control.status().self().cells()) {
+      if (StandbyObstacle.of(cell).isPresent()) {
+        points.add(1, cell.gateway().value(), BREAKS.collapseFrom(cell.reason().sentence(), ' '));
+      }
+    }
   }
 
   private void addContacts(Meters.Points points) {

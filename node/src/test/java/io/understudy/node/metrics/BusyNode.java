@@ -80,6 +80,13 @@ final class BusyNode implements AutoCloseable {
         () -> scrape(ScrapeFormat.TEXT).contains("ib_last_reconnect_unix{"));
   }
 
+  /** It stands by again, and could not take over. */
+  void losesItsProgram() {
+    cluster.cell(A, Phase.STANDBY, 0);
+    cluster.notReady(A, "GatewayDoesNotStart", "there is no program");
+    publish();
+  }
+
   private void enters(Phase phase, long epoch) {
     cluster.after(Duration.ofSeconds(1)).cell(A, phase, epoch);
     publish();

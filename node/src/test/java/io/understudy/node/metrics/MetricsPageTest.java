@@ -69,7 +69,9 @@ class MetricsPageTest {
   private Map<String, Family> exposed() {
     Map<String, Family> families = new TreeMap<>();
     Map<String, String> helps = new LinkedHashMap<>();
-    List<String> lines = node.scrape(ScrapeFormat.TEXT).lines().toList();
+    String asLeader = node.scrape(ScrapeFormat.TEXT);
+    node.losesItsProgram();
+    List<String> lines = (node.scrape(ScrapeFormat.TEXT) + asLeader).lines().toList();
     for (String line : lines) {
       Matcher help = HELP.matcher(line);
       Matcher type = TYPE.matcher(line);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +91,30 @@ class NodeMetricsTest {
   }
 
   @Test
+  void aStandbyThatCouldNotTakeOverHasOneSeriesWithItsLatestSentence() {
+    String name = "understudy_cell_not_ready_message";
+    String line = name + "{gateway=\"live\",message=\"%s\"} 1.0";
+    assertThat(series(name)).isEmpty();
+
+    cluster.notReady(A, "GatewayDoesNotStart", "there is no program\n\tin \"/opt/gw\"");
+    publish();
+    assertThat(series(name))
+        .containsExactly(line.formatted("there is no program in \\\"/opt/gw\\\""));
+
+    cluster.notReady(A, "GatewayDoesNotStart", "x".repeat(100_000));
+    publish();
+    assertThat(series(name)).containsExactly(line.formatted("x".repeat(499) + "…"));
+
+    cluster.cell(A, Phase.SERVING, 7);
+    publish();
+    assertThat(series(name)).isEmpty();
+  }
+
+  private Stream<String> series(String name) {
+    return metrics.scrape(ScrapeFormat.TEXT).lines().filter(line -> line.startsWith(name + "{"));
+  }
+
+  @Test
   void aStandbyThatCouldNotTakeOverSaysWhyInAWordAndNotInASentence() {
     String why = "understudy_cell_not_ready{gateway=\"live\",reason=\"%s\"} ";
     shows(why.formatted("gateway_does_not_start") + "0.0");
@@ -98,7 +123,7 @@ class NodeMetricsTest {
     publish();
     shows(why.formatted("gateway_does_not_start") + "1.0");
     shows(why.formatted("other") + "0.0");
-    assertThat(metrics.scrape(ScrapeFormat.TEXT)).doesNotContain("/opt/clientportal.gw");
+    assertThat(series("understudy_cell_not_ready")).noneMatch(line -> line.contains("/opt/"));
 
     cluster.notReady(A, "SomethingNew", "nobody has seen that before");
     publish();

@@ -143,6 +143,12 @@ final class HostsFaults {
           "understudy_cell_not_ready{node=\"%s\",reason=\"gateway_does_not_start\"} == 1"
               .formatted(standby.id()),
           1);
+      HostsMonitoring.awaitSeries(
+          scene.world(),
+          standby,
+          "understudy_cell_not_ready_message{node=\"%s\",message=~\".*%s.*\"}"
+              .formatted(standby.id(), NOT_THERE),
+          1);
     } finally {
       var _ = standby.shell("mv %1$s.away %1$s".formatted(PROGRAM));
     }
