@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.NodeId;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.understudy.node.testing.ServerSpecs;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,8 +35,7 @@ abstract class LivePair {
 
   @BeforeEach
   void startPair() throws Exception {
-    Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir")));
-    server = new TestingServer(new InstanceSpec(null, -1, -1, -1, true, -1, TICK_MILLIS, -1), true);
+    server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true);
     a = node("a");
     a.logsInFirst();
     await(a::serves);

@@ -10,12 +10,12 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.journal.JournalReplay;
+import io.understudy.node.testing.ServerSpecs;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,8 +30,7 @@ class RecordedRunTest {
 
   @Test
   void theJournalsOfASwitchoverBetweenTwoNodesReplayExactly() throws Exception {
-    try (TestingServer server =
-        new TestingServer(new InstanceSpec(null, -1, -1, -1, true, -1, TICK_MILLIS, -1), true)) {
+    try (TestingServer server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true)) {
       TestNode a = node(server, "a");
       a.logsInFirst();
       eventually("a serves", a::serves);

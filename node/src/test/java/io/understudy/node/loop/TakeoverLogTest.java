@@ -10,11 +10,9 @@ import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.testing.LogLines;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.understudy.node.testing.ServerSpecs;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,8 +31,7 @@ class TakeoverLogTest {
 
   @BeforeEach
   void startServer() throws Exception {
-    Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir")));
-    server = new TestingServer(new InstanceSpec(null, -1, -1, -1, true, -1, TICK_MILLIS, -1), true);
+    server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true);
   }
 
   @AfterEach

@@ -4,6 +4,7 @@ import static io.understudy.node.spi.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.understudy.node.testing.ServerSpecs;
 import io.understudy.node.undertaker.LifeRecord.Gateway;
 import io.understudy.node.undertaker.LifeRecord.Life;
 import io.understudy.node.undertaker.LifeRecord.Session;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A session on a real server, processes that are played by sleep, and each refusal. */
 @Timeout(60)
 class UndertakerTest {
-  private static final int ANY = -1;
   private static final int TICK_MILLIS = 500;
   private static final int SESSION_MILLIS = 10_000;
   private static final String EPHEMERAL = "/leader";
@@ -67,8 +66,7 @@ class UndertakerTest {
 
   @BeforeAll
   static void startServer() throws Exception {
-    server =
-        new TestingServer(new InstanceSpec(null, ANY, ANY, ANY, true, ANY, TICK_MILLIS, ANY), true);
+    server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true);
   }
 
   @AfterAll

@@ -4,6 +4,7 @@ import static io.understudy.node.spi.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.testing.RealDaemon;
+import io.understudy.node.testing.ServerSpecs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class WatchedDaemonTest {
   private static final Duration WATCHDOG = Duration.ofMillis(1_500);
-  private static final int ANY = -1;
   private static final int TICK_MILLIS = 200;
 
   @TempDir
@@ -67,8 +66,7 @@ class WatchedDaemonTest {
   }
 
   private static TestingServer server() throws Exception {
-    return new TestingServer(
-        new InstanceSpec(null, ANY, ANY, ANY, true, ANY, TICK_MILLIS, ANY), true);
+    return new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true);
   }
 
   private RealDaemon daemon(TestingServer zookeeper, StandInSocket systemd) throws Exception {

@@ -2,10 +2,9 @@ package io.understudy.node.driver.zookeeper;
 
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.testing.ServerSpecs;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +21,6 @@ final class TestServers {
   /** Session timeouts of 400 ms to 4 s are granted. */
   static final int TICK_MILLIS = 200;
 
-  private static final int ANY = -1;
   private static final int SESSION_MILLIS = 4_000;
 
   /** The last that a server did for a session, pings apart. */
@@ -39,8 +37,7 @@ final class TestServers {
   }
 
   static InstanceSpec spec(int tickMillis) throws IOException {
-    Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir")));
-    return new InstanceSpec(null, ANY, ANY, ANY, true, ANY, tickMillis, ANY);
+    return ServerSpecs.withTick(tickMillis);
   }
 
   /**
