@@ -17,8 +17,8 @@ LIBRARY=$ROOT/ops/lib
 PACKAGES=$ROOT/target/packages
 # What a rented Debian has, and what the bundles' install scripts need from Debian: the hosts have no way to a mirror.
 ROOT_PACKAGES=systemd,systemd-sysv,dbus,udev,iproute2,procps,iputils-ping,openssh-server,ca-certificates,kmod,nftables,wireguard-tools,wireguard-go
-# Debian starts services of their own with these two, which the lab does not need.
-ROOT_PACKAGES+=,prometheus,prometheus-alertmanager
+# Debian starts services of their own with these, which the lab does not need.
+ROOT_PACKAGES+=,prometheus,prometheus-alertmanager,prometheus-node-exporter
 WORLD_SECONDS=20
 
 # Prints a line for everything that is missing on this machine.
@@ -58,7 +58,7 @@ root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES" | cut
 make_root() {
   [ -e "$(root_archive)" ] || echo "Making the root of the hosts, Debian $SUITE (once; half a minute) ..." >&2
   make_debian "$(root_archive)" "$ROOT_PACKAGES" \
-    --customize-hook='systemctl --quiet --root="$1" mask prometheus.service prometheus-alertmanager.service'
+    --customize-hook='systemctl --quiet --root="$1" mask prometheus.service prometheus-alertmanager.service prometheus-node-exporter.service'
 }
 
 # Prints the pid of the world's first process; fails when there is no world.

@@ -5,6 +5,10 @@ inhibit_rules:
   - source_matchers: [alertname="NodeDown"]
     target_matchers: [alertname=~"StandbyNotReady|QuorumAtRisk|TunnelStale|PeerUnreachable|TakeoverHappened|MonitoringDown|ClockSkew"]
     equal: [cluster]
+  # A witness that is away has no disk metrics either.
+  - source_matchers: [alertname=~"QuorumAtRisk|QuorumLost"]
+    target_matchers: [alertname="MonitoringDown", job="understudy-witness"]
+    equal: [cluster]
   # Without a quorum no node leads.
   - source_matchers: [alertname="QuorumLost"]
     target_matchers: [alertname=~"NoLeader|LeaderWithoutGate|GatewayDown|StandbyNotReady|QuorumAtRisk|CoordinationUnreachable"]

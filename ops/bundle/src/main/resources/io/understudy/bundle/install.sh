@@ -172,6 +172,7 @@ wanted_packages() {
   # What the gateways' drivers need.
   json_texts "$BUNDLE/files$INSTALLED" debian-package | sort -u
   if has_monitoring; then printf '%s\n' prometheus prometheus-alertmanager; fi
+  if has_disk_metrics; then echo prometheus-node-exporter; fi
   if ! $CHECK && kernel_lacks_wireguard; then echo wireguard-go; fi
 }
 missing_packages() {

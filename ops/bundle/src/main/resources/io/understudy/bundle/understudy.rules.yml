@@ -125,6 +125,7 @@ groups:
             The cluster keeps trying within the login budget.
           now: *now
           runbook_url: runbooks/alerts/LeaderWithoutGate.md
+      # The node's message is no label of the alert: a new text would begin a new alert.
       - alert: StandbyNotReady
         expr: >-
           understudy:led == 1
@@ -137,7 +138,9 @@ groups:
           description: >-
             Trading continues. If the leader were lost now, no node could take over.
             {{ range query (printf "understudy_cell_not_ready{cluster=%q, gateway=%q} == 1" $labels.cluster $labels.gateway) | sortByLabel "node" -}}
-            Node {{ .Labels.node }}: {{ reReplaceAll "_" " " .Labels.reason }}. {{ end -}}
+            Node {{ .Labels.node }}:
+            {{ with query (printf "understudy_cell_not_ready_message{cluster=%q, gateway=%q, node=%q}" $labels.cluster $labels.gateway .Labels.node) -}}
+            {{ . | first | label "message" }}{{ else }}{{ reReplaceAll "_" " " .Labels.reason }}{{ end }}. {{ end -}}
             `understudy status` says under WHY what stands against it.
           now: *now
           runbook_url: runbooks/alerts/StandbyNotReady.md
@@ -447,8 +450,12 @@ groups:
           description: Everything works until then. It is not replaced automatically.
           now: *now
           runbook_url: runbooks/alerts/CertificateExpiring.md
+      # Of a witness, the file systems on the path to ZooKeeper's data count.
       - alert: DiskFilling
-        expr: min by (cluster, node) (disk_free_bytes) < 1024 * 1024 * 1024
+        expr: >-
+          min by (cluster, node) (disk_free_bytes
+          or node_filesystem_avail_bytes{job="understudy-witness", mountpoint=~"/|/var|/var/lib|/var/lib/understudy-zookeeper"})
+          < 1024 * 1024 * 1024
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -457,12 +464,15 @@ groups:
           now: *now
           runbook_url: runbooks/alerts/DiskFilling.md
       - alert: DiskFilling
-        expr: min by (cluster, node) (disk_free_bytes) < 256 * 1024 * 1024
+        expr: >-
+          min by (cluster, node) (disk_free_bytes
+          or node_filesystem_avail_bytes{job="understudy-witness", mountpoint=~"/|/var|/var/lib|/var/lib/understudy-zookeeper"})
+          < 256 * 1024 * 1024
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: The disk of node {{ $labels.node }} of cluster {{ $labels.cluster }} is nearly full, {{ $value | humanize1024 }}B are left
-          description: When it is full, the coordination server of that host ends, and its node can neither log in nor take over.
+          description: When it is full, the coordination server of that host ends, and a node there can neither log in nor take over.
           now: *now
           runbook_url: runbooks/alerts/DiskFilling.md
       # Asleep where no drill has ever been recorded.
@@ -491,6 +501,18 @@ groups:
         annotations:
           summary: The monitoring ({{ $labels.job }}) on node {{ $labels.node }} of cluster {{ $labels.cluster }} does not answer
           description: The other node still watches both. If it failed too, you would receive no alerts.
+          now: *now
+          runbook_url: runbooks/alerts/MonitoringDown.md
+      # A witness in a container has no disk metrics, so only those count that have answered before.
+      - alert: MonitoringDown
+        expr: >-
+          max by (cluster, node, job) (up{job="understudy-witness"}) == 0
+          and max by (cluster, node, job) (max_over_time(up{job="understudy-witness"}[30d])) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The disk metrics of witness {{ $labels.node }} of cluster {{ $labels.cluster }} do not answer
+          description: If its disk filled now, you would receive no alert before its coordination server ends.
           now: *now
           runbook_url: runbooks/alerts/MonitoringDown.md
       - alert: NotificationsFailing

@@ -169,6 +169,9 @@ record ExpectedHost(
     if (host.role().node() && cluster.alerts().wanted()) {
       sockets.addAll(monitoring(cluster.alerts().ports()));
     }
+    if (host.role() == HostRole.WITNESS && cluster.alerts().wanted()) {
+      sockets.add(own(cluster.alerts().ports().prometheus(), "the witness's disk metrics", true));
+    }
     if (host.role().votes()) {
       sockets.add(own(ports.coordination(), "ZooKeeper's clients", true));
       sockets.add(own(ports.election(), "ZooKeeper's elections", true));

@@ -58,6 +58,10 @@ final class Firewall {
     if (role.node() && place.cluster().alerts().wanted()) {
       doors.addAll(monitoring(place));
     }
+    if (role == HostRole.WITNESS && place.cluster().alerts().wanted()) {
+      int port = place.cluster().alerts().ports().prometheus();
+      doors.add(Door.tcp("disk metrics", port, place.addresses(HostRole::node)));
+    }
     if (role.votes()) {
       doors.add(Door.tcp("coordination", ports.coordination(), place.addresses(HostRole::node)));
       ImmutableList<String> voters = place.addresses(HostRole::votes);

@@ -5,15 +5,18 @@ import io.understudy.bundle.cluster.AlertCredential;
 import io.understudy.bundle.cluster.Alerts;
 import io.understudy.bundle.cluster.Host;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code understudy-prometheus.service} and {@code understudy-alertmanager.service}: Debian's
  * programs, with dynamic users and their own ports, so that Debian's own services can be used for
- * something else. When memory runs out, they are killed first.
+ * something else. When memory runs out, they are killed first. A witness has no daemon that could
+ * report its disk, so it runs {@code understudy-disk-metrics.service}.
  */
 final class MonitoringUnits {
   static final String PROMETHEUS = "understudy-prometheus.service";
   static final String ALERTMANAGER = "understudy-alertmanager.service";
+  static final String DISK_METRICS = "understudy-disk-metrics.service";
 
   /**
    * How long the second Alertmanager waits for the first one to send a message, before it sends the
@@ -32,12 +35,14 @@ final class MonitoringUnits {
           "DevicePolicy=closed",
           "PrivateUsers=yes",
           "ProtectProc=invisible",
-          "ProcSubset=pid",
           "MemoryDenyWriteExecute=yes",
           "RestrictNamespaces=yes",
           "RestrictAddressFamilies=AF_UNIX AF_INET AF_INET6",
           "SystemCallFilter=@system-service",
           "SystemCallFilter=~@privileged @resources @keyring");
+
+  /** Hides all of /proc but the processes. */
+  private static final String PROCESSES_ONLY = "ProcSubset=pid";
 
   private static final String INSTALL =
       """
@@ -70,15 +75,42 @@ final class MonitoringUnits {
                 PrometheusConf.CONFIG,
                 at(place.host(), place.cluster().alerts().ports().prometheus()))
         + limits(256)
-        + UnitFile.hardening(
-            ImmutableList.<String>builder()
-                .addAll(HARDENING)
-                .add("# It only talks to the nodes, through the tunnel.")
-                .add("IPAddressDeny=any")
-                .add("IPAddressAllow=localhost " + place.cluster().tunnel().subnet())
-                .build()
-                .toArray(String[]::new))
+        + hardening(PROCESSES_ONLY, tunnelOnly(place))
         + INSTALL;
+  }
+
+  /** Debian's node exporter, on the port that Prometheus has on a node. It reads /proc/mounts. */
+  static RenderedFile ofWitness(Place place) {
+    return UnitFile.of(
+        DISK_METRICS,
+        unit(place, "Disk metrics")
+            + """
+
+            [Service]
+            Type=exec
+            DynamicUser=yes
+            ExecStart=/usr/bin/prometheus-node-exporter --collector.disable-defaults --collector.filesystem \\
+            --collector.filesystem.fs-types-exclude=autofs|rootfs|squashfs --web.disable-exporter-metrics \\
+            --web.listen-address=%s
+            """
+                .formatted(at(place.host(), place.cluster().alerts().ports().prometheus()))
+            + limits(64)
+            + hardening(tunnelOnly(place))
+            + INSTALL);
+  }
+
+  private static String tunnelOnly(Place place) {
+    return """
+    # It only talks to the nodes, through the tunnel.
+    IPAddressDeny=any
+    IPAddressAllow=localhost %s\
+    """
+        .formatted(place.cluster().tunnel().subnet());
+  }
+
+  private static String hardening(String... more) {
+    return UnitFile.hardening(
+        Stream.concat(HARDENING.stream(), Stream.of(more)).toArray(String[]::new));
   }
 
   private static String alertmanager(Place place) {
@@ -102,7 +134,7 @@ final class MonitoringUnits {
             .map(each -> "LoadCredential=%s:%s\n".formatted(each.credential(), each.storedAt()))
             .collect(Collectors.joining())
         + limits(64)
-        + UnitFile.hardening(HARDENING.toArray(String[]::new))
+        + hardening(PROCESSES_ONLY)
         + INSTALL;
   }
 

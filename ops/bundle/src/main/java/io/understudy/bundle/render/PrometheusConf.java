@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 /**
  * What a Prometheus on a node needs to monitor all nodes through the tunnel: a configuration, and
  * the rules, which are the same for every cluster. It uses only keys that Debian 12's version
- * knows. With alert channels it also monitors the monitoring of all nodes. No label names the
- * Prometheus, because two of them must report the same alert.
+ * knows. With alert channels it also monitors the monitoring of all nodes, and the disks of
+ * witnesses. No label names the Prometheus, because two of them must report the same alert.
  */
 final class PrometheusConf {
   static final String CONFIG = "/etc/understudy/prometheus/prometheus.yml";
@@ -41,7 +41,7 @@ final class PrometheusConf {
             .formatted(RULES)
         + (stack ? alerting(place) : "")
         + "\nscrape_configs:\n"
-        + job(place, "understudy", cluster.ports().http())
+        + job(place, "understudy", cluster.nodes(), cluster.ports().http())
         + """
             # Metrics about another node carry that node's name too.
             metric_relabel_configs:
@@ -49,8 +49,9 @@ final class PrometheusConf {
               - {regex: exported_node, action: labeldrop}
         """
         + (stack
-            ? job(place, "understudy-prometheus", ports.prometheus())
-                + job(place, "understudy-alertmanager", ports.alertmanager())
+            ? job(place, "understudy-prometheus", cluster.nodes(), ports.prometheus())
+                + job(place, "understudy-alertmanager", cluster.nodes(), ports.alertmanager())
+                + job(place, "understudy-witness", witnesses(cluster), ports.prometheus())
             : "");
   }
 
@@ -64,9 +65,18 @@ final class PrometheusConf {
             .collect(Collectors.joining());
   }
 
-  private static String job(Place place, String name, int port) {
+  private static ImmutableList<Host> witnesses(ClusterFile cluster) {
+    return cluster.voters().stream()
+        .filter(voter -> !voter.role().node())
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static String job(Place place, String name, ImmutableList<Host> hosts, int port) {
+    if (hosts.isEmpty()) {
+      return "";
+    }
     return "  - job_name: %s\n    static_configs:\n".formatted(name)
-        + place.cluster().nodes().stream()
+        + hosts.stream()
             .map(node ->
                 "      - targets: [%s]\n        labels: {cluster: %s, node: %s}\n"
                     .formatted(

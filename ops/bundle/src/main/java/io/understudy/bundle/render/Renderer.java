@@ -49,6 +49,9 @@ public final class Renderer {
         files.addAll(MonitoringUnits.of(place));
       }
     }
+    if (role == HostRole.WITNESS && place.cluster().alerts().wanted()) {
+      files.add(MonitoringUnits.ofWitness(place));
+    }
     if (role == HostRole.TRADING) {
       // With it trading programs verify the gateway behind the relays.
       files.add(RenderedFile.open(NodeYaml.AUTHORITY, place.material().apiTrust()));

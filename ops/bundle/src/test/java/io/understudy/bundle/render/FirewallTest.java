@@ -76,6 +76,16 @@ class FirewallTest {
   }
 
   @Test
+  void onlyNodesReachTheDiskMetricsOfAWitness() {
+    assertThat(
+            Rendered.file(
+                Rendered.bundle(Clusters.ALERTING, Materials.STEADY, Clusters.GAMMA),
+                NftablesRules.TARGET))
+        .contains("ip saddr { 10.77.0.1, 10.77.0.2 } tcp dport 7490 accept");
+    assertThat(rules(Clusters.GAMMA)).doesNotContain("dport 749");
+  }
+
+  @Test
   void gatewayProgramsHaveNoDoor() {
     assertThat(rules(Clusters.ALPHA)).doesNotContain("5000", "5001");
   }

@@ -23,7 +23,8 @@ class MetricsInUseTest {
   private static final Pattern LISTED = Pattern.compile("(?m)^\\| `([a-z_]+)` \\| \\w+ \\|");
 
   private static final ImmutableSet<String> OF_THE_MONITORING =
-      ImmutableSet.of("up", "ALERTS", "alertmanager_notifications_failed_total");
+      ImmutableSet.of(
+          "up", "ALERTS", "alertmanager_notifications_failed_total", "node_filesystem_avail_bytes");
 
   private static final Pattern NAME =
       Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*(?![a-zA-Z0-9_:]*\\s*\\()");
@@ -145,6 +146,7 @@ class MetricsInUseTest {
         .forEach(name -> labels.putAll(name, "cluster", "gateway", "node", "directive"));
     labels.putAll("up", "cluster", "node", "job");
     labels.putAll("alertmanager_notifications_failed_total", "cluster", "node", "integration");
+    labels.putAll("node_filesystem_avail_bytes", "cluster", "node", "job", "mountpoint");
     return labels.build();
   }
 

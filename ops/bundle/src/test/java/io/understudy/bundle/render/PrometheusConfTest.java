@@ -47,6 +47,26 @@ class PrometheusConfTest {
   }
 
   @Test
+  void aWitnessIsWatchedWhereItServesItsDiskMetrics() {
+    assertThat(config(Clusters.MAIN)).doesNotContain("10.77.0.3");
+    assertThat(config(Clusters.ALERTING))
+        .endsWith(
+            """
+              - job_name: understudy-witness
+                static_configs:
+                  - targets: ["10.77.0.3:7490"]
+                    labels: {cluster: "main", node: "gamma"}
+            """);
+    assertThat(
+            Rendered.file(
+                Rendered.bundle(Clusters.ALERTING, Materials.STEADY, Clusters.GAMMA),
+                "/etc/systemd/system/" + MonitoringUnits.DISK_METRICS))
+        .contains("--web.listen-address=10.77.0.3:7490")
+        // It would hide /proc/mounts.
+        .doesNotContain("ProcSubset");
+  }
+
+  @Test
   void prometheusTakesTheConfigurationAndTheRules() throws IOException {
     Tool.assumeInstalled("promtool", "prometheus");
     Path rules =

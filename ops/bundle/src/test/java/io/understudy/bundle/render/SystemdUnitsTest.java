@@ -81,6 +81,24 @@ class SystemdUnitsTest {
   }
 
   @Test
+  void theDiskMetricsOfAWitnessAreAsSoundAndAsLittleExposed() throws IOException {
+    prepareRoot(Clusters.GAMMA);
+    String unit = UNITS + MonitoringUnits.DISK_METRICS;
+    Tool.Ended verified = Tool.run("systemd-analyze", "verify", "--man=no", "--root=" + root, unit);
+    assertThat(verified.output()).isEmpty();
+    assertThat(verified.status()).isZero();
+    Tool.Ended rated =
+        Tool.run(
+            "systemd-analyze",
+            "security",
+            "--no-pager",
+            "--offline=true",
+            "--threshold=20",
+            root + unit);
+    assertThat(rated.status()).as("%s", rated.output()).isZero();
+  }
+
+  @Test
   void nobodyStopsTheFirewallAndDebiansOwnServiceDoesNotLeaveTheHostOpen() {
     Bundle bundle = Rendered.bundle(Clusters.DESK);
     assertThat(Rendered.file(bundle, UNITS + FirewallUnit.NAME)).contains("RefuseManualStop=yes\n");

@@ -228,6 +228,40 @@ tests:
       - alertname: StandbyNotReady
         eval_time: 18m
 
+  # The alert has the standby's latest message. A new text neither delays it nor makes a second one.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy_cell_elected{cluster="main", gateway="live", node="alpha"}', values: '1x100'}
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x100'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x100'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x100'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x100'}
+      - {series: 'understudy_cell_ready{cluster="main", gateway="live", node="beta"}', values: '0x100'}
+      - {series: 'understudy_cell_not_ready{cluster="main", gateway="live", node="beta", reason="gateway_does_not_start"}', values: '1x100'}
+      - {series: 'understudy_cell_not_ready_message{cluster="main", gateway="live", node="beta", message="port 5000 is in use"}', values: '1x23 stale'}
+      - {series: 'understudy_cell_not_ready_message{cluster="main", gateway="live", node="beta", message="there is no program in /opt/gw"}', values: '_x24 1x23 stale'}
+      - {series: 'understudy_cell_not_ready_message{cluster="main", gateway="live", node="beta", message="it ended with status 1"}', values: '_x48 1x50'}
+      - {series: 'understudy_cell_not_ready_message{cluster="main", gateway="paper", node="beta", message="about another gateway"}', values: '1x100'}
+    alert_rule_test:
+      - alertname: StandbyNotReady
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: warning}
+            exp_annotations:
+              summary: "No standby of cluster main could take gateway live over"
+              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: there is no program in /opt/gw. `understudy status` says under WHY what stands against it."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/StandbyNotReady.md"
+      - alertname: StandbyNotReady
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: warning}
+            exp_annotations:
+              summary: "No standby of cluster main could take gateway live over"
+              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: it ended with status 1. `understudy status` says under WHY what stands against it."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/StandbyNotReady.md"
+
   # A standby that is gone is none.
   - interval: 15s
     input_series:

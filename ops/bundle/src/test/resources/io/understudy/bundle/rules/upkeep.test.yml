@@ -62,11 +62,68 @@ tests:
           - exp_labels: {cluster: main, node: alpha, severity: critical}
             exp_annotations:
               summary: "The disk of node alpha of cluster main is nearly full, 100MiB are left"
-              description: "When it is full, the coordination server of that host ends, and its node can neither log in nor take over."
+              description: "When it is full, the coordination server of that host ends, and a node there can neither log in nor take over."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DiskFilling.md"
       - alertname: DiskFilling
         eval_time: 45m
+
+  # The same for a witness's /var. Its small /boot/efi does not count, nor does an exporter of somebody else.
+  - interval: 1m
+    input_series:
+      - {series: 'node_filesystem_avail_bytes{cluster="main", node="gamma", job="understudy-witness", mountpoint="/"}', values: '2147483648x60'}
+      - {series: 'node_filesystem_avail_bytes{cluster="main", node="gamma", job="understudy-witness", mountpoint="/var"}', values: '2147483648x4 943718400x24 104857600x10 2147483648x10'}
+      - {series: 'node_filesystem_avail_bytes{cluster="main", node="gamma", job="understudy-witness", mountpoint="/boot/efi"}', values: '1048576x60'}
+      - {series: 'node_filesystem_avail_bytes{cluster="main", node="other", job="node", mountpoint="/"}', values: '1048576x60'}
+    alert_rule_test:
+      - alertname: DiskFilling
+        eval_time: 10m
+      - alertname: DiskFilling
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {cluster: main, node: gamma, severity: warning}
+            exp_annotations:
+              summary: "The disk of node gamma of cluster main has only 900MiB left"
+              description: "Everything works until it is full. The cluster's own files are bounded."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/DiskFilling.md"
+      - alertname: DiskFilling
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {cluster: main, node: gamma, severity: warning}
+            exp_annotations:
+              summary: "The disk of node gamma of cluster main has only 100MiB left"
+              description: "Everything works until it is full. The cluster's own files are bounded."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/DiskFilling.md"
+          - exp_labels: {cluster: main, node: gamma, severity: critical}
+            exp_annotations:
+              summary: "The disk of node gamma of cluster main is nearly full, 100MiB are left"
+              description: "When it is full, the coordination server of that host ends, and a node there can neither log in nor take over."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/DiskFilling.md"
+      - alertname: DiskFilling
+        eval_time: 45m
+
+  # The disk metrics of a witness fail and come back. Another witness never had any.
+  - interval: 1m
+    input_series:
+      - {series: 'up{cluster="main", node="gamma", job="understudy-witness"}', values: '1x2 0x8 1x10'}
+      - {series: 'up{cluster="main", node="delta", job="understudy-witness"}', values: '0x20'}
+    alert_rule_test:
+      - alertname: MonitoringDown
+        eval_time: 6m
+      - alertname: MonitoringDown
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {cluster: main, job: understudy-witness, node: gamma, severity: warning}
+            exp_annotations:
+              summary: "The disk metrics of witness gamma of cluster main do not answer"
+              description: "If its disk filled now, you would receive no alert before its coordination server ends."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/MonitoringDown.md"
+      - alertname: MonitoringDown
+        eval_time: 14m
 
   # The dead-man's switch fires while a node answers, and stops when none does.
   - interval: 15s

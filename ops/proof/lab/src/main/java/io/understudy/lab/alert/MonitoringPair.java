@@ -59,6 +59,8 @@ final class MonitoringPair {
       replaced.put(rendered + ":7493", at(own.alertmanager()));
       replaced.put(rendered + ":7494", at(own.gossip()));
     }
+    // Nothing listens there: this lab has no witness.
+    replaced.put("10.77.0.9:7490", at(free.next()));
     this.ports = chosen.buildOrThrow();
     this.places = ImmutableMap.copyOf(replaced);
   }

@@ -16,8 +16,8 @@ final class HostsMonitoring {
   private HostsMonitoring() {}
 
   /**
-   * Each Prometheus scrapes all nodes, the Alertmanagers have found each other, and the daemons
-   * know how old their tunnels' handshakes are.
+   * Each Prometheus scrapes all nodes and the witness's disk, the Alertmanagers have found each
+   * other, and the daemons know how old their tunnels' handshakes are.
    */
   static String watch(HostsScene scene) {
     HostsWorld world = scene.world();
@@ -25,6 +25,7 @@ final class HostsMonitoring {
     for (DebianHost node : world.nodes()) {
       awaitSeries(world, node, "understudy_build_info", nodes);
       awaitSeries(world, node, "alertmanager_cluster_members == " + nodes, nodes);
+      awaitSeries(world, node, "count(node_filesystem_avail_bytes{mountpoint=\"/\"} > 0)", 1);
       String mode = node.shell("stat -c '%a %U' " + SECRET);
       if (!mode.equals("600 root")) {
         throw new LabException(
