@@ -117,6 +117,11 @@ public final class LabCluster implements AutoCloseable {
     return world.directory();
   }
 
+  /** The file of the trading engine's books, which all nodes read. */
+  public Path expectedPositions() {
+    return world.expectedPositions();
+  }
+
   public LabProcesses processes() {
     return world.processes();
   }

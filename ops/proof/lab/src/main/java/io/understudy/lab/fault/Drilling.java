@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -99,30 +100,46 @@ final class Drilling {
 
   /** It is ended by an operator as soon as it is recorded. */
   void aborted(String kind) {
-    LabNode origin = world.awaitService();
-    begin(kind);
-    abort(kind, origin);
+    abort(kind, _ -> {});
   }
 
   /** It is ended by an operator when another node leads already and does not serve yet. */
   void abortedMidway(String kind) {
-    LabNode origin = world.awaitService();
-    begin(kind);
+    abort(kind, this::awaitOtherLeader);
+  }
+
+  private void awaitOtherLeader(LabNode origin) {
     var _ =
         world
             .operator()
             .waits(
                 Waiting.PATIENCE,
-                "That another node than " + origin.id() + " leads",
-                view -> view.leader().filter(leader -> !leader.equals(origin.id())).isPresent());
-    abort(kind, origin);
+                "That another node than " + origin.id() + " leads, and does not serve",
+                view ->
+                    view.leader()
+                        .filter(leader -> !leader.equals(origin.id()) && !view.serves(leader))
+                        .isPresent());
   }
 
-  private void abort(String kind, LabNode origin) {
-    var _ =
-        world
-            .operator()
-            .types(PASSED, Waiting.PATIENCE, "drill", "abort", "--reason", "fault lab", "--yes");
+  /**
+   * The expected positions are away until the abort is recorded. Without them no new leader serves,
+   * with any driver, so the drill is still under way however slowly the command starts.
+   */
+  private void abort(String kind, Consumer<LabNode> awaitMoment) {
+    LabNode origin = world.awaitService();
+    Path books = world.cluster().expectedPositions();
+    Path away = books.resolveSibling(books.getFileName() + ".away");
+    move(books, away);
+    try {
+      begin(kind);
+      awaitMoment.accept(origin);
+      var _ =
+          world
+              .operator()
+              .types(PASSED, Waiting.PATIENCE, "drill", "abort", "--reason", "fault lab", "--yes");
+    } finally {
+      move(away, books);
+    }
     String stage = awaitEnd();
     expect(stage.equals("DRILL_STAGE_ABORTED"), "The drill ended as " + stage);
     expectBack(origin);
@@ -152,6 +169,14 @@ final class Drilling {
   void nothingCut() {
     for (LabNode node : world.cluster().nodes()) {
       expect(world.cuts(node.id()) == 0, "The tunnel of " + node.id() + " was cut");
+    }
+  }
+
+  private static void move(Path from, Path to) {
+    try {
+      Files.move(from, to);
+    } catch (IOException e) {
+      throw new LabException("Cannot move " + from + " to " + to, e);
     }
   }
 
