@@ -3,6 +3,7 @@ package io.understudy.simulator.broker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,9 @@ import java.util.Map;
  * two questions, unless the client waits for the definitions or sorts by something else.
  */
 final class PositionRows {
+  /** A position and what it is sorted by: whole rows of a large account need too much memory. */
+  private record Place(JsonNode position, boolean named, JsonNode key) {}
+
   private PositionRows() {}
 
   /** One page of an account, as the parameters of the question want it. */
@@ -25,26 +29,34 @@ final class PositionRows {
     ArrayNode positions = session.user().holdings().cachedPositions(account);
     boolean waits = query.getOrDefault("waitForSecDef", "").equals("true");
     String model = query.getOrDefault("model", "");
-    List<ObjectNode> rows = new ArrayList<>();
+    String field = query.getOrDefault("sort", "name");
+    List<Place> places = new ArrayList<>();
     for (JsonNode position : positions) {
       int conid = position.path("conid").asInt();
       if (model.isEmpty() || position.path("model").asText().equals(model)) {
         boolean named = waits || session.view().defines(conid);
-        rows.add(row(account, position, named, rowsMax));
+        JsonNode key =
+            field.equals("name")
+                ? TextNode.valueOf(named ? name(position) : "")
+                : row(account, position, named, rowsMax).path(field);
+        places.add(new Place(position, named, key));
       }
     }
     positions.forEach(position -> session.view().define(position.path("conid").asInt()));
-    rows.sort(order(query.getOrDefault("sort", "name"), query.getOrDefault("direction", "a")));
+    places.sort(order(query.getOrDefault("direction", "a")));
     ArrayNode page = Json.array();
-    rows.stream().skip((long) Math.max(0, number) * rowsMax).limit(rowsMax).forEach(page::add);
+    places.stream()
+        .skip((long) Math.max(0, number) * rowsMax)
+        .limit(rowsMax)
+        .forEach(place -> page.add(row(account, place.position(), place.named(), rowsMax)));
     return page;
   }
 
   /** Rows without the field come first, in the order in which they stand in the users file. */
-  private static Comparator<ObjectNode> order(String field, String direction) {
-    Comparator<ObjectNode> ascending =
-        Comparator.<ObjectNode, BigDecimal>comparing(row -> number(row.path(field)))
-            .thenComparing(row -> row.path(field).asText(""));
+  private static Comparator<Place> order(String direction) {
+    Comparator<Place> ascending =
+        Comparator.<Place, BigDecimal>comparing(place -> number(place.key()))
+            .thenComparing(place -> place.key().asText(""));
     return direction.equals("d") ? ascending.reversed() : ascending;
   }
 
@@ -80,7 +92,7 @@ final class PositionRows {
     node.put("model", position.path("model").asText(""));
     if (named) {
       node.put("ticker", ticker(position));
-      node.put("name", position.path("name").asText(ticker(position)));
+      node.put("name", name(position));
       node.put("fullName", ticker(position));
       node.put("pageSize", rowsMax);
     }
@@ -122,6 +134,10 @@ final class PositionRows {
   static BigDecimal decimal(JsonNode position, String field) {
     String text = position.path(field).asText("");
     return text.isEmpty() || text.equals("null") ? BigDecimal.ZERO : new BigDecimal(text);
+  }
+
+  private static String name(JsonNode position) {
+    return position.path("name").asText(ticker(position));
   }
 
   private static String ticker(JsonNode position) {

@@ -3,6 +3,7 @@ package io.understudy.lab.cluster;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.IntStream;
 
 /** What the lab's account holds, as the broker reports it and as the trading engine expects it. */
 public final class LabPositions {
@@ -10,6 +11,7 @@ public final class LabPositions {
   private static final int AAPL = 265598;
   private static final int ES = 495512563;
   private static final int EXPECTED_SHARES = 100;
+  private static final int FIRST_OF_MANY = 100_000_000;
 
   private LabPositions() {}
 
@@ -53,6 +55,32 @@ public final class LabPositions {
         .put("position", -2)
         .put("mktPrice", 5_100.5);
     return rows;
+  }
+
+  /** A large account at the broker: one share each of so many companies. */
+  public static String manyAtBroker(int count) {
+    ArrayNode rows = JSON.createArrayNode();
+    manyInstruments(count)
+        .forEach(conid -> rows.addObject().put("conid", conid).put("position", 1));
+    return rows.toString();
+  }
+
+  /** Books in which each position of {@link #manyAtBroker} has another quantity. */
+  public static String manyExpectedOtherwise(int count) {
+    ArrayNode rows = JSON.createArrayNode();
+    manyInstruments(count)
+        .forEach(conid ->
+            rows.addObject()
+                .put("account", LabCluster.ACCOUNT)
+                .put("instrument", Integer.toString(conid))
+                .put("class", "STK")
+                .put("quantity", "7"));
+    return rows.toString();
+  }
+
+  /** The contracts of a large account. */
+  public static IntStream manyInstruments(int count) {
+    return IntStream.range(FIRST_OF_MANY, FIRST_OF_MANY + count);
   }
 
   public static int expectedShares() {

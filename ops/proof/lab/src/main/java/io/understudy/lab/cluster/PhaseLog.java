@@ -27,6 +27,19 @@ public final class PhaseLog {
     return phasesAfter(node.daemon().log(), moment);
   }
 
+  /** How often the node has entered the phase. */
+  public static long entries(LabNode node, String phase) {
+    Path log = node.daemon().log();
+    try (Stream<String> lines = Files.lines(log)) {
+      return lines
+          .map(CHANGE::matcher)
+          .filter(change -> change.matches() && change.group(2).equals(phase))
+          .count();
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + log, e);
+    }
+  }
+
   static ImmutableMap<String, Instant> phasesAfter(Path log, Instant moment) {
     Map<String, Instant> entered = new LinkedHashMap<>();
     try (Stream<String> lines = Files.lines(log)) {

@@ -55,7 +55,7 @@ public final class SimulatedBroker {
     int port = ports.next();
     Path usersFile = PrivateFiles.write(directory.resolve("broker-users.json"), users);
     ImmutableList<String> command =
-        JavaCommand.of("-Xmx64m")
+        JavaCommand.of("-Xmx160m")
             .program(
                 installation,
                 installation.broker(),

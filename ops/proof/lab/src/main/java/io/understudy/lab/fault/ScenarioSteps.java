@@ -38,6 +38,7 @@ final class ScenarioSteps {
           .addAll(expected())
           .addAll(drills())
           .addAll(programs())
+          .addAll(positions())
           .build();
 
   private final ScenarioWorld world;
@@ -45,6 +46,7 @@ final class ScenarioSteps {
   private final Drilling drilling;
   private final GatewayExpectations gateways;
   private final OrderExpectations orders;
+  private final LargeAccount account;
   private Optional<ForeignClient> foreigner = Optional.empty();
 
   private record Step(Pattern words, BiConsumer<ScenarioSteps, MatchResult> action) {}
@@ -55,6 +57,7 @@ final class ScenarioSteps {
     this.drilling = new Drilling(world, expectations);
     this.gateways = new GatewayExpectations(world);
     this.orders = new OrderExpectations(world);
+    this.account = new LargeAccount(world, expectations);
   }
 
   static boolean knows(String line) {
@@ -215,6 +218,20 @@ final class ScenarioSteps {
         step(
             "expect the foreign client to trade through HOST",
             (lab, m) -> lab.foreignerTrades(m.group(1))));
+  }
+
+  private static ImmutableList<Step> positions() {
+    return ImmutableList.of(
+        step(
+            "IBKR and the engine disagree about N positions",
+            (lab, m) -> lab.account.disagree(Integer.parseInt(m.group(1)))),
+        step("IBKR and the engine agree again", (lab, _) -> lab.account.agree()),
+        step(
+            "expect HOST to find that N positions differ",
+            (lab, m) -> lab.account.expectFound(m.group(1), Integer.parseInt(m.group(2)))),
+        step(
+            "expect HOST to list N differences, and to have asked for an operator once",
+            (lab, m) -> lab.account.expectListed(m.group(1), Integer.parseInt(m.group(2)))));
   }
 
   private void startForeigner() {

@@ -154,10 +154,19 @@ public final class LabProcess {
 
   /** Resident memory in kilobytes, as the kernel counts it. */
   public long residentKilobytes() {
+    return kilobytes("VmRSS:");
+  }
+
+  /** The most resident memory that it has had so far, in kilobytes. */
+  public long residentKilobytesMax() {
+    return kilobytes("VmHWM:");
+  }
+
+  private long kilobytes(String field) {
     Path status = Path.of("/proc", Long.toString(pid()), "status");
     try {
       return Files.readAllLines(status).stream()
-          .filter(line -> line.startsWith("VmRSS:"))
+          .filter(line -> line.startsWith(field))
           .map(line -> line.replaceAll("[^0-9]", ""))
           .mapToLong(Long::parseLong)
           .findFirst()
