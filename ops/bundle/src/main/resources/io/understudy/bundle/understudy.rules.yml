@@ -509,7 +509,7 @@ groups:
           max by (cluster, node, job) (up{job="understudy-witness"}) == 0
           and max by (cluster, node, job) (max_over_time(up{job="understudy-witness"}[30d])) == 1
         for: 5m
-        labels: {severity: warning}
+        labels: {severity: warning, job: understudy-witness}
         annotations:
           summary: The disk metrics of witness {{ $labels.node }} of cluster {{ $labels.cluster }} do not answer
           description: If its disk filled now, you would receive no alert before its coordination server ends.
