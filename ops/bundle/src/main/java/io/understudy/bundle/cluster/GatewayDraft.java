@@ -2,6 +2,9 @@ package io.understudy.bundle.cluster;
 
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.Format;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,6 +12,8 @@ import java.util.Optional;
  *
  * @param competingSession empty for the default
  * @param device the second factor to choose in IB Gateway; empty for the default
+ * @param readOnly whether IB Gateway's API refuses orders
+ * @param restartTime of IB Gateway's daily restart; empty for the default
  */
 @Immutable
 public record GatewayDraft(
@@ -19,7 +24,9 @@ public record GatewayDraft(
     int programPort,
     Gateway.SecondFactor secondFactor,
     Optional<Gateway.SessionPolicy> competingSession,
-    Optional<String> device) {
+    Optional<String> device,
+    boolean readOnly,
+    Optional<LocalTime> restartTime) {
   private static final int RELAY_LIVE = 4001;
   private static final int RELAY_PAPER = 4002;
   private static final int PROGRAM_PORT_DEFAULT = 5000;
@@ -35,6 +42,8 @@ public record GatewayDraft(
         PROGRAM_PORT_DEFAULT,
         secondFactor,
         Optional.empty(),
+        Optional.empty(),
+        /* readOnly= */ false,
         Optional.empty());
   }
 
@@ -57,10 +66,16 @@ public record GatewayDraft(
     }
     competingSession.ifPresent(policy ->
         text.append("    competing-session: %s\n".formatted(Format.printConstant(policy))));
+    List<String> keys = new ArrayList<>();
     device.ifPresent(chosen ->
-        text.append(
-            "    ib-gateway: {device: \"%s\"}\n"
-                .formatted(chosen.replace("\\", "\\\\").replace("\"", "\\\""))));
+        keys.add("device: \"%s\"".formatted(chosen.replace("\\", "\\\\").replace("\"", "\\\""))));
+    if (readOnly) {
+      keys.add("read-only: true");
+    }
+    restartTime.ifPresent(time -> keys.add("restart-time: \"%s\"".formatted(time)));
+    if (!keys.isEmpty()) {
+      text.append("    ib-gateway: {%s}\n".formatted(String.join(", ", keys)));
+    }
     return text.toString();
   }
 }

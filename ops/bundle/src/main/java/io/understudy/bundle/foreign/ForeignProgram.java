@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param modes what the words of that setting mean, in lower case; other words are mistakes
  * @param paper the mode where {@code mode} is not set
  * @param secondUser of the paper login, where it runs both
+ * @param restartTime of the daily restart, written like {@code 11:45 PM}
  * @param livePort that a container of it listens on for live trading
  */
 record ForeignProgram(
@@ -31,6 +32,8 @@ record ForeignProgram(
     ImmutableList<String> secondPassword,
     ImmutableList<String> device,
     ImmutableList<String> existingSession,
+    ImmutableList<String> readOnly,
+    ImmutableList<String> restartTime,
     int livePort,
     int paperPort) {
   private static final ImmutableList<String> NONE = ImmutableList.of();
@@ -60,6 +63,8 @@ record ForeignProgram(
               ImmutableList.of("TWS_PASSWORD_PAPER", "IBC_PASSWORD_PAPER"),
               ImmutableList.of("TWOFA_DEVICE"),
               ImmutableList.of("EXISTING_SESSION_DETECTED_ACTION", "IBC_EXISTING_SESSION_ACTION"),
+              ImmutableList.of("READ_ONLY_API"),
+              ImmutableList.of("AUTO_RESTART_TIME"),
               4003,
               4004),
           new ForeignProgram(
@@ -75,6 +80,8 @@ record ForeignProgram(
               NONE,
               NONE,
               NONE,
+              ImmutableList.of("IB_READONLY"),
+              ImmutableList.of("IB_LOGOFF"),
               4000,
               4000),
           new ForeignProgram(
@@ -95,6 +102,8 @@ record ForeignProgram(
               NONE,
               NONE,
               NONE,
+              NONE,
+              NONE,
               5000,
               5000),
           new ForeignProgram(
@@ -110,6 +119,8 @@ record ForeignProgram(
               NONE,
               ImmutableList.of("SecondFactorDevice"),
               ImmutableList.of("ExistingSessionDetectedAction"),
+              ImmutableList.of("ReadOnlyApi"),
+              ImmutableList.of("AutoRestartTime"),
               4001,
               4002));
 
@@ -124,7 +135,9 @@ record ForeignProgram(
                   program.secondUser,
                   program.secondPassword,
                   program.device,
-                  program.existingSession))
+                  program.existingSession,
+                  program.readOnly,
+                  program.restartTime))
           .flatMap(ImmutableList::stream)
           .flatMap(name -> Stream.of(name, name + Import.FILE))
           .collect(ImmutableSet.toImmutableSet());

@@ -10,6 +10,9 @@ import io.understudy.settings.ConfigException;
 import io.understudy.settings.ConfigException.Problem;
 import io.understudy.settings.SettingsFile;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +46,9 @@ public record Import(
   private static final int RELAY_PAPER = 4002;
   private static final int PORT_MIN = 1024;
   private static final int PROGRAM_PORT = 5000;
+  private static final ImmutableSet<String> YES = ImmutableSet.of("yes", "true", "on", "1");
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("h:mm a", Locale.ENGLISH);
   private static final String SOURCE = "IBEAM_SECRETS_SOURCE";
 
   /**
@@ -170,7 +176,44 @@ public record Import(
           programPort,
           key ? Gateway.SecondFactor.TOTP : withoutKey(device),
           competingSession(),
-          device);
+          device,
+          readOnly(),
+          restartTime());
+    }
+
+    /** A wrong guess would let orders pass, so every word but a clear no means read-only. */
+    private boolean readOnly() {
+      Optional<String> name = name(program.readOnly());
+      String word = name.flatMap(settings::value).orElse("").strip().toLowerCase(Locale.ROOT);
+      if (name.isEmpty() || Remarks.isNeedless(name.get(), word)) {
+        return false;
+      }
+      if (!YES.contains(word)) {
+        checks.put(
+            name.get(),
+            "is neither yes nor no, so the API refuses orders; to trade, remove read-only from"
+                + " cluster.yaml");
+      }
+      return true;
+    }
+
+    /** The nodes' time zone is not known here, so the time is not converted. */
+    private Optional<LocalTime> restartTime() {
+      Optional<String> name = name(program.restartTime());
+      if (name.isEmpty()) {
+        return Optional.empty();
+      }
+      String text = settings.value(name.get()).orElseThrow().strip().toUpperCase(Locale.ROOT);
+      try {
+        LocalTime time = LocalTime.parse(text, CLOCK);
+        checks.put(
+            name.get(),
+            "is now restart-time in cluster.yaml; change it if the nodes have another time zone");
+        return Optional.of(time);
+      } catch (DateTimeParseException _) {
+        remarks.put(name.get(), "is no time like 11:45 PM: set ib-gateway.restart-time yourself");
+        return Optional.empty();
+      }
     }
 
     /** Every device but IB Key shows a code, which only an operator can read. */

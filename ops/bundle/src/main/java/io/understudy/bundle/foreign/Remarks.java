@@ -14,8 +14,8 @@ final class Remarks {
               named("READ_?ONLY"),
               "IMPORTANT: programs can send orders unless you set ib-gateway.read-only")
           .put(
-              named("RESTART_TIME|LOGOFF|CLOSEDOWN|COLD_?RESTART"),
-              "set ib-gateway.restart-time, in the time zone of the nodes")
+              named("RESTART_?TIME|LOGOFF|CLOSEDOWN|COLD_?RESTART"),
+              "the program stays logged in, and restarts each day at ib-gateway.restart-time")
           .put(
               named("DEVICE|IBKEY|TWO_FA_(SELECT|HANDLER)"),
               "second-factor in cluster.yaml decides; see docs/cluster-file.md")

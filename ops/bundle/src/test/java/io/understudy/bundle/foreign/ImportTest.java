@@ -3,11 +3,15 @@ package io.understudy.bundle.foreign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.ClusterDraft;
+import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.settings.ConfigException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -39,14 +43,14 @@ final class ImportTest {
         .containsEntry("paper-password", "hunter2paper")
         .hasSize(4);
     assertThat(taken.remarks())
-        .containsOnlyKeys(
-            "READ_ONLY_API",
-            "VNC_SERVER_PASSWORD",
-            "TWOFA_TIMEOUT_ACTION",
-            "AUTO_RESTART_TIME",
-            "TIME_ZONE");
-    assertThat(taken.checks()).containsOnlyKeys("TWS_PASSWORD");
-    assertThat(taken.remarks().get("READ_ONLY_API")).contains("programs can send orders");
+        .containsOnlyKeys("VNC_SERVER_PASSWORD", "TWOFA_TIMEOUT_ACTION", "TIME_ZONE");
+    assertThat(taken.checks()).containsOnlyKeys("TWS_PASSWORD", "AUTO_RESTART_TIME");
+    assertThat(taken.checks().get("AUTO_RESTART_TIME")).contains("time zone");
+    assertThat(taken.gateways())
+        .allSatisfy(gateway -> {
+          assertThat(gateway.readOnly()).isTrue();
+          assertThat(gateway.restartTime()).contains(LocalTime.of(23, 59));
+        });
   }
 
   @Test
@@ -68,6 +72,8 @@ final class ImportTest {
         .containsEntry("live-password", "hunter2=$x")
         .containsEntry("live-totp", "hunter2totp");
     assertThat(taken.gateways().getFirst().relayPort()).isEqualTo(4100);
+    assertThat(taken.gateways().getFirst().readOnly()).isFalse();
+    assertThat(taken.gateways().getFirst().restartTime()).contains(LocalTime.of(23, 55));
     assertThat(taken.gateways().getFirst().secondFactor()).isEqualTo(Gateway.SecondFactor.TOTP);
   }
 
@@ -88,6 +94,76 @@ final class ImportTest {
 
     assertThat(taken.secrets()).containsEntry("live-password", "hunter2\\x");
     assertThat(taken.remarks()).containsKeys("ClosedownAt").doesNotContainKeys("IbDir");
+    assertThat(taken.gateways().getFirst().readOnly()).isFalse();
+    assertThat(taken.gateways().getFirst().restartTime()).contains(LocalTime.of(0, 5));
+  }
+
+  @Test
+  void onlyAClearNoLetsOrdersPass(@TempDir Path folder) throws Exception {
+    for (String start :
+        List.of(
+            "TWS_USERID=a\nREAD_ONLY_API=",
+            "IB_USERNAME=a\nIB_READONLY=",
+            "IbLoginId=a\nReadOnlyApi=")) {
+      for (String word : List.of("", "no", "False", "yes", "True", "yse")) {
+        Import taken = of(folder, "e", start + word);
+
+        assertThat(taken.gateways().getFirst().readOnly())
+            .as(start + word)
+            .isEqualTo(List.of("yes", "True", "yse").contains(word));
+        assertThat(taken.checks()).as(start + word).hasSize(word.equals("yse") ? 1 : 0);
+        assertThat(taken.remarks()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aSecondFileMakesTheApiReadOnly(@TempDir Path folder) throws Exception {
+    String service = "services:\n  a:\n    environment: [%s]\n";
+    Path first = Files.writeString(folder.resolve("a.yml"), service.formatted("TWS_USERID=a"));
+    Path second =
+        Files.writeString(folder.resolve("b.yml"), service.formatted("READ_ONLY_API=yes"));
+
+    assertThat(Import.of(List.of(first, second)).gateways().getFirst().readOnly()).isTrue();
+  }
+
+  @Test
+  void aRestartTimeThatCannotBeReadIsNamed(@TempDir Path folder) throws Exception {
+    for (String time : List.of("11:45", "13:00 PM", "soon")) {
+      Import taken = of(folder, "e", "TWS_USERID=a\nAUTO_RESTART_TIME=" + time);
+
+      assertThat(taken.gateways().getFirst().restartTime()).isEmpty();
+      assertThat(taken.remarks().get("AUTO_RESTART_TIME")).contains("is no time like");
+    }
+  }
+
+  @Test
+  void theClusterFileHasWhatWasTakenOver(@TempDir Path folder) throws Exception {
+    ClusterDraft draft =
+        new ClusterDraft(
+            "main",
+            ClusterDraft.SUBNET_DEFAULT,
+            ClusterDraft.SINGLE_HOST.parse("alpha"),
+            ImmutableList.of(),
+            ImmutableList.of(),
+            "alpha",
+            ImmutableList.of("anna"),
+            ImmutableList.of(),
+            of("gnzsnz.env").gateways());
+
+    ClusterFile cluster =
+        ClusterFile.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
+
+    assertThat(cluster.gateways().values())
+        .extracting(Gateway::program)
+        .containsOnly(
+            new Gateway.IbGateway(
+                "/opt/ibgateway",
+                Optional.empty(),
+                Optional.of("IB Key"),
+                true,
+                Optional.of(LocalTime.of(23, 59)),
+                Optional.empty()));
   }
 
   @Test
