@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.simulator.tws.ApiFault;
 import io.understudy.simulator.tws.ApiServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +31,19 @@ final class ForeignClientTest {
   private static final Path CLIENTS =
       Path.of("../../../target/clients").toAbsolutePath().normalize();
 
-  @ParameterizedTest
-  @ValueSource(ints = {151, 165, 176, 187, 193, 200})
-  void readsTheAccountAndTrades(int version, @TempDir Path folder) throws Exception {
+  private static final Path PAGE = Path.of("../../../docs/trading.md");
+
+  @BeforeAll
+  static void theClientIsInstalled() throws InterruptedException {
     assumeTrue(
         Files.isDirectory(CLIENTS.resolve("node_modules/@stoqey/ib")),
         "skipped without the client: npm install --prefix " + CLIENTS + " @stoqey/ib@1.6.10");
     assumeTrue(hasNode(), "skipped without node: apt-get install nodejs");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {151, 165, 176, 187, 193, 200})
+  void readsTheAccountAndTrades(int version, @TempDir Path folder) throws Exception {
     try (DesktopWorld world = DesktopWorld.withoutSecondFactor()) {
       ApiServer server = world.serve(world.logIn("a"), version, false);
 
@@ -59,6 +71,57 @@ final class ForeignClientTest {
     }
   }
 
+  /** Only the addresses are replaced. */
+  @Test
+  void theExampleOfTheManualGoesOnAfterSilenceAndAfterAnEnd(@TempDir Path folder) throws Exception {
+    String page = Files.readString(PAGE);
+    int start = page.indexOf("```js\n") + "```js\n".length();
+    try (DesktopWorld world = DesktopWorld.withoutSecondFactor()) {
+      BrokerLink link = world.logIn("a");
+      ApiServer first = world.serve(link, 187, false);
+      ApiServer second = world.serve(link, 187, false);
+      String example =
+          page.substring(start, page.indexOf("```", start))
+              .replace("'10.77.0.1', 4001", "'127.0.0.1', " + first.port())
+              .replace("'10.77.0.2', 4001", "'localhost', " + second.port());
+      assertThat(example).doesNotContain("10.77.");
+      Path log = folder.resolve("log");
+      Process process =
+          node(Files.writeString(folder.resolve("example.js"), example).toString())
+              .redirectOutput(log.toFile())
+              .start();
+      try {
+        awaitPositions(process, log, "127.0.0.1");
+        first.setFault(ApiFault.NO_TIME);
+        awaitPositions(process, log, "127.0.0.1", "localhost");
+        first.setFault(ApiFault.NONE);
+        second.close();
+        awaitPositions(process, log, "127.0.0.1", "localhost", "127.0.0.1");
+      } finally {
+        var _ = process.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  /** The timeout of the class is the deadline. */
+  private static void awaitPositions(Process process, Path log, String... hosts) throws Exception {
+    String expected =
+        Stream.of(hosts)
+            .map("%1$s AAPL 100\n%1$s ES -1\n"::formatted)
+            .collect(Collectors.joining());
+    for (String said = ""; !said.equals(expected); said = Files.readString(log)) {
+      assertThat(expected).startsWith(said);
+      assertThat(process.waitFor(50, TimeUnit.MILLISECONDS)).as("ended after: %s", said).isFalse();
+    }
+  }
+
+  private static ProcessBuilder node(String... arguments) {
+    ProcessBuilder builder = new ProcessBuilder("node").redirectErrorStream(true);
+    builder.command().addAll(List.of(arguments));
+    builder.environment().put("NODE_PATH", CLIENTS.resolve("node_modules").toString());
+    return builder;
+  }
+
   private static boolean hasNode() throws InterruptedException {
     try {
       return new ProcessBuilder("node", "--version").start().waitFor() == 0;
@@ -73,11 +136,7 @@ final class ForeignClientTest {
         Objects.requireNonNull(ForeignClientTest.class.getResourceAsStream("foreign-client.js"))) {
       Files.write(script, in.readAllBytes());
     }
-    ProcessBuilder builder =
-        new ProcessBuilder("node", script.toString(), Integer.toString(port))
-            .redirectErrorStream(true);
-    builder.environment().put("NODE_PATH", CLIENTS.resolve("node_modules").toString());
-    Process process = builder.start();
+    Process process = node(script.toString(), Integer.toString(port)).start();
     try (InputStream out = process.getInputStream()) {
       List<String> lines = new String(out.readAllBytes(), UTF_8).lines().toList();
       assertThat(process.waitFor()).as(lines.toString()).isZero();
