@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Timings;
@@ -170,17 +171,55 @@ class SystemdUnitsTest {
         .doesNotContain("paper-totp");
   }
 
-  /** What Linux has left of 2 GB is about 1900 MiB. The installation page names this size. */
   @Test
-  void aHostWith2GigabytesHasTheMemoryThatAllUnitsOfANodeMayUse() {
-    int allowed =
-        Rendered.bundle(Clusters.ONE_GATEWAY_WITH_ALERTS, Materials.STEADY, Clusters.ALPHA)
-            .files()
-            .stream()
-            .flatMap(file -> MEMORY_MAX.matcher(file.content()).results())
-            .mapToInt(limit -> Integer.parseInt(limit.group(1)))
-            .sum();
-    assertThat(allowed).isBetween(1500, 1900);
+  void allUnitsOfAHostFitTheSizeThatTheManualNames() throws IOException {
+    Gateway.IbGateway ibGateway =
+        new Gateway.IbGateway(
+            "/opt/ibgateway",
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty());
+    Gateway.WebApi webApi = new Gateway.WebApi(Optional.empty(), true, true, true);
+
+    assertThat(allowed(Clusters.ONE_GATEWAY_WITH_ALERTS, Clusters.ALPHA))
+        .isBetween(1500, available("node with the Client Portal Gateway"));
+    assertThat(allowed(Clusters.with(ibGateway), Clusters.ALPHA))
+        .isBetween(2000, available("node with IB Gateway"));
+    assertThat(allowed(Clusters.with(webApi), Clusters.ALPHA))
+        .isBetween(1000, available("node with the Web API"));
+    assertThat(allowed(Clusters.MAIN, Clusters.GAMMA)).isBetween(300, available("witness"));
+  }
+
+  /** MiB of all limits together, with alerts. */
+  private static int allowed(ClusterFile cluster, Host host) {
+    ClusterFile alerting =
+        new ClusterFile(
+            cluster.name(),
+            cluster.tunnel(),
+            cluster.hosts(),
+            cluster.ports(),
+            cluster.timings(),
+            cluster.gateways(),
+            cluster.operators(),
+            Clusters.ALERTING.alerts(),
+            cluster.log(),
+            cluster.drills());
+    return Rendered.bundle(alerting, Materials.STEADY, host).files().stream()
+        .flatMap(file -> MEMORY_MAX.matcher(file.content()).results())
+        .mapToInt(limit -> Integer.parseInt(limit.group(1)))
+        .sum();
+  }
+
+  /** Linux leaves about 950 MiB of each GB. */
+  private static int available(String host) throws IOException {
+    return Pattern.compile("\\| " + host + " \\| (\\d+) GB")
+        .matcher(Files.readString(Path.of("../../docs/installation.md")))
+        .results()
+        .mapToInt(size -> 950 * Integer.parseInt(size.group(1)))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
