@@ -38,6 +38,7 @@ set -Eeuo pipefail
 # shellcheck source-path=SCRIPTDIR source=monitoring.sh
 . "$(dirname "$0")/monitoring.sh"
 
+OWN_FIREWALL=/etc/understudy/own-firewall.sh
 PLACES='^(/etc/(understudy|understudy-zookeeper|wireguard|systemd/system)|/var/lib/understudy-zookeeper)/.'
 
 START=true PACKAGES=true ADOPT=false FORCE=false FORCE_SSH=false RESTART=false RESTART_ZOOKEEPER=false SEAL=false
@@ -140,10 +141,24 @@ check_ssh() {
     fail "ssh listens on port ${ports[*]}, which the firewall would close; let ssh listen on 22 too, or add --firewall none and protect the host yourself"
 }
 
+own_firewall() { [ -e "$BUNDLE/files$OWN_FIREWALL" ] && command -v nft >/dev/null && bash "$BUNDLE/files$OWN_FIREWALL" "$@"; } # VERB ARGUMENT...
+# Only a warning, because the rules are read, not tried. With ufw, the bundle's rules become part of the host's own.
+tell_obstacles() {
+  local sentence rule
+  [ "$FIREWALL" != ufw ] || return 0
+  while IFS=$'\t' read -r sentence rule; do
+    echo "warning: $sentence Add this rule to your own firewall: $rule"
+  done < <(own_firewall check "$BUNDLE/files/etc/understudy/firewall.nft" || true)
+}
+
 # Before the first rules: which programs others will no longer reach. What Docker publishes is forwarded, and stays open.
 tell_closed_ports() {
   local ports
   if [ "$FIREWALL" != nftables ] || nft list table inet understudy >/dev/null 2>&1; then return 0; fi
+  if [[ $(own_firewall versions || true) == *ipv4* ]]; then
+    echo "note: this host has a firewall of its own. What that allows stays open, except for the ports of the cluster"
+    return 0
+  fi
   ports=$({ ss -Hlntp || true; } 2>/dev/null | awk '!/docker-proxy/ && $4 !~ /^(127\.|\[::1\])/ { sub(/.*:/, "", $4); if ($4 != 22) print $4 }' | sort -un | xargs)
   [ -z "$ports" ] ||
     echo "note: the firewall closes the TCP ports on which other programs listen here: $ports. To keep one open, write a rule like 'tcp dport 443 accept' to /etc/understudy/firewall.d/own.nft, and run systemctl reload understudy-firewall"
@@ -454,6 +469,7 @@ tell_unusable_positions() {
 report() {
   local unit target
   missing_programs
+  tell_obstacles
   tell_unusable_positions
   for unit in "${DUE[@]}"; do
     if [ "$unit" = understudy-zookeeper.service ]; then
@@ -495,6 +511,7 @@ place_files
 store_secrets
 reload_units
 put_firewall_into_force
+run_unit understudy-own-firewall.service true "$OWN_FIREWALL"
 put_tunnels_into_force
 remove_former
 reload_units

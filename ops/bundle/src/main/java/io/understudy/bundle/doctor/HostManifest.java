@@ -45,6 +45,9 @@ public record HostManifest(
   public static final int VERSION = 1;
   public static final String TARGET = "/etc/understudy/host.json";
 
+  /** The script that knows whether the host has a firewall of its own, and what that blocks. */
+  public static final String OWN_FIREWALL = "/etc/understudy/own-firewall.sh";
+
   /**
    * One WireGuard interface; two of them during a rotation of keys.
    *

@@ -1,6 +1,7 @@
 package io.understudy.bundle.render;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.bundle.cluster.Alerts.MonitoringPorts;
 import io.understudy.bundle.cluster.Gateway;
@@ -13,6 +14,9 @@ import io.understudy.bundle.cluster.Ports;
  * rules.
  */
 final class Firewall {
+  /** Where IB Gateway may listen, live and on paper, until its agent has set the port. */
+  private static final ImmutableList<Integer> IB_GATEWAY_PORTS = ImmutableList.of(4001, 4002);
+
   private Firewall() {}
 
   /**
@@ -90,6 +94,36 @@ final class Firewall {
         Door.tcp("Alertmanager", ports.alertmanager(), nodes),
         Door.tcp("gossip of Alertmanagers", ports.gossip(), nodes),
         new Door("gossip of Alertmanagers", "udp", ports.gossip(), nodes));
+  }
+
+  /** The ports of IBKR's programs. They ask for no password, so no rule may open them. */
+  static ImmutableSortedSet<Integer> programPorts(Place place) {
+    return place.cluster().gateways().values().stream()
+        .filter(_ -> place.host().role().node())
+        .map(Gateway::programPort)
+        .collect(ImmutableSortedSet.toImmutableSortedSet(Integer::compare));
+  }
+
+  /** The other ports that this host serves on. A firewall of the host's own does not open them. */
+  static ImmutableSortedSet<Integer> clusterPorts(Place place) {
+    ImmutableSortedSet.Builder<Integer> all = ImmutableSortedSet.naturalOrder();
+    Ports ports = place.cluster().ports();
+    if (place.host().role().votes()) {
+      all.add(ports.coordination(), ports.quorum(), ports.election());
+    }
+    if (place.host().role().node()) {
+      all.add(ports.api(), ports.http(), ports.page());
+      for (Gateway gateway : place.cluster().gateways().values()) {
+        all.add(gateway.relayPort());
+        if (gateway.program() instanceof Gateway.IbGateway) {
+          all.addAll(IB_GATEWAY_PORTS);
+        }
+      }
+      if (place.cluster().alerts().wanted()) {
+        monitoring(place).forEach(door -> all.add(door.port()));
+      }
+    }
+    return all.build();
   }
 
   /** Both variants; {@code install.sh} applies one of them. */

@@ -1,6 +1,7 @@
 package io.understudy.bundle.render;
 
 import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableSortedSet;
 import java.util.stream.Collectors;
 
 /**
@@ -8,6 +9,10 @@ import java.util.stream.Collectors;
  * is never without rules. It leaves all other tables alone. A packet has to pass all tables, so a
  * port that another one allows must also be allowed here: by the files that the input chain
  * includes, and for the name servers of container networks, which listen on the host's bridges.
+ *
+ * <p>While the host has a firewall of its own, {@link OwnFirewall} puts its IP versions into the
+ * set {@code own_firewall}, and this table then guards only the tunnel and the cluster's ports. The
+ * set is empty when the rules are loaded.
  */
 final class NftablesRules {
   static final String TARGET = "/etc/understudy/firewall.nft";
@@ -28,6 +33,10 @@ final class NftablesRules {
         delete table inet understudy
 
         table inet understudy {
+          set own_firewall {
+            type nf_proto
+          }
+
           chain input {
             type filter hook input priority filter; policy drop;
             iif "lo" accept
@@ -35,7 +44,7 @@ final class NftablesRules {
             iifname != { %1$s } ip daddr %2$s drop comment "tunnel addresses from elsewhere"
             ct state established,related accept
             ct state invalid drop
-            icmp type { echo-request, destination-unreachable, time-exceeded, parameter-problem } accept
+        %5$s    icmp type { echo-request, destination-unreachable, time-exceeded, parameter-problem } accept
             icmpv6 type { echo-request, destination-unreachable, packet-too-big, time-exceeded, parameter-problem } accept
             icmpv6 type { nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } ip6 hoplimit 255 accept
             ip6 saddr fe80::/10 icmpv6 type { mld-listener-query, mld-listener-report, mld-listener-done, mld2-listener-report } accept
@@ -45,6 +54,8 @@ final class NftablesRules {
             iifname "virbr*" meta l4proto { tcp, udp } th dport { 53, 67 } accept comment "names and addresses of virtual machines"
             include "/etc/understudy/firewall.d/*.nft"
             iifname { %1$s } jump tunnel
+            iifname { %1$s } drop
+        %6$s    meta nfproto @own_firewall accept comment "left to the firewall of the host"
           }
 
           chain tunnel {
@@ -69,7 +80,19 @@ final class NftablesRules {
                     .collect(Collectors.joining(", ")),
                 place.cluster().tunnel().subnet(),
                 tunnel(place),
-                doors(place));
+                doors(place),
+                closed("tcp dport", Firewall.programPorts(place), "gateway programs"),
+                closed(
+                    "meta l4proto { tcp, udp } th dport",
+                    Firewall.clusterPorts(place),
+                    "ports of the cluster"));
+  }
+
+  private static String closed(String match, ImmutableSortedSet<Integer> ports, String purpose) {
+    return ports.isEmpty()
+        ? ""
+        : "    %s { %s } drop comment \"%s\"\n"
+            .formatted(match, Joiner.on(", ").join(ports), purpose);
   }
 
   private static String tunnel(Place place) {

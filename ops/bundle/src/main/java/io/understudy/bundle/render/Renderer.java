@@ -34,6 +34,7 @@ public final class Renderer {
     files.addAll(WireGuardConf.of(place));
     files.addAll(Firewall.of(place));
     files.addAll(FirewallUnit.of(place));
+    files.addAll(OwnFirewall.of(place));
     if (role.votes()) {
       files.addAll(ZooKeeperConf.of(place));
       files.add(ZooKeeperUnit.of(place));

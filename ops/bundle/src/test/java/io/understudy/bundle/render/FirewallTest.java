@@ -87,7 +87,8 @@ class FirewallTest {
 
   @Test
   void gatewayProgramsHaveNoDoor() {
-    assertThat(rules(Clusters.ALPHA)).doesNotContain("5000", "5001");
+    assertThat(rules(Clusters.ALPHA).lines().filter(line -> line.matches(".*500[01].*")))
+        .containsExactly("    tcp dport { 5000, 5001 } drop comment \"gateway programs\"");
   }
 
   @Test

@@ -120,6 +120,7 @@ class RendererTest {
         .containsExactly(
             "/etc/systemd/system/nftables.service.d/understudy.conf",
             "/etc/systemd/system/understudy-firewall.service",
+            "/etc/systemd/system/understudy-own-firewall.service",
             "/etc/systemd/system/understudy-zookeeper.service",
             "/etc/understudy-zookeeper/authority.pem",
             "/etc/understudy-zookeeper/server.pem",
@@ -127,6 +128,7 @@ class RendererTest {
             "/etc/understudy/firewall-ufw.sh",
             "/etc/understudy/firewall.nft",
             "/etc/understudy/host.json",
+            "/etc/understudy/own-firewall.sh",
             "/etc/wireguard/wg0.conf",
             "/var/lib/understudy-zookeeper/myid");
   }
@@ -137,9 +139,11 @@ class RendererTest {
         .containsExactly(
             "/etc/systemd/system/nftables.service.d/understudy.conf",
             "/etc/systemd/system/understudy-firewall.service",
+            "/etc/systemd/system/understudy-own-firewall.service",
             "/etc/understudy/firewall-ufw.sh",
             "/etc/understudy/firewall.nft",
             "/etc/understudy/host.json",
+            "/etc/understudy/own-firewall.sh",
             "/etc/understudy/tls/authority.crt",
             "/etc/wireguard/wg0.conf");
   }

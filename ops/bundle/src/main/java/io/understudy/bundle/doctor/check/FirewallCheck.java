@@ -1,18 +1,25 @@
 package io.understudy.bundle.doctor.check;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
 import java.util.regex.Pattern;
 
-/** Whether the rules are loaded, by nftables or by ufw, and refuse everything else. */
+/**
+ * Whether the rules are loaded, by nftables or by ufw, and refuse everything else; and whether a
+ * firewall of the host's own is in the cluster's way.
+ */
 final class FirewallCheck implements Check {
   static final ImmutableList<String> COMMAND =
       ImmutableList.of("nft", "list", "table", "inet", "understudy");
   static final ImmutableList<String> UFW = ImmutableList.of("ufw", "status", "verbose");
+  static final ImmutableList<String> OWN =
+      ImmutableList.of("bash", HostManifest.OWN_FIREWALL, "check", "/etc/understudy/firewall.nft");
   private static final Pattern INPUT_DROPS =
       Pattern.compile("hook input [^;]*;\\s*policy drop;", Pattern.CASE_INSENSITIVE);
+  private static final Pattern LEFT_TO_OWN = Pattern.compile("set own_firewall \\{[^}]*elements");
   private static final String LOAD =
       "sudo systemctl reload understudy-firewall || sudo systemctl start understudy-firewall";
   private static final String UFW_RULES = "sudo /etc/understudy/firewall-ufw.sh";
@@ -25,16 +32,47 @@ final class FirewallCheck implements Check {
 
   @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
-    return ImmutableList.of(
-        switch (machine.output(COMMAND)) {
-          case Answer.Known<String>(String rules) -> judge(rules);
-          case Answer.Unknown<String> unknown -> withoutTable(unknown, manifest, machine);
-        });
+    return switch (machine.output(COMMAND)) {
+      case Answer.Known<String>(String rules) ->
+          ImmutableList.<Finding>builder()
+              .add(judge(rules))
+              .addAll(rules.contains("own_firewall") ? own(machine) : ImmutableList.of())
+              .build();
+      case Answer.Unknown<String> unknown ->
+          ImmutableList.of(withoutTable(unknown, manifest, machine));
+    };
+  }
+
+  /**
+   * The script prints a line for each obstacle: a sentence, a tab, and the rule that is missing.
+   */
+  private static ImmutableList<Finding> own(Machine machine) {
+    return switch (machine.output(OWN)) {
+      case Answer.Known<String>(String lines) ->
+          lines
+              .lines()
+              .map(line -> Splitter.on('\t').limit(2).splitToList(line))
+              .map(parts ->
+                  new Finding(
+                      Symptom.OWN_FIREWALL_BLOCKS,
+                      "firewall",
+                      parts.getFirst(),
+                      "add this rule to your own firewall: " + parts.getLast()))
+              .collect(ImmutableList.toImmutableList());
+      case Answer.Unknown<String> unknown ->
+          ImmutableList.of(
+              Unanswered.command("firewall", unknown, "nftables", String.join(" ", OWN)));
+    };
   }
 
   private static Finding judge(String rules) {
     return INPUT_DROPS.matcher(rules).find()
-        ? Finding.healthy("firewall", "The table inet understudy is loaded and drops by default.")
+        ? Finding.healthy(
+            "firewall",
+            LEFT_TO_OWN.matcher(rules).find()
+                ? "The table inet understudy guards the cluster's ports, and leaves the others to"
+                    + " the host's own firewall."
+                : "The table inet understudy is loaded and drops by default.")
         : new Finding(
             Symptom.FIREWALL_OPEN,
             "firewall",

@@ -67,6 +67,7 @@ public enum Symptom {
   PORT_UNEXPECTED(Severity.INFO),
   FIREWALL_MISSING(Severity.ERROR),
   FIREWALL_OPEN(Severity.ERROR),
+  OWN_FIREWALL_BLOCKS(Severity.WARNING),
 
   NOT_PERMITTED(Severity.WARNING),
   TOOL_MISSING(Severity.WARNING),

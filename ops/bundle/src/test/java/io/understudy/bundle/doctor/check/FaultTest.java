@@ -425,6 +425,13 @@ final class FaultTest {
             machine -> machine.edit(FirewallCheck.COMMAND, "policy drop", "policy accept"),
             Symptom.FIREWALL_OPEN),
         new Fault(
+            "the host's own firewall blocks WireGuard",
+            machine ->
+                machine.output(
+                    FirewallCheck.OWN,
+                    "The table inet own seems to block WireGuard's port 51820.\tudp dport 51820 accept\n"),
+            Symptom.OWN_FIREWALL_BLOCKS),
+        new Fault(
             "ufw stands in for nftables",
             machine -> {
               machine.output(

@@ -152,10 +152,15 @@ final class Healthy {
     machine.output(UnitCheck.VERSION, "systemd 252 (252.39-1~deb12u2)\n+PAM +AUDIT\n");
     machine.output(ClockCheck.COMMAND, "yes\n");
     machine.output(SpaceCheck.COMMAND, "      Avail\n 8000000000\n");
+    machine.output(FirewallCheck.OWN, "");
     machine.output(
         FirewallCheck.COMMAND,
         """
         table inet understudy {
+        \tset own_firewall {
+        \t\ttype nf_proto
+        \t}
+
         \tchain input {
         \t\ttype filter hook input priority filter; policy drop;
         \t\tiif "lo" accept

@@ -1,0 +1,121 @@
+#!/bin/bash
+# Finds the host's own firewall: an input chain of another nftables table that refuses by default. While there is one, the table
+# inet understudy leaves the ports of other programs to it. Run it as root.
+#
+#   own-firewall.sh versions      prints the IP versions that have such a firewall
+#   own-firewall.sh watch RULES   keeps the set own_firewall of the table inet understudy equal to them, and loads RULES, a
+#                                 firewall.nft, when that table is gone
+#   own-firewall.sh close         empties that set
+#   own-firewall.sh check RULES   prints what such a firewall seems to block of that which RULES lets in: for each
+#                                 obstacle a sentence, a tab, and the rule that is missing
+set -euo pipefail
+export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
+
+SET='inet understudy own_firewall'
+DROP_INS=/etc/systemd/system/understudy-firewall.service.d
+SECONDS_BETWEEN_LOOKS=5
+
+# Without the elements of named sets, of which a block list has very many.
+ruleset() { nft --terse --stateless list ruleset; }
+
+# Reads a ruleset, and prints "FAMILY NAME" of each table that has such a chain.
+firewalls() {
+  awk '
+    /^table / { table = $2 " " $3; counts = $2 ~ /^(inet|ip|ip6)$/ && table !~ /^inet understudy(_drill)?$/ }
+    /^\tflags .*dormant/ { counts = 0 }
+    /^\tchain / { input = policy = last = 0 }
+    /^\t\ttype filter hook input / { input = 1; policy = /policy drop;/; next }
+    /^\t\t/ {
+      rule = $0
+      gsub(/"[^"]*"/, "", rule)
+      gsub(/\t| comment|counter|log( prefix)?( level [a-z]+)?/, "", rule)
+      # In a table for both IP versions, a reject with the ICMP of one passes the other.
+      if (rule ~ /^ *(drop|reject( with icmpx .*)?) *$/ || (table !~ /^inet/ && rule ~ /^ *reject with icmp/)) last = 1
+      if (rule ~ /^ *accept *$/ && !last) input = 0
+    }
+    /^\t}/ { if (counts && input && (policy || last)) print table; input = 0 }' | sort -u
+}
+
+versions() {
+  ruleset | firewalls | awk '$1 != "ip6" { print "ipv4" } $1 != "ip" { print "ipv6" }' | sort -u | paste -sd,
+}
+
+# Files of rules often begin with "flush ruleset". A drop-in says that the host shall not have the table.
+restore() { # RULES
+  if nft list table inet understudy >/dev/null 2>&1 || [[ -e $DROP_INS/ufw.conf || -e $DROP_INS/none.conf ]]; then return 0; fi
+  if nft -f "$1"; then echo "Loaded the table inet understudy again, because it was gone"; fi
+}
+
+# Rules that cannot be read count as none. Without the set, as with ufw, there is nothing to do.
+follow() {
+  local present wanted
+  present=$(nft "list set $SET" 2>/dev/null) || return 0
+  present=$(grep -o 'ipv[46]' <<<"$present" | sort | paste -sd,) || present=''
+  wanted=$(versions) || wanted=''
+  [ "$wanted" != "$present" ] || return 0
+  if nft "flush set $SET${wanted:+; add element $SET { $wanted \}}"; then
+    echo "Left other programs' ports to the host's own firewall versions=${wanted:-none}"
+  fi
+}
+
+# It also looks without an event, because the monitor misses what happens while it starts, and each second when the monitor has ended.
+watch() { # RULES
+  exec 3< <(exec nft monitor)
+  while :; do
+    restore "$1"
+    follow
+    if read -r -t "$SECONDS_BETWEEN_LOOKS" -u 3 _; then
+      # One change has many lines.
+      read -r -t 0.05 -N 1000000 -u 3 _ || true
+    elif [ $? -le 128 ]; then
+      sleep 1
+    fi
+  done
+}
+
+close() { ! nft "list set $SET" >/dev/null 2>&1 || nft "flush set $SET"; }
+
+# Reads a table, and prints its rules that may let something in.
+admitting() { sed 's/ comment ".*"$//' | grep -E '\b(accept|jump|goto|vmap)\b' | grep -v 'policy accept' || true; }
+
+# admits_port PORT: reads such rules. A named set may hold any port.
+admits_port() {
+  awk -v port="$1" '
+    /udp/ && match($0, /(udp|th) dport (vmap )?(\{[^}]*\}|[^ ]+)/) {
+      ports = substr($0, RSTART, RLENGTH)
+      if (ports ~ /@/) found = 1
+      count = split(ports, words, /[ ,]+/)
+      for (i = 1; i <= count; i++) {
+        ends = split(words[i], range, "-")
+        if (words[i] ~ /^[0-9]/ && range[1] + 0 <= port + 0 && port + 0 <= range[ends] + 0) found = 1
+      }
+    }
+    END { exit !found }'
+}
+
+check() { # RULES
+  local tables table rules port ports subnet
+  ports=$(sed -n 's/^ *udp dport { \(.*\) } accept comment "WireGuard"$/\1/p' "$1" | tr -d ,)
+  subnet=$(sed -n 's/^ *ip saddr \([0-9./]*\) drop .*/\1/p' "$1")
+  tables=$(ruleset | firewalls)
+  while read -r table; do
+    # The tunnel carries IPv4, and most endpoints have it.
+    [[ -n $table && $table != 'ip6 '* ]] || continue
+    rules=$(nft --terse --stateless "list table $table" | admitting)
+    for port in $ports; do
+      admits_port "$port" <<<"$rules" ||
+        printf "The table %s seems to block WireGuard's port %s.\tudp dport %s accept\n" "$table" "$port" "$port"
+    done
+    if grep -q '^ *ip saddr {.* accept' "$1" && ! grep -qE "iif(name)? [^!]*(\"wg[01*]\"|@)|ip saddr [^!]*$subnet" <<<"$rules"; then
+      printf 'The table %s seems to block the tunnel.\tiifname { "wg0", "wg1" } accept\n' "$table"
+    fi
+  done <<<"$tables"
+}
+
+case ${1:-}:$# in
+  versions:1 | watch:2 | close:1 | check:2) "$@" ;;
+  *)
+    echo "own-firewall.sh: expected versions, watch RULES, close, or check RULES" >&2
+    exit 2
+    ;;
+esac
