@@ -123,6 +123,9 @@ final class Firewall {
         monitoring(place).forEach(door -> all.add(door.port()));
       }
     }
+    if (place.host().role() == HostRole.WITNESS && place.cluster().alerts().wanted()) {
+      all.add(place.cluster().alerts().ports().prometheus());
+    }
     return all.build();
   }
 
