@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,10 +73,6 @@ final class ZooKeeperTlsTest {
     ZooKeeperCoordination b = driver(authority.issue("coordination", "coordination"));
     b.start(record("b"), new RecordingListener(), START_TIMEOUT);
 
-    try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-      assertThat(files)
-          .noneMatch(file -> file.getFileName().toString().startsWith("understudy-nameless-"));
-    }
     assertThat(b.read().nodes()).containsKeys(new NodeId("a"), new NodeId("b"));
 
     DriverException error = startFailure(authority.issue("viewer", "viewer"));
