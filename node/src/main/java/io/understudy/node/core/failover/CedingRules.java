@@ -57,7 +57,7 @@ final class CedingRules {
       return false;
     }
     if (!cell.leaseHeld()) {
-      cell.leaseLost();
+      cell.failedToLead();
     }
     String code = asked ? "Relinquished" : deposed ? "Deposed" : "LeaseEnding";
     String sentence =

@@ -196,9 +196,9 @@ class CellMemory extends CellFacts {
     return candidacy.standAgainAt();
   }
 
-  /** Whether it is still elected with the entry that it had when it lost its lease. */
-  boolean electedDespiteLostLease() {
-    return elected() && records().orElseThrow().election().own().equals(candidacy.lostLeaseWith());
+  /** Whether it is still elected with the entry that it had when it failed to lead. */
+  boolean electedDespiteFailure() {
+    return elected() && records().orElseThrow().election().own().equals(candidacy.failedWith());
   }
 
   Optional<EffectId> probe() {
@@ -319,12 +319,12 @@ class CellMemory extends CellFacts {
   void claimed(Epoch next) {
     term = CellState.Term.of(next);
     actedUnder = next;
-    candidacy = candidacy.withLostLease(Optional.empty());
+    candidacy = candidacy.withFailure(Optional.empty());
   }
 
-  /** The lease has ended while this cell was elected. */
-  void leaseLost() {
-    candidacy = candidacy.withLostLease(records().flatMap(r -> r.election().own()));
+  /** This cell is elected, but lost its lease or got no answer from the former holder. */
+  void failedToLead() {
+    candidacy = candidacy.withFailure(records().flatMap(r -> r.election().own()));
   }
 
   void outlive(NodeId former) {

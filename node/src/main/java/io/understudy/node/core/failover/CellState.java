@@ -89,28 +89,28 @@ record CellState(
    * @param change a join or leave in flight
    * @param standAgainAt not in the election before that (hold-down after ceding for bad health)
    * @param cedes when this cell ceded for bad health, within the last hour
-   * @param lostLeaseWith the entry with which this cell was elected when it lost its lease, until
-   *     it claims again
+   * @param failedWith the entry with which this cell was elected when it failed to lead, until it
+   *     claims again
    */
   @Immutable
   record Candidacy(
       Optional<EffectId> change,
       MonotonicTime standAgainAt,
       ImmutableList<MonotonicTime> cedes,
-      Optional<ElectionTicket> lostLeaseWith) {
+      Optional<ElectionTicket> failedWith) {
     static Candidacy from(MonotonicTime now) {
       return new Candidacy(Optional.empty(), now, ImmutableList.of(), Optional.empty());
     }
 
     Candidacy changing(Optional<EffectId> next) {
-      return new Candidacy(next, standAgainAt, cedes, lostLeaseWith);
+      return new Candidacy(next, standAgainAt, cedes, failedWith);
     }
 
     Candidacy standingAgain(MonotonicTime at) {
-      return new Candidacy(change, at, cedes, lostLeaseWith);
+      return new Candidacy(change, at, cedes, failedWith);
     }
 
-    Candidacy withLostLease(Optional<ElectionTicket> entry) {
+    Candidacy withFailure(Optional<ElectionTicket> entry) {
       return new Candidacy(change, standAgainAt, cedes, entry);
     }
 
@@ -121,7 +121,7 @@ record CellState(
           change,
           standAgain,
           ImmutableList.<MonotonicTime>builder().addAll(recent).add(now).build(),
-          lostLeaseWith);
+          failedWith);
     }
   }
 

@@ -16,6 +16,7 @@ import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * From standby to custody: standing in the election, claiming the epoch, fencing the former holder.
@@ -146,10 +147,10 @@ final class LeadershipRules {
     if (!cell.elected()) {
       return AddressRules.hindrance(cell).or(() -> Optional.of(standbyOf(cell)));
     }
-    Optional<NodeId> successor = successorAfterLostLease(cell);
+    Optional<NodeId> successor = successor(cell);
     if (successor.isPresent()) {
       return reason(
-          "MakingWay", "lost its lease, so it makes way for node " + successor.orElseThrow());
+          "MakingWay", "could not lead, and makes way for node " + successor.orElseThrow());
     }
     // A directive is an obstacle whether or not the records are the newest.
     Optional<Reason> directive = directivesAgainst(cell);
@@ -163,15 +164,18 @@ final class LeadershipRules {
    * would cost a login, so a cell that has lost one goes to the end of the election if another node
    * is ready. It keeps its place where an operator has decided who leads.
    */
-  private static Optional<NodeId> successorAfterLostLease(CellPass cell) {
-    if (!cell.electedDespiteLostLease()
-        || cell.directives().paused()
-        || cell.loginOrdered()
-        || cell.switchover().isPresent()) {
-      return Optional.empty();
+  private static Optional<NodeId> successor(CellPass cell) {
+    return cell.electedDespiteFailure() && !cell.loginOrdered()
+        ? mayLeadInstead(cell).findFirst()
+        : Optional.empty();
+  }
+
+  private static Stream<NodeId> mayLeadInstead(CellPass cell) {
+    if (cell.directives().paused() || cell.switchover().isPresent()) {
+      return Stream.empty();
     }
     ImmutableList<NodeId> candidates = cell.records().orElseThrow().election().candidates();
-    return cell.elsewhere(NodeRecord.CellRecord::ready).filter(candidates::contains).findFirst();
+    return cell.elsewhere(NodeRecord.CellRecord::ready).filter(candidates::contains);
   }
 
   private static Optional<Reason> directivesAgainst(CellPass cell) {
@@ -237,7 +241,7 @@ final class LeadershipRules {
             && candidates.stream().anyMatch(other -> !other.equals(cell.node.self()));
     boolean cannotRenew =
         !cell.leaseHeld() && cell.due(cell.since().plus(cell.node.lease().sessionTimeout()));
-    boolean makesWay = successorAfterLostLease(cell).isPresent();
+    boolean makesWay = successor(cell).isPresent();
     if (cell.seen.stopRequested() || !cell.harmless() || heldDown || cannotRenew || makesWay) {
       return false;
     }
@@ -296,7 +300,7 @@ final class LeadershipRules {
     }
     Stage back = Stage.Standby.fresh(cell.now.monotonic());
     if (!cell.leaseHeld()) {
-      cell.leaseLost();
+      cell.failedToLead();
       cell.transition(Signal.CLAIM_LOST, back, "LeaseEnding", "lost the lease before the claim");
       return;
     }
@@ -359,7 +363,7 @@ final class LeadershipRules {
     }
     if (!cell.leaseHeld() || cell.freshRecords().map(r -> !r.election().ownFirst()).orElse(false)) {
       if (!cell.leaseHeld()) {
-        cell.leaseLost();
+        cell.failedToLead();
       }
       cell.transition(
           Signal.CLAIM_LOST,
@@ -385,7 +389,9 @@ final class LeadershipRules {
     }
     boolean strict = fencing.strict() || custody.isPresent();
     if (!formerStopped(cell, fencing, custody)) {
-      callFormerHolder(cell, fencing, custody.orElseThrow(), strict);
+      if (!leftToFormerHolder(cell, custody.orElseThrow().node())) {
+        callFormerHolder(cell, fencing, custody.orElseThrow(), strict);
+      }
       return;
     }
     cell.stay(fencing.takingCustody(strict, writeCustody(cell, records)));
@@ -410,6 +416,26 @@ final class LeadershipRules {
         .snapshot()
         .map(s -> !s.nodes().containsKey(custody.orElseThrow().node()))
         .orElse(false);
+  }
+
+  /**
+   * Where only the line between the nodes is cut, the former holder can neither confirm its stop
+   * nor lose its session. But it needs no confirmation from itself, so after T it may lead again.
+   * True if this cell gave up its claim for that.
+   */
+  private static boolean leftToFormerHolder(CellPass cell, NodeId former) {
+    if (mayLeadInstead(cell).noneMatch(former::equals)
+        || !cell.due(cell.since().plus(cell.node.lease().sessionTimeout()))) {
+      return false;
+    }
+    cell.failedToLead();
+    cell.loginOrderDone();
+    cell.transition(
+        Signal.CLAIM_LOST,
+        Stage.Standby.fresh(cell.now.monotonic()),
+        "FormerHolderUnreachable",
+        "node " + former + " is ready but does not answer this node, so it may lead again");
+    return true;
   }
 
   private static void callFormerHolder(

@@ -105,8 +105,8 @@ final class Mutants {
           new Mutant(
               "a node that has lost its lease stays elected",
               "core/failover/CellMemory.java",
-              "withLostLease(records().flatMap(r -> r.election().own()))",
-              "withLostLease(Optional.empty())"),
+              "withFailure(records().flatMap(r -> r.election().own()))",
+              "withFailure(Optional.empty())"),
           // ---- the login
           new Mutant(
               "a permit is written without the leadership check",
