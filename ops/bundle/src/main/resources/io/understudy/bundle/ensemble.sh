@@ -19,8 +19,8 @@ check_session_timeout() {
   local now next
   if $FORCE || [ ! -e "$ZOO_CFG" ] || [ ! -e "$BUNDLE/files$ZOO_CFG" ]; then return 0; fi
   now=$(session_timeout min "$ZOO_CFG") next=$(session_timeout min "$BUNDLE/files$ZOO_CFG")
-  # The node of a single server has the maximum.
-  if [[ $now == "$next" && $(voters | wc -l) -eq 1 ]]; then
+  # The node of a single server has the maximum, and keeps it after the cluster has grown, until it restarts.
+  if [ "$now" = "$next" ]; then
     now=$(session_timeout max "$ZOO_CFG") next=$(session_timeout max "$BUNDLE/files$ZOO_CFG")
   fi
   [ "$now" = "$next" ] ||
