@@ -154,11 +154,12 @@ tell_obstacles() {
 # Before the first rules: which programs others will no longer reach. What Docker publishes is forwarded, and stays open.
 tell_closed_ports() {
   local ports
-  if [ "$FIREWALL" != nftables ] || nft list table inet understudy >/dev/null 2>&1; then return 0; fi
+  if [ "$FIREWALL" != nftables ] || nft list set inet understudy own_firewall >/dev/null 2>&1; then return 0; fi
   if [[ $(own_firewall versions || true) == *ipv4* ]]; then
     echo "note: this host has a firewall of its own. What that allows stays open, except for the ports of the cluster"
     return 0
   fi
+  ! nft list table inet understudy >/dev/null 2>&1 || return 0
   ports=$({ ss -Hlntp || true; } 2>/dev/null | awk '!/docker-proxy/ && $4 !~ /^(127\.|\[::1\])/ { sub(/.*:/, "", $4); if ($4 != 22) print $4 }' | sort -un | xargs)
   [ -z "$ports" ] ||
     echo "note: the firewall closes the TCP ports on which other programs listen here: $ports. To keep one open, write a rule like 'tcp dport 443 accept' to /etc/understudy/firewall.d/own.nft, and run systemctl reload understudy-firewall"

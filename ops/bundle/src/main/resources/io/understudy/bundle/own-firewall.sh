@@ -15,8 +15,9 @@ SET='inet understudy own_firewall'
 DROP_INS=/etc/systemd/system/understudy-firewall.service.d
 SECONDS_BETWEEN_LOOKS=5
 
-# Without the elements of named sets, of which a block list has very many.
-ruleset() { nft --terse --stateless list ruleset; }
+# Without the elements of named sets, of which a block list has very many, and without nft's warning about each table of iptables-nft.
+listed() { { nft --terse --stateless "list $1" 2>&1 >&4 | sed '/^# Warning/d' >&2; } 4>&1; } # WHAT
+ruleset() { listed ruleset; }
 
 # Reads a ruleset, and prints "FAMILY NAME" of each table that has such a chain.
 firewalls() {
@@ -101,7 +102,7 @@ check() { # RULES
   while read -r table; do
     # The tunnel carries IPv4, and most endpoints have it.
     [[ -n $table && $table != 'ip6 '* ]] || continue
-    rules=$(nft --terse --stateless "list table $table" | admitting)
+    rules=$(listed "table $table" | admitting)
     for port in $ports; do
       admits_port "$port" <<<"$rules" ||
         printf "The table %s seems to block WireGuard's port %s.\tudp dport %s accept\n" "$table" "$port" "$port"
