@@ -116,6 +116,7 @@ final class Rehearsal {
     }
   }
 
+  /** It names no real browser, because the nodes of other drivers have none. */
   private String config(TlsFiles tls, String servers) throws IOException {
     Path program = folder.resolve("program");
     Files.createDirectories(program.resolve("dist"));
@@ -146,7 +147,7 @@ final class Rehearsal {
           java: /bin/false
           listen-port: %11$d
           upstream: "http://127.0.0.1:9"
-          browser: {engine: chromium}
+          browser: {engine: chromium, binary: /bin/false, driver: /bin/false}
     """
         .formatted(
             folder,
