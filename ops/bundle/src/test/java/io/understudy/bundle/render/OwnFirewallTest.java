@@ -40,7 +40,10 @@ class OwnFirewallTest {
             "--kill-child",
             "bash",
             "-euc",
-            START + script, "test", root + HostManifest.OWN_FIREWALL, root + NftablesRules.TARGET);
+            START + script,
+            "test",
+            root + HostManifest.OWN_FIREWALL,
+            root + NftablesRules.TARGET);
     assertThat(ended.status()).as(ended.output()).isZero();
     return ended.output();
   }
