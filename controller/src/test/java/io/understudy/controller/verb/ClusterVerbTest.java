@@ -73,7 +73,7 @@ final class ClusterVerbTest {
 
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(ClusterFile.load(file).hosts()).containsOnlyKeys("alpha");
-    assertThat(ClusterFile.load(file).sessionTimeout()).hasSeconds(20);
+    assertThat(ClusterFile.load(file).sessionTimeout()).hasSeconds(30);
 
     Harness.Run grown = grow("--standby=beta=198.51.100.2", "--witness=gamma=198.51.100.3");
 

@@ -113,7 +113,7 @@ public record ClusterDraft(
       text.append(
           """
           timings:
-            session-timeout-alone: 20s    # keeps the login while ZooKeeper restarts, as when the cluster grows
+            session-timeout-alone: 30s    # keeps the login while ZooKeeper restarts, as when the cluster grows
 
           """);
     }

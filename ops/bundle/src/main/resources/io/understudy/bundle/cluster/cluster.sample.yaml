@@ -45,7 +45,7 @@ ports:
 
 timings:
   session-timeout: 6s               # 2s to 60s, in whole ticks: how soon a dead leader is replaced
-  # session-timeout-alone: 20s      # in place of a shorter one while the cluster has one voter
+  # session-timeout-alone: 30s      # in place of a shorter one while the cluster has one voter
   tick: 500ms                       # of ZooKeeper, 100ms to 500ms
 
 # How the daemons log.

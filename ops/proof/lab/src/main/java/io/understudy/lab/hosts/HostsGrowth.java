@@ -19,7 +19,7 @@ final class HostsGrowth {
   private static final String FIRST_DAY = "the first day of a single machine";
 
   /** The session timeout that {@code init --single} writes, and the longest that there is. */
-  private static final Duration ALONE = Duration.ofSeconds(20);
+  private static final Duration ALONE = Duration.ofSeconds(30);
 
   private static final Duration ALONE_MAX = Duration.ofSeconds(60);
 
