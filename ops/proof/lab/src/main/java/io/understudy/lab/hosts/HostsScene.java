@@ -8,6 +8,7 @@ import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Narrator;
+import io.understudy.lab.trading.TradingEngine.Reach;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -63,14 +64,20 @@ final class HostsScene implements AutoCloseable {
       trading =
           Optional.of(
               HostsTrading.start(
-                  processes, world, world.host("trading"), world.nodes(), relayPort()));
+                  processes,
+                  world,
+                  world.host("trading"),
+                  world.nodes(),
+                  relayPort(),
+                  Reach.THIS_NODE));
     }
     return trading.orElseThrow();
   }
 
   /** A trading client that runs on a node, and knows only the relay there. */
   HostsTrading tradingBeside(DebianHost node) {
-    return HostsTrading.start(processes, world, node, ImmutableList.of(node), relayPort());
+    return HostsTrading.start(
+        processes, world, node, ImmutableList.of(node), relayPort(), Reach.LEADER);
   }
 
   /** The node that serves now. */

@@ -32,7 +32,8 @@ final class HostsTrading {
       HostsWorld world,
       DebianHost engine,
       ImmutableList<DebianHost> nodes,
-      int relayPort) {
+      int relayPort,
+      TradingEngine.Reach reach) {
     Path folder = PrivateFiles.directory(world.folder().resolve("trading-on-" + engine.id()));
     return new HostsTrading(
         Maps.toMap(
@@ -49,7 +50,8 @@ final class HostsTrading {
                           .main(
                               TradingEngine.class.getName(),
                               world.byId(id).tunnelAddress(),
-                              Integer.toString(relayPort)),
+                              Integer.toString(relayPort),
+                              reach.name()),
                       log);
               return log;
             }));

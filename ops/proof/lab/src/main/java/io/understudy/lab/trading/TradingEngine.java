@@ -7,7 +7,7 @@ import java.time.Duration;
 
 /**
  * A trading client as a program of its own, for a machine whose network this JVM does not share:
- * {@code TradingEngine ADDRESS PORT}. Prints a line for every answer, with its time by {@link
+ * {@code TradingEngine ADDRESS PORT REACH}. Prints a line for every answer, with its time by {@link
  * System#nanoTime}, which all processes of a machine share, and the number of the connection that
  * it came through. {@link TradingLog} reads them.
  */
@@ -16,16 +16,25 @@ public final class TradingEngine {
 
   private TradingEngine() {}
 
+  /** Which gateway may answer through a node's relay. */
+  public enum Reach {
+    /** That of this node: a standby must not pass the connection on. */
+    THIS_NODE,
+    /** That of the leader, as for any trading program. */
+    LEADER
+  }
+
   public static void main(String[] arguments) {
     Host host = Host.at(arguments[0]);
     int port = Integer.parseInt(arguments[1]);
+    Reach reach = Reach.valueOf(arguments[2]);
     try (TradingClient client =
         TradingClient.start(
             host,
             port,
             TradingClients.PAUSE,
             new WebApi(AnyCertificate.socketFactory(), LabCluster.ACCOUNT, "/demo/"),
-            () -> true)) {
+            () -> reach == Reach.THIS_NODE)) {
       int printed = 0;
       while (true) {
         Waiting.pause(PAUSE);
