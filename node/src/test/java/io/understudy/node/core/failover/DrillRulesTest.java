@@ -56,6 +56,9 @@ class DrillRulesTest extends DrilledNode {
   @Test
   void aNodeThatHadToFenceItselfWhileItLoggedOutLogsInAgain() throws DriverException {
     begins(DrillKind.LOGIN_ONLY);
+    // It would make way for a standby that is ready.
+    var _ = b.renew(recordOfB(false));
+    node.waits(Duration.ofMillis(100));
     node.coordination().disconnect();
     node.waits(Duration.ofSeconds(5));
     assertThat(node.phase()).isEqualTo(Phase.SELF_FENCING);
