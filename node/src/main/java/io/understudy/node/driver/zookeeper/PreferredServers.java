@@ -1,12 +1,17 @@
 package io.understudy.node.driver.zookeeper;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.leadership.LeaseTimings;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
 
@@ -19,6 +24,9 @@ import org.apache.zookeeper.client.HostProvider;
  * and not even refuse the connection. A server that the client has {@linkplain #leave left} does
  * not answer, so it is tried last.
  *
+ * <p>The host of the next server may be the one that fell silent, and the client would wait T/3 for
+ * it. So in the first T after a loss, a server is passed over if its port does not open at once.
+ *
  * <p>ZooKeeper's client pauses for up to a second before it reconnects, so that thousands of
  * clients do not reconnect at once. A lease does not last that long, and there are few clients
  * here: for the first T after a loss the pause is {@link #PAUSE}.
@@ -28,6 +36,7 @@ final class PreferredServers implements HostProvider {
 
   private final ImmutableList<InetSocketAddress> servers;
   private final Duration sessionTimeout;
+  private final Predicate<InetSocketAddress> opens;
 
   /** Those not yet tried in this round. */
   private final Deque<InetSocketAddress> round = new ArrayDeque<>();
@@ -42,6 +51,11 @@ final class PreferredServers implements HostProvider {
    * @param connect host:port of the servers, separated by commas
    */
   PreferredServers(String connect, Duration sessionTimeout) {
+    this(connect, sessionTimeout, server -> opens(server, sessionTimeout));
+  }
+
+  PreferredServers(String connect, Duration sessionTimeout, Predicate<InetSocketAddress> opens) {
+    this.opens = opens;
     this.servers = ImmutableList.copyOf(new ConnectStringParser(connect).getServerAddresses());
     this.sessionTimeout = sessionTimeout;
     this.current = servers.getFirst();
@@ -68,8 +82,14 @@ final class PreferredServers implements HostProvider {
   /** The thread of the client that is about to connect. */
   @Override
   public InetSocketAddress next(long pauseMillis) {
+    InetSocketAddress before = resolved();
     long pause = choose(pauseMillis);
     boolean hurry = hurry();
+    if (hurry && !resolved().equals(before)) {
+      while (hasUntried() && !opens.test(resolved())) {
+        passOver();
+      }
+    }
     try {
       TimeUnit.MILLISECONDS.sleep(pause);
     } catch (InterruptedException _) {
@@ -110,6 +130,24 @@ final class PreferredServers implements HostProvider {
     }
     current = round.removeFirst();
     return connectedBefore ? PAUSE.toMillis() : again ? pauseMillis : 0;
+  }
+
+  private synchronized boolean hasUntried() {
+    return !round.isEmpty();
+  }
+
+  private synchronized void passOver() {
+    current = round.removeFirst();
+  }
+
+  private static boolean opens(InetSocketAddress server, Duration sessionTimeout) {
+    Duration limit = LeaseTimings.roundTripMax(sessionTimeout).multipliedBy(3).dividedBy(2);
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(server, Math.toIntExact(limit.toMillis()));
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** The client does not pause before the first connection. */

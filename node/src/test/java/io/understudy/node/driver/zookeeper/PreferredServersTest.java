@@ -3,6 +3,8 @@ package io.understudy.node.driver.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -11,8 +13,12 @@ final class PreferredServersTest {
   private static final int SECOND = 2;
   private static final int THIRD = 3;
 
+  private final Set<Integer> silentHosts = new HashSet<>();
   private final PreferredServers servers =
-      new PreferredServers("127.0.0.1:1,127.0.0.1:2,127.0.0.1:3", Duration.ofSeconds(6));
+      new PreferredServers(
+          "127.0.0.1:1,127.0.0.1:2,127.0.0.1:3",
+          Duration.ofSeconds(6),
+          server -> !silentHosts.contains(server.getPort()));
 
   @AfterEach
   void theClientTakesTheInterruptForTheEndOfItsPause() {
@@ -49,6 +55,24 @@ final class PreferredServersTest {
     servers.leave();
     assertThat(next()).isEqualTo(SECOND);
     servers.onConnected();
+    servers.leave();
+    assertThat(next()).isEqualTo(LOCAL);
+  }
+
+  @Test
+  void aServerWhoseHostIsSilentIsPassedOver() {
+    assertThat(next()).isEqualTo(LOCAL);
+    servers.onConnected();
+    silentHosts.add(SECOND);
+    servers.leave();
+    assertThat(next()).isEqualTo(THIRD);
+  }
+
+  @Test
+  void whenAllOtherHostsAreSilentTheServerThatWasLeftIsAskedAgain() {
+    assertThat(next()).isEqualTo(LOCAL);
+    servers.onConnected();
+    silentHosts.addAll(Set.of(SECOND, THIRD));
     servers.leave();
     assertThat(next()).isEqualTo(LOCAL);
   }
