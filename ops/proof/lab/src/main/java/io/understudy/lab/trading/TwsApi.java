@@ -27,8 +27,6 @@ final class TwsApi implements TradingApi {
   /** IBKR takes 50 messages a second from a client. */
   private static final Duration PAUSE_MIN = Duration.ofMillis(25);
 
-  private static final String CLIENT_ID = "1";
-  private static final byte[] START = message("71", "2", CLIENT_ID, "");
   private static final byte[] OPEN_ORDERS = message("5", "1");
   private static final byte[] WHICH_ACCOUNTS = message("17", "1");
   private static final String OPEN_ORDERS_END = "53";
@@ -40,9 +38,25 @@ final class TwsApi implements TradingApi {
   private static final int MESSAGE_MAX = 1 << 20;
   private static final Splitter FIELDS = Splitter.on('\0');
 
+  private final int clientId;
+
+  TwsApi() {
+    this(1);
+  }
+
+  private TwsApi(int clientId) {
+    this.clientId = clientId;
+  }
+
+  /** IB Gateway refuses a client whose number is in use. */
+  @Override
+  public TradingApi besideAnother() {
+    return new TwsApi(clientId + 1);
+  }
+
   @Override
   public Talk begin(Socket socket) throws IOException {
-    return new Connection(socket);
+    return new Connection(socket, clientId);
   }
 
   @Override
@@ -62,7 +76,7 @@ final class TwsApi implements TradingApi {
     /** Whether the program reaches IBKR: it answers from memory when it does not. */
     private boolean connected = true;
 
-    Connection(Socket socket) throws IOException {
+    Connection(Socket socket, int clientId) throws IOException {
       this.socket = socket;
       this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
       socket
@@ -74,7 +88,7 @@ final class TwsApi implements TradingApi {
                   .put(VERSIONS)
                   .array());
       var _ = read();
-      socket.getOutputStream().write(START);
+      socket.getOutputStream().write(message("71", "2", Integer.toString(clientId), ""));
       Set<String> awaited = new HashSet<>(Set.of(ACCOUNTS, NEXT_ORDER));
       while (!awaited.isEmpty()) {
         awaited.remove(next());
