@@ -1,10 +1,9 @@
 package io.understudy.node.testing;
 
 import io.understudy.simulator.InstallGateway;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -59,8 +58,8 @@ public final class RealDaemon implements AutoCloseable {
     TestAuthority authority = new TestAuthority(folder, "api");
     TestAuthority.PemFiles api = authority.issue("a", "node").copiedTo(folder.resolve("tls"));
     Path revoked = Files.createFile(folder.resolve("revoked"));
-    int apiPort = freePort();
-    int gatewayPort = freePort();
+    int apiPort = FreePorts.next();
+    int gatewayPort = FreePorts.next();
     Path config =
         Files.writeString(
             folder.resolve("understudyd.yaml"),
@@ -137,7 +136,7 @@ public final class RealDaemon implements AutoCloseable {
             revoked,
             secret,
             secret,
-            freePort(),
+            FreePorts.next(),
             folder.resolve("program"),
             gatewayPort);
   }
@@ -145,14 +144,6 @@ public final class RealDaemon implements AutoCloseable {
   private static Path privateFile(Path file) throws IOException {
     Files.writeString(file, "word\n");
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-  }
-
-  private static int freePort() {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   public Process process() {

@@ -1,5 +1,6 @@
 package io.understudy.node.testing;
 
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,14 @@ public final class ServerSpecs {
   public static InstanceSpec withTick(int tickMillis) throws IOException {
     Path folder = Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir")));
     Path data = Files.createTempDirectory(folder, "zookeeper-");
-    return new InstanceSpec(data.toFile(), ANY, ANY, ANY, true, ANY, tickMillis, ANY);
+    return new InstanceSpec(
+        data.toFile(),
+        FreePorts.next(),
+        FreePorts.next(),
+        FreePorts.next(),
+        true,
+        ANY,
+        tickMillis,
+        ANY);
   }
 }

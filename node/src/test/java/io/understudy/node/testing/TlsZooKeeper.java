@@ -1,9 +1,8 @@
 package io.understudy.node.testing;
 
 import io.understudy.node.testing.TestAuthority.PemFiles;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -27,10 +26,7 @@ public final class TlsZooKeeper implements AutoCloseable {
 
   /** Starts it; whoever connects has to wait until it answers. */
   public static TlsZooKeeper start(Path directory, TestAuthority authority) throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     return new TlsZooKeeper(directory, port, run(directory, port, authority));
   }
 

@@ -16,11 +16,10 @@ import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
 import io.understudy.simulator.InstallGateway;
 import io.understudy.simulator.broker.Broker;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -35,9 +34,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -67,8 +63,6 @@ final class PlayedIbkr implements AutoCloseable {
           + "\", \"tolerance\": 1}}";
 
   private static final ObjectMapper JSON = JsonMapper.builder().build();
-  private static final int PORT_TRIES_MAX = 1_000;
-  private static final Set<Integer> GIVEN_PORTS = ConcurrentHashMap.newKeySet();
 
   private final Broker broker;
   private final Path folder;
@@ -113,7 +107,7 @@ final class PlayedIbkr implements AutoCloseable {
                 100,
                 Clock.systemUTC()));
     InstallGateway.install(folder.resolve("program"), List.of(gatewayOptions));
-    return new PlayedIbkr(broker, folder, freePort());
+    return new PlayedIbkr(broker, folder, FreePorts.next());
   }
 
   /** What all drivers have in common, as on a node. */
@@ -245,24 +239,6 @@ final class PlayedIbkr implements AutoCloseable {
     if (answer.statusCode() != 200) {
       throw new IllegalStateException(path + ": " + answer.statusCode() + " " + answer.body());
     }
-  }
-
-  /**
-   * A port that no test gets twice, below those that Linux gives to outgoing connections: else
-   * another program could take it before the gateway does.
-   */
-  static int freePort() throws IOException {
-    for (int i = 0; i < PORT_TRIES_MAX; i++) {
-      int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
-      if (GIVEN_PORTS.add(port)) {
-        try (ServerSocket socket = new ServerSocket(port)) {
-          return socket.getLocalPort();
-        } catch (BindException e) {
-          // Another program has it; the next one is tried.
-        }
-      }
-    }
-    throw new IOException("no free port found");
   }
 
   /** Every text that must never be written or said anywhere but on the page. */

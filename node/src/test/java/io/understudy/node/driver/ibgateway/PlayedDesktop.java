@@ -11,10 +11,10 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.Secret;
 import io.understudy.simulator.InstallIbGateway;
 import io.understudy.simulator.broker.Broker;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -63,13 +63,13 @@ final class PlayedDesktop implements AutoCloseable {
    * @param scenario what the program's windows do differently, a line each
    */
   static PlayedDesktop install(Path directory, String... scenario) throws IOException {
-    int port = freePort();
+    int port = FreePorts.next();
     return install(directory, port, ImmutableList.of("api-port=" + port), scenario);
   }
 
   /** The same with a program that listens on its standard port, until its settings are changed. */
   static PlayedDesktop installUnset(Path directory) throws IOException {
-    return install(directory, freePort(), ImmutableList.of());
+    return install(directory, FreePorts.next(), ImmutableList.of());
   }
 
   private static PlayedDesktop install(
@@ -108,12 +108,6 @@ final class PlayedDesktop implements AutoCloseable {
             .addAll(options)
             .build());
     return new PlayedDesktop(directory, broker, port);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   String brokerAddress() {

@@ -14,9 +14,8 @@ import io.understudy.node.testing.FirstLogin;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.testing.TlsZooKeeper;
+import io.understudy.simulator.ports.FreePorts;
 import java.math.BigDecimal;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +45,8 @@ class WholeNodeTest {
     TestAuthority authority = new TestAuthority(folder, "cluster");
     try (PlayedDesktop played = PlayedDesktop.install(folder);
         TlsZooKeeper zookeeper = TlsZooKeeper.start(folder, authority)) {
-      int relay = freePort();
-      int api = freePort();
+      int relay = FreePorts.next();
+      int api = FreePorts.next();
       TestAuthority operators = new TestAuthority(folder, "api");
       Path config =
           Files.writeString(
@@ -192,11 +191,5 @@ class WholeNodeTest {
   private Path secret(String name, String text) throws Exception {
     Path file = Files.writeString(folder.resolve("secret-" + name), text + "\n");
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-  }
-
-  private static int freePort() throws Exception {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
   }
 }

@@ -9,6 +9,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -70,7 +71,7 @@ final class NettyRelayTest {
   @BeforeEach
   void relayBeforeAGateway() throws IOException {
     gateway = new FakeGateway();
-    listen = HostAndPort.fromParts("127.0.0.1", freePort());
+    listen = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
     relay = relay(CHECK_SOON);
   }
 
@@ -557,12 +558,6 @@ final class NettyRelayTest {
     byte[] bytes = new byte[size];
     new Random(size).nextBytes(bytes);
     return bytes;
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static void eventually(BooleanSupplier condition) {

@@ -11,10 +11,9 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -54,8 +53,8 @@ final class PassingOnTest {
   @BeforeEach
   void aServesAndBStandsBy() throws IOException {
     gateway = new FakeGateway();
-    atA = HostAndPort.fromParts("127.0.0.1", freePort());
-    atB = HostAndPort.fromParts("127.0.0.1", freePort());
+    atA = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
+    atB = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
     a = relay(atA, Duration.ofMinutes(1), this::readAlong);
     b = relay(atB, Duration.ofMinutes(1), RelayTap.NONE);
   }
@@ -302,12 +301,6 @@ final class PassingOnTest {
     assertThatThrownBy(() -> assertThat(socket.getInputStream().read()).isGreaterThan(1000))
         .isInstanceOf(SocketException.class)
         .hasMessageContaining("reset");
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static void eventually(BooleanSupplier condition) {

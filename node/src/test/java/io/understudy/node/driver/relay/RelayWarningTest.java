@@ -12,9 +12,9 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +60,7 @@ final class RelayWarningTest {
 
   /** Opens a relay, takes the permission away, and waits until the relay has seen it. */
   private ImmutableList<String> warningsAfter(Runnable end) throws Exception {
-    int port = freePort();
+    int port = FreePorts.next();
     NettyRelay relay =
         relays.relay(
             new GatewayId("live"),
@@ -77,12 +77,6 @@ final class RelayWarningTest {
     return log.list.stream()
         .map(ILoggingEvent::getFormattedMessage)
         .collect(ImmutableList.toImmutableList());
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static boolean accepts(int port) {

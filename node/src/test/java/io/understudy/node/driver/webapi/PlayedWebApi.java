@@ -21,10 +21,10 @@ import io.understudy.node.tls.TlsMaterial;
 import io.understudy.oauth.AccessKeys;
 import io.understudy.simulator.InstallWebApiKeys;
 import io.understudy.simulator.broker.Broker;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -91,13 +91,11 @@ final class PlayedWebApi implements AutoCloseable {
                 Duration.ofSeconds(2),
                 100,
                 Clock.systemUTC()));
-    try (ServerSocket free = new ServerSocket(0)) {
-      return new PlayedWebApi(
-          folder,
-          broker,
-          free.getLocalPort(),
-          new TestAuthority(folder, "authority").issue("node", "node").material());
-    }
+    return new PlayedWebApi(
+        folder,
+        broker,
+        FreePorts.next(),
+        new TestAuthority(folder, "authority").issue("node", "node").material());
   }
 
   int port() {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.simulator.InstallIbGateway;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -120,16 +120,10 @@ final class DesktopProgramTest {
     return program;
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
-  }
-
   @Test
   void logsInWithAOneTimeCodeServesTheApiAndLogsOutWhenItsWindowIsClosed() throws Exception {
     try (DesktopWorld world = new DesktopWorld(TOTP)) {
-      int port = freePort();
+      int port = FreePorts.next();
       Process program =
           run(
               world,
@@ -186,7 +180,7 @@ final class DesktopProgramTest {
           run(
               world,
               "a",
-              List.of("simulator.gateway.api-port=" + freePort()),
+              List.of("simulator.gateway.api-port=" + FreePorts.next()),
               steps(
                   CREDENTIALS,
                   untilTheCode,
@@ -238,7 +232,7 @@ final class DesktopProgramTest {
           run(
               world,
               "a",
-              List.of("simulator.gateway.api-port=" + freePort()),
+              List.of("simulator.gateway.api-port=" + FreePorts.next()),
               steps(
                   CREDENTIALS,
                   List.of(
@@ -266,7 +260,7 @@ final class DesktopProgramTest {
               world,
               "a",
               List.of(
-                  "simulator.gateway.api-port=" + freePort(),
+                  "simulator.gateway.api-port=" + FreePorts.next(),
                   "simulator.gateway.scenario=" + scenario("at main +2s restart")),
               steps(CREDENTIALS, SECOND_FACTOR, LOGGED_IN));
       assertThat(program.waitFor(20, TimeUnit.SECONDS)).isTrue();
@@ -278,7 +272,7 @@ final class DesktopProgramTest {
                 world,
                 "a",
                 List.of(
-                    "simulator.gateway.api-port=" + freePort(),
+                    "simulator.gateway.api-port=" + FreePorts.next(),
                     "restart=" + Objects.requireNonNull(token.getParent()).getFileName()),
                 LOGGED_IN);
       }
@@ -289,7 +283,7 @@ final class DesktopProgramTest {
   @Test
   void notificationIsApprovedAndThePortIsSetInTheConfiguration() throws Exception {
     try (DesktopWorld world = new DesktopWorld("{\"kind\": \"push\"}")) {
-      int port = freePort();
+      int port = FreePorts.next();
       Thread approval =
           Thread.ofVirtual()
               .start(() -> {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.simulator.InstallGateway;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -38,9 +39,7 @@ final class ProgramTest {
     directory = folder.resolve("gateway");
     InstallGateway.install(directory, List.of("name=alone"));
     world = new World(folder);
-    try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = probe.getLocalPort();
-    }
+    port = FreePorts.next();
   }
 
   @AfterEach
