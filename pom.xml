@@ -68,6 +68,8 @@
     <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto</test.jvm.options>
     <!-- Short tests do not repay the JVM's second compiler. A module whose tests compute for minutes has its own. -->
     <test.jvm.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.speed>
+    <!-- Many test classes wait for other programs, so two run at a time. Surefire reads this. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencyManagement>

@@ -12,8 +12,6 @@
   <properties>
     <!-- All compilers, which is the JVM's default: the simulation computes for minutes. -->
     <test.jvm.speed>-XX:TieredStopAtLevel=4</test.jvm.speed>
-    <!-- Many test classes wait for browsers and gateway programs, so two run at a time. Surefire reads this. -->
-    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -10,6 +10,11 @@
   <artifactId>understudy-lab</artifactId>
   <name>Understudy: the lab, a whole cluster of real processes on one machine</name>
 
+  <properties>
+    <!-- A test class starts a whole cluster, which needs both cores of a small machine. -->
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
