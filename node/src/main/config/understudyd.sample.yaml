@@ -36,9 +36,9 @@ coordination:
     key: /etc/understudy/tls/node.key
     authority: /etc/understudy/tls/ca.crt
 
-# The right to lead. The defaults follow from session-timeout: T/6, T/10, T/4.
+# The right to lead. The defaults follow from session-timeout: T/12, T/10, T/4.
 lease:
-  renew-interval: 1s
+  renew-interval: 500ms
   safety-margin: 600ms
   self-fence-lead: 1500ms           # to shut the relay and stop the gateway
 

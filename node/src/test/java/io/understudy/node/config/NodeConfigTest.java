@@ -50,7 +50,7 @@ final class NodeConfigTest {
     assertThat(config.stateDirectory()).isEqualTo(directory.resolve("state"));
     assertThat(config.coordination().sessionTimeout()).isEqualTo(Duration.ofSeconds(6));
     assertThat(config.coordination().tls()).isEmpty();
-    assertThat(config.lease().renewInterval()).isEqualTo(Duration.ofSeconds(1));
+    assertThat(config.lease().renewInterval()).isEqualTo(Duration.ofMillis(500));
     assertThat(config.api().advertise()).isEqualTo(config.api().listen());
     assertThat(config.http().listen()).isEmpty();
     GatewayConfig live = config.gateways().values().iterator().next();
@@ -431,7 +431,7 @@ final class NodeConfigTest {
             coordination.session-timeout=6s
             coordination.start-timeout=15s
             coordination.tls=(none)
-            lease.renew-interval=1s
+            lease.renew-interval=500ms
             lease.safety-margin=600ms
             lease.self-fence-lead=1500ms
             api.listen=127.0.0.1:7443

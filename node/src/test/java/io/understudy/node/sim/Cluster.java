@@ -30,6 +30,12 @@ final class Cluster {
   /** The share of runs with drills. */
   private static final double DRILLING = 1.0 / 10;
 
+  /**
+   * The share of runs with the default interval between renewals. The others have T/6, as a user
+   * may configure: the safety margin then hides fewer mistakes, and a run takes fewer passes.
+   */
+  private static final double RENEWING_BY_DEFAULT = 1.0 / 3;
+
   private static final ImmutableList<String> GATEWAYS = ImmutableList.of("live", "paper", "test");
   private static final ImmutableList<SecondFactorKind> SECOND_FACTORS =
       ImmutableList.of(
@@ -69,7 +75,10 @@ final class Cluster {
         plan.cells().isPresent()
             ? Duration.ofSeconds(6)
             : Duration.ofSeconds(SESSION_TIMEOUTS[chance.below(SESSION_TIMEOUTS.length)]);
-    lease = LeaseTimings.of(sessionTimeout);
+    lease =
+        plan.cells().isPresent() || world.chance("renewing", 0).of(RENEWING_BY_DEFAULT)
+            ? LeaseTimings.of(sessionTimeout)
+            : renewingSeldom(LeaseTimings.of(sessionTimeout));
     watching = world.chance("watching", 0).of(WATCHING);
     drilling = plan.cells().isEmpty() && world.chance("drilling", 0).of(DRILLING);
     int nodes = chance.of(0.6) ? 2 : 3 + chance.below(3);
@@ -98,6 +107,14 @@ final class Cluster {
             .mapToObj(i -> newMachine(new NodeId("node-" + (char) ('a' + i)), i))
             .collect(ImmutableList.toImmutableList());
     machineById = Maps.uniqueIndex(machines, Machine::id);
+  }
+
+  private static LeaseTimings renewingSeldom(LeaseTimings usual) {
+    return new LeaseTimings(
+        usual.sessionTimeout(),
+        usual.sessionTimeout().dividedBy(6),
+        usual.safetyMargin(),
+        usual.selfFenceLead());
   }
 
   private static CellSettings cellSettings(Chance chance, GatewayId gateway) {

@@ -92,7 +92,7 @@ final class CoordinationRules {
     }
     return new NodeState.Reads(
         Optional.of(pass.effect(id -> new Effect.ReadCoordination(id))),
-        now.plus(pass.settings.lease().renewInterval()),
+        now.plus(pass.settings.lease().readInterval()),
         notBefore);
   }
 

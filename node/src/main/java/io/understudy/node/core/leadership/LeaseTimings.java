@@ -1,5 +1,6 @@
 package io.understudy.node.core.leadership;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import java.time.Duration;
@@ -24,6 +25,7 @@ public record LeaseTimings(
     Duration selfFenceLead) {
   private static final Duration SESSION_TIMEOUT_MIN = Duration.ofSeconds(2);
   private static final Duration SESSION_TIMEOUT_MAX = Duration.ofSeconds(60);
+  private static final Duration RENEW_INTERVAL_SHORT = Duration.ofMillis(500);
 
   public LeaseTimings {
     ImmutableList<Violation> violations =
@@ -81,19 +83,30 @@ public record LeaseTimings(
   }
 
   /**
-   * The defaults for a session timeout: h = T/6, margin = T/10, self-fencing begins T/4 before the
-   * end.
+   * The defaults for a session timeout: h = T/12, margin = T/10, self-fencing begins T/4 before the
+   * end. Below T = 6 s, h is 500 ms, and at most T/6: renewals that are closer hardly count.
    *
-   * <p>With T = 6 s, a healthy lease always has between 3.4 s and 4.4 s left. Self-fencing begins
-   * 2.9 s to 3.9 s after the last renewal that counts, and ends 0.6 s before the ensemble may give
-   * the leadership away.
+   * <p>With T = 6 s, a healthy lease always has between 4.4 s and 4.9 s left. Self-fencing begins
+   * 2.9 s to 3.4 s after the servers fall silent, and ends 0.6 s before the ensemble may give the
+   * leadership away. If the ensemble's leader is the one that fell silent, the others need 1.5 s to
+   * notice it, and then an election. With h = T/6 the lease would not always outlast both.
    */
   public static LeaseTimings of(Duration sessionTimeout) {
     return new LeaseTimings(
         sessionTimeout,
-        sessionTimeout.dividedBy(6),
+        Comparators.min(
+            sessionTimeout.dividedBy(6),
+            Comparators.max(sessionTimeout.dividedBy(12), RENEW_INTERVAL_SHORT)),
         sessionTimeout.dividedBy(10),
         sessionTimeout.dividedBy(4));
+  }
+
+  /**
+   * How long a node that hears of no change waits until it reads the records anyway. Each renewal
+   * of another node is such a change.
+   */
+  public Duration readInterval() {
+    return Comparators.max(renewInterval, sessionTimeout.dividedBy(6));
   }
 
   /**
@@ -101,9 +114,9 @@ public record LeaseTimings(
    * one: T/8.
    *
    * <p>With the defaults self-fencing begins 0.65 T after the send time of the last-but-one renewal
-   * that counts. A server that falls silent right after an answer is asked again T/3 after that
-   * time, and left at 0.46 T. So 0.19 T remain, 1.15 s of 6 s, to connect to another one and to
-   * renew there. ZooKeeper's own client would leave at 0.83 T.
+   * that counts. A server that falls silent right after an answer is asked again at most T/3 after
+   * that time, and left at 0.46 T. So at least 0.19 T remain to connect to another one and to renew
+   * there; with T = 6 s it is 2.15 s. ZooKeeper's own client would wait 2T/3.
    */
   public static Duration answerMax(Duration sessionTimeout) {
     return sessionTimeout.dividedBy(8);

@@ -83,7 +83,7 @@ final class PreferredServers implements HostProvider {
   @Override
   public InetSocketAddress next(long pauseMillis) {
     InetSocketAddress before = resolved();
-    long pause = choose(pauseMillis);
+    Deadline pause = Deadline.in(Duration.ofMillis(choose(pauseMillis)));
     boolean hurry = hurry();
     if (hurry && !resolved().equals(before)) {
       while (hasUntried() && !opens.test(resolved())) {
@@ -91,7 +91,7 @@ final class PreferredServers implements HostProvider {
       }
     }
     try {
-      TimeUnit.MILLISECONDS.sleep(pause);
+      TimeUnit.NANOSECONDS.sleep(pause.remainingNanos());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** When renewals go out, on a node without gateways; T = 6 s, so a regular one every second. */
+/** When renewals go out, on a node without gateways; a regular one every second. */
 final class RenewalScheduleTest {
   private static final NodeSettings SETTINGS =
       new NodeSettings(
@@ -22,7 +22,7 @@ final class RenewalScheduleTest {
           new InstanceId("life-1"),
           "a:1",
           "test",
-          LeaseTimings.of(Duration.ofSeconds(6)),
+          LeaseTimings.of(Duration.ofSeconds(12)),
           ImmutableList.of());
   private static final SessionId SESSION = new SessionId(0x1000);
 

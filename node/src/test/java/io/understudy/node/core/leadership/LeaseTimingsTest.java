@@ -23,8 +23,26 @@ final class LeaseTimingsTest {
   void theDefaultsHoldForEverySessionTimeoutThatIsAllowed() {
     for (long seconds = 2; seconds <= 60; seconds++) {
       LeaseTimings timings = LeaseTimings.of(Duration.ofSeconds(seconds));
-      assertThat(timings.renewInterval()).isEqualTo(Duration.ofSeconds(seconds).dividedBy(6));
+      assertThat(timings.renewInterval())
+          .isLessThanOrEqualTo(Duration.ofSeconds(seconds).dividedBy(6));
       assertThat(timings.renewInterval()).isGreaterThan(Lease.SPACING_MIN);
+    }
+  }
+
+  /** A bundle's servers notice after T/4, at most 2 s, and in whole ticks of 500 ms. */
+  @Test
+  void fromSixSecondsOnALeaseOutlastsTheSilenceOfTheEnsemblesLeaderAndAnElection() {
+    Duration election = Duration.ofMillis(1_300);
+    for (long seconds = 6; seconds <= 60; seconds++) {
+      LeaseTimings timings = LeaseTimings.of(Duration.ofSeconds(seconds));
+      Duration noticed = Duration.ofMillis(500 * Math.min(4, Math.ceilDiv(seconds, 2)));
+      Duration withoutAnswer =
+          timings
+              .sessionTimeout()
+              .minus(timings.safetyMargin())
+              .minus(timings.selfFenceLead())
+              .minus(timings.renewInterval().multipliedBy(2));
+      assertThat(withoutAnswer).as("T = %d s", seconds).isGreaterThan(noticed.plus(election));
     }
   }
 

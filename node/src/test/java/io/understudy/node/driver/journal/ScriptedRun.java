@@ -31,7 +31,7 @@ import java.util.function.Function;
 /** A standby's life without threads: every effect succeeds by the next pass, 50 ms later. */
 final class ScriptedRun {
   /** As often as two nodes that renew their leases make coordination be read. */
-  private static final int PASSES_A_CHANGE = 15;
+  private static final int PASSES_A_CHANGE = 10;
 
   private static final GatewayId LIVE = new GatewayId("live");
   static final Duration STEP = Duration.ofMillis(50);

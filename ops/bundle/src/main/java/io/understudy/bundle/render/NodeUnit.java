@@ -168,7 +168,7 @@ final class NodeUnit {
 
   /**
    * Half of T: a healthy lease always has more than that left (T, less the margin of T/10, less two
-   * renewals of T/6 each), so a healthy leader that freezes is killed before its lease ends.
+   * renewals of at most T/6), so a healthy leader that freezes is killed before its lease ends.
    */
   private static Duration watchdog(Duration sessionTimeout) {
     return sessionTimeout.dividedBy(2);

@@ -120,7 +120,7 @@ final class ZooKeeperConf {
 
   /**
    * T/4: if the ensemble's leader falls silent, the others start an election after this time, and
-   * must finish it before a node fences itself, about T/2 after the last answer.
+   * must finish it before a node fences itself, about T/2 after the silence began.
    */
   private static Duration syncSpan(Duration session) {
     Duration quarter = session.dividedBy(4);
