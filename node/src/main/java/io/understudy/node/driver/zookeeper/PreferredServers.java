@@ -24,8 +24,9 @@ import org.apache.zookeeper.client.HostProvider;
  * and not even refuse the connection. A server that the client has {@linkplain #leave left} does
  * not answer, so it is tried last.
  *
- * <p>The host of the next server may be the one that fell silent, and the client would wait T/3 for
- * it. So in the first T after a loss, a server is passed over if its port does not open at once.
+ * <p>The next server may be the one that fell silent, and the client would wait T/3 for it. So in
+ * the first T after a loss, a server is passed over unless it {@linkplain #responds responds} at
+ * once.
  *
  * <p>ZooKeeper's client pauses for up to a second before it reconnects, so that thousands of
  * clients do not reconnect at once. A lease does not last that long, and there are few clients
@@ -36,9 +37,9 @@ final class PreferredServers implements HostProvider {
 
   private final ImmutableList<InetSocketAddress> servers;
   private final Duration sessionTimeout;
-  private final Predicate<InetSocketAddress> opens;
+  private final Predicate<InetSocketAddress> responds;
 
-  /** Those not yet tried in this round. */
+  /** The servers in the order in which they are tried, again and again. */
   private final Deque<InetSocketAddress> round = new ArrayDeque<>();
 
   private InetSocketAddress current;
@@ -46,16 +47,17 @@ final class PreferredServers implements HostProvider {
   private boolean connectedBefore;
   private boolean silent;
   private long lostAt;
+  private long firstTries;
 
   /**
    * @param connect host:port of the servers, separated by commas
    */
   PreferredServers(String connect, Duration sessionTimeout) {
-    this(connect, sessionTimeout, server -> opens(server, sessionTimeout));
+    this(connect, sessionTimeout, server -> responds(server, sessionTimeout));
   }
 
-  PreferredServers(String connect, Duration sessionTimeout, Predicate<InetSocketAddress> opens) {
-    this.opens = opens;
+  PreferredServers(String connect, Duration sessionTimeout, Predicate<InetSocketAddress> responds) {
+    this.responds = responds;
     this.servers = ImmutableList.copyOf(new ConnectStringParser(connect).getServerAddresses());
     this.sessionTimeout = sessionTimeout;
     this.current = servers.getFirst();
@@ -86,8 +88,8 @@ final class PreferredServers implements HostProvider {
     Deadline pause = Deadline.in(Duration.ofMillis(choose(pauseMillis)));
     boolean hurry = hurry();
     if (hurry && !resolved().equals(before)) {
-      while (hasUntried() && !opens.test(resolved())) {
-        passOver();
+      for (int i = 0; i < servers.size() && !responds.test(resolved()); i++) {
+        advance();
       }
     }
     try {
@@ -117,33 +119,40 @@ final class PreferredServers implements HostProvider {
       servers.stream().filter(server -> !server.equals(current)).forEach(round::add);
       round.add(current);
       if (silent) {
-        current = round.removeFirst();
+        advance();
       }
       return 0;
     }
     if (connectedBefore && !lostFor(sessionTimeout.dividedBy(6))) {
       return PAUSE.toMillis();
     }
-    boolean again = round.isEmpty();
-    if (again) {
-      round.addAll(servers);
+    advance();
+    if (connectedBefore) {
+      return PAUSE.toMillis();
     }
+    boolean again = firstTries > 0 && firstTries % servers.size() == 0;
+    firstTries++;
+    return again ? pauseMillis : 0;
+  }
+
+  private synchronized void advance() {
     current = round.removeFirst();
-    return connectedBefore ? PAUSE.toMillis() : again ? pauseMillis : 0;
+    round.addLast(current);
   }
 
-  private synchronized boolean hasUntried() {
-    return !round.isEmpty();
-  }
-
-  private synchronized void passOver() {
-    current = round.removeFirst();
-  }
-
-  private static boolean opens(InetSocketAddress server, Duration sessionTimeout) {
-    Duration limit = LeaseTimings.roundTripMax(sessionTimeout).multipliedBy(3).dividedBy(2);
+  /**
+   * Whether the server closes a connection that ends before its first byte. An open port says less:
+   * Linux also opens it for a process that is frozen.
+   */
+  private static boolean responds(InetSocketAddress server, Duration sessionTimeout) {
+    Duration roundTrip = LeaseTimings.roundTripMax(sessionTimeout).multipliedBy(3).dividedBy(2);
+    int limit = Math.toIntExact(roundTrip.toMillis());
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(server, Math.toIntExact(limit.toMillis()));
+      socket.connect(server, limit);
+      socket.setSoTimeout(limit);
+      socket.shutdownOutput();
+      // A TLS alert shows as much as the end does.
+      int _ = socket.getInputStream().read();
       return true;
     } catch (IOException _) {
       return false;

@@ -2,9 +2,14 @@ package io.understudy.node.driver.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +80,48 @@ final class PreferredServersTest {
     silentHosts.addAll(Set.of(SECOND, THIRD));
     servers.leave();
     assertThat(next()).isEqualTo(LOCAL);
+  }
+
+  @Test
+  void theSilentServerThatWasLeftIsPassedOverWhileTheOthersElect() {
+    assertThat(next()).isEqualTo(LOCAL);
+    assertThat(next()).isEqualTo(SECOND);
+    servers.onConnected();
+    silentHosts.add(SECOND);
+    servers.leave();
+    List<Integer> asked = new ArrayList<>();
+    // Each takes a pause, so the client stays with the first one for at most ten of them.
+    for (int i = 0; i < 16; i++) {
+      asked.add(next());
+    }
+    assertThat(asked).containsOnly(LOCAL, THIRD);
+  }
+
+  @Test
+  void whenNoServerRespondsInTimeTheNextOneIsAskedAnyway() {
+    assertThat(next()).isEqualTo(LOCAL);
+    servers.onConnected();
+    silentHosts.addAll(Set.of(LOCAL, SECOND, THIRD));
+    servers.leave();
+    assertThat(next()).isEqualTo(SECOND);
+  }
+
+  @Test
+  void aFrozenServerIsPassedOverAlthoughItsPortOpens() throws Exception {
+    try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        TestingServer running = TestServers.server()) {
+      PreferredServers real =
+          new PreferredServers(
+              "127.0.0.1:1,127.0.0.1:%d,127.0.0.1:%d"
+                  .formatted(frozen.getLocalPort(), running.getPort()),
+              Duration.ofSeconds(30));
+      assertThat(real.next(0).getPort()).isEqualTo(LOCAL);
+      real.onConnected();
+      real.leave();
+      int chosen = real.next(0).getPort();
+      boolean _ = Thread.interrupted();
+      assertThat(chosen).isEqualTo(running.getPort());
+    }
   }
 
   @Test
