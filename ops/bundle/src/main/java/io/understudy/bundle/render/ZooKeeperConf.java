@@ -92,8 +92,8 @@ final class ZooKeeperConf {
 
         dataDir=%s
         # Hours between two clean-ups.
-        autopurge.purgeInterval=24
-        autopurge.snapRetainCount=5
+        autopurge.purgeInterval=1
+        autopurge.snapRetainCount=3
         """
             .formatted(DATA)
         + company(place)
