@@ -166,6 +166,13 @@ final class CellLanes implements AutoCloseable {
               ? login(login, fresh)
               : LoginResult.of(LoginResult.Kind.ABANDONED, "this node no longer leads");
       progress.accept("");
+      if (!result.reportsSuccess()) {
+        log.warn(
+            "Could not log in gateway={} result={} reason=\"{}\"",
+            cell.id(),
+            result.kind(),
+            result.detail());
+      }
       mailbox.post(new Observation.LoginFinished(login.id(), result));
     });
   }

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.testing.LogLines;
@@ -71,6 +72,19 @@ class TakeoverLogTest {
       assertThat(takeover.stream().map(ILoggingEvent::getThreadName))
           .as("lines of the loop, and of drivers on their lanes")
           .contains("control-loop-b", "gateway-live", "relay-live");
+    }
+  }
+
+  @Test
+  void aLoginThatFailsIsLoggedWithItsReasonAlthoughThePhaseStays() throws Exception {
+    TestNode a = node("a");
+    a.gateway.refuses(LoginResult.of(LoginResult.Kind.NO_ANSWER, "the page did not go on"));
+    Map<String, String> failure =
+        ImmutableMap.of(
+            "gateway", "live", "result", "NO_ANSWER", "reason", "the page did not go on");
+    try (LogLines lines = LogLines.ofAll()) {
+      a.logsInFirst();
+      eventually("the log has the reason", () -> indexOf(lines.events(), failure) >= 0);
     }
   }
 
