@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +18,7 @@ import org.openqa.selenium.WebDriver;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.htmlunit.HtmlUnitDriver;
 
@@ -42,9 +44,11 @@ abstract class LoginPageFixture {
   World world;
   World.Gateway gateway;
   WebDriver browser;
+  private Path folder;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
+    this.folder = folder;
     world = new World(folder);
     gateway = world.gateway("a");
     browser = new HtmlUnitDriver(true);
@@ -71,8 +75,13 @@ abstract class LoginPageFixture {
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync");
-    System.setProperty("webdriver.chrome.driver", CHROMEDRIVER.toString());
-    browser = new ChromeDriver(options);
+    // Chromium leaves a folder in TMPDIR.
+    ChromeDriverService service =
+        new ChromeDriverService.Builder()
+            .usingDriverExecutable(CHROMEDRIVER.toFile())
+            .withEnvironment(Map.of("TMPDIR", folder.toString()))
+            .build();
+    browser = new ChromeDriver(service, options);
   }
 
   void open() {
