@@ -84,12 +84,12 @@ public record LeaseTimings(
 
   /**
    * The defaults for a session timeout: h = T/12, margin = T/10, self-fencing begins T/4 before the
-   * end. Below T = 6 s, h is 500 ms, and at most T/6: renewals that are closer hardly count.
+   * end. Below T = 6 s, h is 500 ms or T/6, whichever is shorter, because only renewals {@link
+   * Lease#SPACING_MIN} apart count.
    *
    * <p>With T = 6 s, a healthy lease always has between 4.4 s and 4.9 s left. Self-fencing begins
    * 2.9 s to 3.4 s after the servers fall silent, and ends 0.6 s before the ensemble may give the
-   * leadership away. If the ensemble's leader is the one that fell silent, the others need 1.5 s to
-   * notice it, and then an election. With h = T/6 the lease would not always outlast both.
+   * leadership away.
    */
   public static LeaseTimings of(Duration sessionTimeout) {
     return new LeaseTimings(
