@@ -40,6 +40,11 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- For FreePorts. The lab starts the simulator's programs as processes. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-simulator</artifactId>
+    </dependency>
     <!-- The ZooKeeper servers that the lab starts. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
@@ -80,11 +85,6 @@
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-node</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-simulator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Hands out TCP ports for programs that a test starts later. Thread-safe.
+ * Hands out TCP ports for programs that a test or a lab starts later. Thread-safe.
  *
  * <p>A port stays free until then. It lies below the range from which Linux takes ports by itself.
  * No other process that uses this class gets it either: each takes whole blocks of ports, and

@@ -1,4 +1,4 @@
-/** Ports for the programs that tests start. */
+/** Ports for the programs that tests and labs start. */
 @NullMarked
 package io.understudy.simulator.ports;
 

@@ -12,9 +12,9 @@ import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Host;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcess;
-import io.understudy.lab.process.Ports;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Probe;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,14 +44,14 @@ final class MonitoringPair {
   /** Of one node's monitoring. */
   private record Listening(int prometheus, int alertmanager, int gossip) {}
 
-  private MonitoringPair(LabCluster cluster, Path directory, Ports free) {
+  private MonitoringPair(LabCluster cluster, Path directory) {
     this.cluster = cluster;
     this.directory = directory;
     ImmutableMap.Builder<String, Listening> chosen = ImmutableMap.builder();
     Map<String, String> replaced = new LinkedHashMap<>();
     int number = 1;
     for (LabNode node : cluster.nodes()) {
-      Listening own = new Listening(free.next(), free.next(), free.next());
+      Listening own = new Listening(FreePorts.next(), FreePorts.next(), FreePorts.next());
       chosen.put(node.id(), own);
       String rendered = "10.77.0." + number++;
       replaced.put(rendered + ":7480", node.endpoints().httpAddress());
@@ -60,7 +60,7 @@ final class MonitoringPair {
       replaced.put(rendered + ":7494", at(own.gossip()));
     }
     // Nothing listens there: this lab has no witness.
-    replaced.put("10.77.0.9:7490", at(free.next()));
+    replaced.put("10.77.0.9:7490", at(FreePorts.next()));
     this.ports = chosen.buildOrThrow();
     this.places = ImmutableMap.copyOf(replaced);
   }
@@ -69,9 +69,7 @@ final class MonitoringPair {
   static MonitoringPair start(LabCluster cluster, StandInTelegram telegram) {
     MonitoringPair pair =
         new MonitoringPair(
-            cluster,
-            PrivateFiles.directory(cluster.directory().resolve("monitoring")),
-            new Ports());
+            cluster, PrivateFiles.directory(cluster.directory().resolve("monitoring")));
     Path bundles = pair.render(telegram);
     for (LabNode node : cluster.nodes()) {
       pair.install(node, bundles.resolve(node.id()), telegram);

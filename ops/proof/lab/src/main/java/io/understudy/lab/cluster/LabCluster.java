@@ -35,7 +35,7 @@ public final class LabCluster implements AutoCloseable {
     this.daemons = daemons;
     ImmutableList<LabNode.Endpoints> endpoints =
         world.settings().nodes().stream()
-            .map(host -> LabNode.Endpoints.choose(host, world.ports(), settings().gateways()))
+            .map(host -> LabNode.Endpoints.choose(host, settings().gateways()))
             .collect(ImmutableList.toImmutableList());
     this.commandLine =
         CommandLine.of(world.installation(), world.writeContexts(endpoints)).at(world.pace());

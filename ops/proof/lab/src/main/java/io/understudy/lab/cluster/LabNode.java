@@ -6,8 +6,8 @@ import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
-import io.understudy.lab.process.Ports;
 import io.understudy.lab.process.Probe;
+import io.understudy.simulator.ports.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -39,13 +39,13 @@ public final class LabNode {
   /** Where the parts of a node listen. */
   public record Endpoints(
       Host host, int api, int http, int page, ImmutableList<GatewayPorts> gateways) {
-    static Endpoints choose(Host host, Ports ports, int gateways) {
+    static Endpoints choose(Host host, int gateways) {
       return new Endpoints(
           host,
-          ports.next(),
-          ports.next(),
-          ports.next(),
-          Stream.generate(() -> new GatewayPorts(ports.next(), ports.next()))
+          FreePorts.next(),
+          FreePorts.next(),
+          FreePorts.next(),
+          Stream.generate(() -> new GatewayPorts(FreePorts.next(), FreePorts.next()))
               .limit(gateways)
               .collect(ImmutableList.toImmutableList()));
     }

@@ -10,7 +10,6 @@ import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Pace;
-import io.understudy.lab.process.Ports;
 import io.understudy.lab.process.PrivateFiles;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -39,7 +38,6 @@ public final class LabWorld {
   private final LabProcesses processes;
   private final Installation installation;
   private final Path directory;
-  private final Ports ports = new Ports();
   private final Pki pki = Pki.create("understudy-lab");
   private final ImmutableMap<String, Identity> identities;
   private final ImmutableMap<String, Identity> coordinationIdentities;
@@ -76,7 +74,6 @@ public final class LabWorld {
         SimulatedBroker.launch(
             processes,
             settings.broker(),
-            ports,
             simulator,
             directory,
             LabPositions.users(secrets, settings.gateways()));
@@ -89,8 +86,7 @@ public final class LabWorld {
             .toList();
     long begun = System.nanoTime();
     zookeeper =
-        ZooKeeperEnsemble.start(
-            processes, installation, ports, directory, settings.timing(), machines());
+        ZooKeeperEnsemble.start(processes, installation, directory, settings.timing(), machines());
     pace = Pace.of(ENSEMBLE_START, Duration.ofNanos(System.nanoTime() - begun));
     settings.ensembleLeader().ifPresent(zookeeper::placeLeader);
     installers.forEach(LabWorld::checkInstalled);
@@ -132,10 +128,6 @@ public final class LabWorld {
 
   Path directory() {
     return directory;
-  }
-
-  Ports ports() {
-    return ports;
   }
 
   Pki pki() {

@@ -10,9 +10,9 @@ import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
-import io.understudy.lab.process.Ports;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,13 +46,8 @@ public final class SimulatedBroker {
   }
 
   static SimulatedBroker launch(
-      LabProcesses processes,
-      Host host,
-      Ports ports,
-      Installation installation,
-      Path directory,
-      String users) {
-    int port = ports.next();
+      LabProcesses processes, Host host, Installation installation, Path directory, String users) {
+    int port = FreePorts.next();
     Path usersFile = PrivateFiles.write(directory.resolve("broker-users.json"), users);
     ImmutableList<String> command =
         JavaCommand.of("-Xmx160m")

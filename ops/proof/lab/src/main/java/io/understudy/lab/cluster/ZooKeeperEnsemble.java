@@ -10,9 +10,9 @@ import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
-import io.understudy.lab.process.Ports;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -90,7 +90,6 @@ public final class ZooKeeperEnsemble {
   static ZooKeeperEnsemble start(
       LabProcesses processes,
       Installation installation,
-      Ports ports,
       Path directory,
       Timing timing,
       ImmutableMap<Host, Identity> machines) {
@@ -100,7 +99,14 @@ public final class ZooKeeperEnsemble {
       Host host = machine.getKey();
       Path home = PrivateFiles.directory(directory.resolve("zookeeper-" + host.name()));
       members.add(
-          new Member(id, host, machine.getValue(), ports.next(), ports.next(), ports.next(), home));
+          new Member(
+              id,
+              host,
+              machine.getValue(),
+              FreePorts.next(),
+              FreePorts.next(),
+              FreePorts.next(),
+              home));
       id++;
     }
     ZooKeeperEnsemble ensemble =

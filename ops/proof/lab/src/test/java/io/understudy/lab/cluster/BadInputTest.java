@@ -10,6 +10,7 @@ import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -122,7 +123,7 @@ final class BadInputTest {
 
   @Test
   void zooKeeperThatCannotBeReachedEndsTheStart() {
-    int nobody = world().ports().next();
+    int nobody = FreePorts.next();
     String config =
         config()
             .replace(world().zookeeperConnectString("a"), "127.0.0.1:" + nobody)
@@ -146,7 +147,7 @@ final class BadInputTest {
   @Test
   void aSecondNodeWithTheSameNameIsTurnedAway() {
     String first = config();
-    LabNode.Endpoints others = LabNode.Endpoints.choose(HOST, world().ports(), 1);
+    LabNode.Endpoints others = LabNode.Endpoints.choose(HOST, 1);
     LabNode running = start(first);
     running.awaitReady();
     String second =
@@ -212,7 +213,7 @@ final class BadInputTest {
 
   /** A right configuration of node a in a cluster of its own, to be spoilt. */
   private String config() {
-    endpoints = LabNode.Endpoints.choose(HOST, world().ports(), 1);
+    endpoints = LabNode.Endpoints.choose(HOST, 1);
     return NodeConfigFile.of(world(), "bad-input-" + clusters.incrementAndGet(), endpoints);
   }
 

@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.process.Host;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabProcesses;
-import io.understudy.lab.process.Ports;
 import io.understudy.lab.process.Waiting;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -77,7 +76,6 @@ final class ZooKeeperEnsembleTest {
     return ZooKeeperEnsemble.start(
         processes,
         Installation.find(),
-        new Ports(),
         directory,
         ZooKeeperEnsemble.Timing.QUICK,
         ImmutableMap.of(

@@ -7,8 +7,8 @@ import com.sun.net.httpserver.HttpsServer;
 import io.understudy.lab.cluster.Identity;
 import io.understudy.lab.cluster.Pki;
 import io.understudy.lab.process.Host;
-import io.understudy.lab.process.Ports;
 import io.understudy.lab.process.Waiting;
+import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,7 +27,7 @@ final class TradingClientTest {
 
   @Test
   void answersAreTimedAndGoOnAfterTheServerWasAway() throws Exception {
-    int port = new Ports().next();
+    int port = FreePorts.next();
     HttpsServer server = serve(port, 200);
     try (TradingClient client =
         TradingClient.start(
@@ -50,7 +50,7 @@ final class TradingClientTest {
   /** IBKR takes ten calls a second from a gateway, and the daemon needs some of them. */
   @Test
   void ibkrIsAskedTwiceASecondWhateverHappensToTheConnection() throws Exception {
-    int port = new Ports().next();
+    int port = FreePorts.next();
     HttpsServer server = serve(port, 200);
     try (TradingClient client =
         TradingClient.start(
@@ -69,7 +69,7 @@ final class TradingClientTest {
 
   @Test
   void aRefusalIsNoAnswer() throws Exception {
-    int port = new Ports().next();
+    int port = FreePorts.next();
     HttpsServer server = serve(port, 401);
     try (TradingClient client =
         TradingClient.start(
@@ -84,7 +84,7 @@ final class TradingClientTest {
 
   @Test
   void aResponseInChunksIsReadToItsEnd() throws Exception {
-    int port = new Ports().next();
+    int port = FreePorts.next();
     HttpsServer server = serve(port, 200, 0);
     try (TradingClient client =
         TradingClient.start(
