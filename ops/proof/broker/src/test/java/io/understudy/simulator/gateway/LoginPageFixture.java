@@ -3,8 +3,11 @@ package io.understudy.simulator.gateway;
 import static io.understudy.simulator.gateway.World.USER;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.simulator.ports.FreePorts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -60,7 +63,7 @@ abstract class LoginPageFixture {
     world.close();
   }
 
-  void startChromium() {
+  void startChromium() throws IOException {
     assumeTrue(Files.isExecutable(CHROMIUM) && Files.isExecutable(CHROMEDRIVER));
     browser.quit();
     ChromeOptions options = new ChromeOptions();
@@ -75,12 +78,15 @@ abstract class LoginPageFixture {
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync");
+    int port = FreePorts.next();
     // Chromium leaves a folder in TMPDIR.
     ChromeDriverService service =
-        new ChromeDriverService.Builder()
-            .usingDriverExecutable(CHROMEDRIVER.toFile())
-            .withEnvironment(Map.of("TMPDIR", folder.toString()))
-            .build();
+        new ChromeDriverService(
+            CHROMEDRIVER.toFile(),
+            port,
+            Duration.ofSeconds(20),
+            List.of("--port=" + port),
+            Map.of("TMPDIR", folder.toString()));
     browser = new ChromeDriver(service, options);
   }
 

@@ -34,7 +34,7 @@ final class LoginPageStepsTest extends LoginPageFixture {
   }
 
   @Test
-  void chromiumLogsInToo() {
+  void chromiumLogsInToo() throws Exception {
     startChromium();
     open();
     submit(PASSWORD);

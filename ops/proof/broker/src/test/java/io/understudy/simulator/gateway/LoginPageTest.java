@@ -209,7 +209,7 @@ final class LoginPageTest extends LoginPageFixture {
   }
 
   @Test
-  void theCookieDialogueComesBackAfterTypingAndSwallowsTheClickOnLogin() {
+  void theCookieDialogueComesBackAfterTypingAndSwallowsTheClickOnLogin() throws Exception {
     startChromium();
     variant("cookie-banner");
     open();
