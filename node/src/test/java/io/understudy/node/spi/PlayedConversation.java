@@ -14,6 +14,7 @@ public final class PlayedConversation implements LoginConversation {
   private final List<String> sentences = new CopyOnWriteArrayList<>();
   private final AtomicInteger checks = new AtomicInteger();
   private volatile Runnable beforeCode = () -> {};
+  private volatile Runnable atCheck = () -> {};
   private volatile int entitledChecks = Integer.MAX_VALUE;
 
   public PlayedConversation(String... codes) {
@@ -29,6 +30,12 @@ public final class PlayedConversation implements LoginConversation {
   /** Does that before it hands out a code. */
   public PlayedConversation beforeCode(Runnable action) {
     beforeCode = action;
+    return this;
+  }
+
+  /** Does that whenever it is asked whether the login may go on. */
+  public PlayedConversation atCheck(Runnable action) {
+    atCheck = action;
     return this;
   }
 
@@ -51,6 +58,7 @@ public final class PlayedConversation implements LoginConversation {
 
   @Override
   public void checkEntitled() throws LoginAbandoned {
+    atCheck.run();
     if (checks.incrementAndGet() > entitledChecks) {
       throw new LoginAbandoned("The lease has ended");
     }

@@ -39,7 +39,7 @@ final class CodeRules {
       return login;
     }
     return login.codesGranted() >= CODES_MAX
-        ? refuse(cell, login, "this login has already submitted two one-time codes")
+        ? refuse(cell, login, "this login has already used two one-time codes")
         : grant(cell, login);
   }
 

@@ -1,10 +1,12 @@
 package io.understudy.node.driver.clientportal;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PageElement;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.driver.clientportal.LoginPage.Press;
 import io.understudy.node.driver.clientportal.LoginPage.Sight;
 import io.understudy.node.program.Countdown;
@@ -12,21 +14,27 @@ import io.understudy.node.program.Lasting;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import io.understudy.node.spi.Secret;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
 /** The field for a one-time code, and the page's answer to each code. */
 final class SecondFactorForm {
-  /**
-   * From receiving a code to its submission: it is granted with little more time than this left.
-   */
-  private static final Duration CODE_TYPED_MAX = Duration.ofSeconds(3);
+  /** Every code that is granted leaves this much time to type and submit it. */
+  private static final Duration TYPING_MIN = Duration.ofSeconds(3);
 
   /** The page may re-render the field, at first with another placeholder. */
   private static final Duration WORDS_SETTLE = Duration.ofSeconds(1);
 
   private static final ImmutableList<Sight> AFTER_A_CODE =
       ImmutableList.of(Sight.SUCCESS, Sight.CODE_FIELD, Sight.PROMOTION, Sight.EMPTY_FORM);
+
+  /** What became of a code. */
+  private enum Entry {
+    SUBMITTED,
+    TOO_LATE,
+    NO_FIELD
+  }
 
   private final LoginRun run;
   private final LoginPage page;
@@ -80,43 +88,76 @@ final class SecondFactorForm {
     return false;
   }
 
-  /** Submits one code; returns a result if none was submitted. */
+  /**
+   * Submits one code; returns a result if none was submitted. A code that became too old while a
+   * slow browser typed it is replaced: a new login would cost one of the few attempts.
+   */
   private Optional<LoginResult> submitCode() throws LoginAbandoned {
-    run.conversation().progress("Waiting for a one-time code that may be submitted");
-    Secret granted;
-    try {
-      granted = run.requestCode(run.left(run.settings().timings().code()));
-    } catch (LoginAbandoned e) {
-      if (codesSubmitted == 0) {
-        throw e;
-      }
-      return Optional.of(run.abandoned(String.valueOf(e.getMessage())));
-    }
-    try (Secret code = granted) {
-      Countdown current = Countdown.of(CODE_TYPED_MAX);
-      run.conversation().progress("Submitting the one-time code");
-      while (run.within(current.left(), () -> page.type(PageElement.CODE, code.reveal()))) {
-        Press pressed = run.submit(() -> press(code, current));
-        if (pressed == Press.DONE) {
-          run.countCode();
-          codesSubmitted++;
-          return Optional.empty();
+    Optional<String> tooSlow = Optional.empty();
+    while (true) {
+      run.conversation().progress("Waiting for a one-time code that may be submitted");
+      Secret granted;
+      try {
+        granted = run.requestCode(run.left(run.settings().timings().code()));
+      } catch (LoginAbandoned e) {
+        if (codesSubmitted == 0 && tooSlow.isEmpty()) {
+          throw e;
         }
-        if (current.isOver()) {
-          return Optional.of(
-              run.abandoned(
-                  "Typing the one-time code took longer than "
-                      + CODE_TYPED_MAX.toSeconds()
-                      + " s, so it was not submitted"));
+        return Optional.of(run.abandoned(tooSlow.orElse("") + e.getMessage()));
+      }
+      Duration allowed = timeToType();
+      Countdown current = Countdown.of(allowed);
+      try (Secret code = granted) {
+        switch (enter(code, current)) {
+          case SUBMITTED -> {
+            return Optional.empty();
+          }
+          case NO_FIELD -> {
+            return Optional.of(
+                run.abandoned("The field for the one-time code cannot be filled in"));
+          }
+          case TOO_LATE ->
+              tooSlow =
+                  Optional.of(
+                      "Typing the one-time code took longer than "
+                          + allowed.toSeconds()
+                          + " s, so it was not submitted; ");
         }
       }
-      return Optional.of(run.abandoned("The field for the one-time code cannot be filled in"));
     }
+  }
+
+  /**
+   * For a code that has just been granted. One of this node's own belongs to the present time step.
+   * The age of an operator's code is unknown.
+   */
+  private Duration timeToType() {
+    if (run.settings().secondFactor() != SecondFactorKind.TOTP) {
+      return TYPING_MIN;
+    }
+    Instant now = run.clock().instant();
+    return Comparators.max(
+        TYPING_MIN, TotpStep.at(now).remaining(now).minus(TotpStep.REMAINING_MIN));
+  }
+
+  private Entry enter(Secret code, Countdown current) throws LoginAbandoned {
+    run.conversation().progress("Submitting the one-time code");
+    while (run.within(LoginRun.SETTLE, () -> page.type(PageElement.CODE, code.reveal()))) {
+      if (run.submit(() -> press(code, current)) == Press.DONE) {
+        run.countCode();
+        codesSubmitted++;
+        return Entry.SUBMITTED;
+      }
+      if (current.isOver()) {
+        return Entry.TOO_LATE;
+      }
+    }
+    return Entry.NO_FIELD;
   }
 
   /** Submits only if the code is still in the field and still valid. */
   private Press press(Secret code, Countdown current) {
-    return current.isOver() || !page.holds(PageElement.CODE, code.reveal())
+    return !page.holds(PageElement.CODE, code.reveal()) || current.isOver()
         ? Press.NOT_THERE
         : page.submitCode();
   }

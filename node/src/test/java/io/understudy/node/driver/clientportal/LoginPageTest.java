@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.understudy.node.config.ClientPortalConfig.Browser;
 import io.understudy.node.config.ClientPortalConfig.Engine;
 import io.understudy.node.config.ClientPortalConfig.KeepReady;
@@ -12,6 +13,7 @@ import io.understudy.node.config.PageElement;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.node.spi.Secret;
@@ -19,9 +21,11 @@ import io.understudy.node.testing.IndependentTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -320,6 +324,61 @@ final class LoginPageTest {
 
     assertThat(result.kind()).isEqualTo(Kind.CODE_REFUSED);
     assertThat(world.codes()).isEqualTo(2);
+  }
+
+  @IndependentTest
+  void slowlyTypedCodeIsSubmittedWhileItsStepLasts() {
+    LoginResult result = loginWithSlowFirstCode(TotpStep.LENGTH, ibkr.codeOfTheNextStep());
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
+    assertThat(world.codes()).isEqualTo(1);
+  }
+
+  @IndependentTest
+  void codeThatGotTooOldIsReplacedWithinTheSameLogin() {
+    LoginResult result =
+        loginWithSlowFirstCode(TotpStep.REMAINING_MIN, WRONG_CODE, ibkr.codeOfTheNextStep());
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
+    assertThat(world.codes()).isEqualTo(1);
+    assertThat(world.submissions()).isEqualTo(1);
+  }
+
+  @IndependentTest
+  void codeThatGotTooOldIsNotSubmittedThoughNoOtherIsGranted() {
+    LoginResult result = loginWithSlowFirstCode(TotpStep.REMAINING_MIN, ibkr.freshCode());
+
+    assertThat(result.kind()).isEqualTo(Kind.NO_ANSWER);
+    assertThat(result.detail()).contains("took longer than 3 s", "No further code");
+    assertThat(world.codes()).isZero();
+  }
+
+  /**
+   * The first code takes over 3 s to reach the button, and is granted with so much of its step
+   * left. A later one is granted as its step begins.
+   */
+  private LoginResult loginWithSlowFirstCode(Duration left, String... codes) {
+    AtomicInteger granted = new AtomicInteger();
+    InstantSource clock =
+        () -> {
+          Instant now = Instant.now();
+          Instant end = TotpStep.at(now).next().begin();
+          return switch (granted.get()) {
+            case 0 -> now;
+            case 1 -> end.minus(left);
+            default -> end;
+          };
+        };
+    return world.login(
+        change -> change,
+        clock,
+        new PlayedConversation(codes)
+            .beforeCode(granted::incrementAndGet)
+            .atCheck(() -> {
+              if (granted.get() == 1) {
+                Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(3100));
+              }
+            }));
   }
 
   @IndependentTest

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -53,8 +54,13 @@ final class LoginPageWorld implements AutoCloseable {
   }
 
   LoginResult login(UnaryOperator<SettingsBuilder> change, PlayedConversation conversation) {
+    return login(change, Clock.systemUTC(), conversation);
+  }
+
+  LoginResult login(
+      UnaryOperator<SettingsBuilder> change, InstantSource clock, PlayedConversation conversation) {
     SettingsBuilder patient = ibkr.settingsBuilder().timings(preSubmit(Duration.ZERO));
-    return login(runner(change.apply(patient).build()), conversation);
+    return login(runner(change.apply(patient).build(), clock), conversation);
   }
 
   LoginResult login(LoginRunner runner, PlayedConversation conversation) {
@@ -62,7 +68,10 @@ final class LoginPageWorld implements AutoCloseable {
   }
 
   static LoginRunner runner(ClientPortalSettings settings) {
-    Clock clock = Clock.systemUTC();
+    return runner(settings, Clock.systemUTC());
+  }
+
+  private static LoginRunner runner(ClientPortalSettings settings, InstantSource clock) {
     return new LoginRunner(
         settings, new RunDirectory(settings), clock, new BrokerClock(clock), new Turns());
   }
