@@ -102,7 +102,7 @@ final class HostsFaults {
     Duration claimMax = scene.world().sessionTimeout().multipliedBy(2).dividedBy(3);
     if (takeover.claimed().compareTo(claimMax) > 0) {
       throw new LabException(
-          "The standby claimed only after %s: the undertaker did not end the session"
+          "The standby claimed only after %s: the undertaker did not end the session in time"
               .formatted(Narrator.seconds(takeover.claimed())));
     }
     var _ = scene.settled();
