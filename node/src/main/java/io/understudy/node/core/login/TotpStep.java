@@ -10,8 +10,8 @@ public record TotpStep(long number) implements Comparable<TotpStep> {
   public static final Duration LENGTH = Duration.ofSeconds(30);
 
   /**
-   * Never submit a code with less than this left in its step: shorter was seen to miss on IBKR's
-   * page.
+   * A code is granted only with at least this much left in its step: shorter was seen to miss on
+   * IBKR's page.
    */
   public static final Duration REMAINING_MIN = Duration.ofSeconds(8);
 
