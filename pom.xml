@@ -33,6 +33,7 @@
     <!-- Versions that must move together stand here; the newest listed one of each is not always whole. -->
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <zxing.version>3.5.4</zxing.version>
     <java-diff-utils.version>4.17</java-diff-utils.version>
     <bouncycastle.version>1.86</bouncycastle.version>
@@ -49,7 +50,7 @@
     <jackson.version>2.22.4</jackson.version>
     <java-otp.version>0.4.0</java-otp.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>6.1.3</junit.version>
+    <junit.version>5.14.5</junit.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.1.130.Final</netty.version>
@@ -301,6 +302,11 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
       </dependency>
       <dependency>
         <groupId>de.hhu.stups</groupId>
