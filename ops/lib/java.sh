@@ -30,7 +30,8 @@ jdk_version() {
   [ -n "$version" ] && echo "$version"
 }
 
-find_jdk() {
+# Prints the folder of a JDK 25, or else of a newer one; fails when there is none.
+locate_jdk() {
   local candidate found='' version on_path=''
   if command -v java >/dev/null; then
     on_path=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
@@ -45,7 +46,12 @@ find_jdk() {
       found=$candidate
     fi
   done
-  [ -n "$found" ] || die "no JDK $JDK_MIN found in JAVA_HOME, on the PATH or in /usr/lib/jvm; install one (Debian 13: apt-get install" \
+  [ -n "$found" ] && echo "$found"
+}
+
+find_jdk() {
+  local found
+  found=$(locate_jdk) || die "no JDK $JDK_MIN found in JAVA_HOME, on the PATH or in /usr/lib/jvm; install one (Debian 13: apt-get install" \
     "openjdk-25-jdk-headless; elsewhere https://adoptium.net) or set JAVA_HOME to it"
   export JAVA_HOME=$found
   export MAVEN_OPTS="${MAVEN_OPTS:-} ${QUIET_JVM[*]}"

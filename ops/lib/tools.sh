@@ -1,0 +1,179 @@
+# shellcheck shell=bash
+# Installs the tools that the scripts need, by the names of their Debian packages. Sourced after java.sh, not run.
+# Messages go to standard error.
+
+JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
+JDK_WITH_WINDOWS=openjdk-$JDK_MIN-jdk
+
+# shellcheck disable=SC2034 # for the scripts that source this
+{
+  LINT_TOOLS=(shellcheck libperl-critic-perl nodejs npm)
+  BROWSER_TOOLS=(chromium chromium-driver)
+  # x11-utils brings the libraries that Java needs for windows.
+  WINDOW_TOOLS=(xvfb x11-utils "$JDK_WITH_WINDOWS")
+  # They read the files, keys and certificates of a bundle.
+  BUNDLE_TOOLS=(iproute2 netcat-openbsd nftables openssl prometheus prometheus-alertmanager systemd ufw wireguard-go wireguard-tools)
+  HOSTS_TOOLS=(iproute2 mmdebstrap nftables procps systemd-container)
+  IMAGE_TOOLS=(curl docker-compose iproute2 jq mmdebstrap netcat-openbsd podman python3 runc)
+}
+
+# The programs that show that a package is there, however it was installed. Other packages are named like their program.
+declare -A PROGRAMS_OF=(
+  [chromium-driver]=chromedriver
+  [iproute2]=ip
+  [libperl-critic-perl]=perlcritic
+  [maven]=mvn
+  [netcat-openbsd]=nc
+  [nftables]=nft
+  [nodejs]=node
+  [procps]=pgrep
+  [prometheus]='prometheus promtool'
+  [prometheus-alertmanager]='prometheus-alertmanager amtool'
+  [systemd]=systemd-analyze
+  [systemd-container]=systemd-nspawn
+  [wireguard-tools]=wg
+  [x11-utils]=xdpyinfo
+  [xvfb]=Xvfb
+)
+
+# Debian starts and enables the services of these packages. The tests need only their programs.
+# ufw is not here: its service does nothing before `ufw enable`, and must be enabled after that.
+PACKAGES_WITH_SERVICES=(podman prometheus prometheus-alertmanager)
+
+note() { echo "${0##*/}: $*" >&2; }
+
+is_present() { # PACKAGE
+  local program jdk
+  case $1 in
+    "$JDK_PACKAGE") locate_jdk >/dev/null ;;
+    "$JDK_WITH_WINDOWS") jdk=$(locate_jdk) && [ -e "$jdk/lib/libawt_xawt.so" ] ;;
+    *)
+      for program in ${PROGRAMS_OF[$1]:-$1}; do
+        command -v "$program" >/dev/null || [ -x "/usr/sbin/$program" ] || return 1
+      done
+      ;;
+  esac
+}
+
+# missing PACKAGE...: prints those that are absent, each once.
+missing() {
+  local package seen=' '
+  for package in "$@"; do
+    [[ $seen == *" $package "* ]] || is_present "$package" || echo "$package"
+    seen+="$package "
+  done
+}
+
+# install_command PACKAGE...: prints the command with which the user can install them.
+install_command() {
+  local sudo=''
+  [ "$EUID" -eq 0 ] || ! command -v sudo >/dev/null || sudo='sudo '
+  echo "${sudo}apt-get update && ${sudo}apt-get install --no-install-recommends $*"
+}
+
+# Whether apt can install PACKAGE. Before its first update apt knows no packages, so the answer is yes.
+is_offered() {
+  [ -z "$(apt-get indextargets 'Identifier: Packages')" ] || [[ $(LC_ALL=C apt-cache policy "$1") =~ Candidate:\ [0-9] ]]
+}
+
+# as_root COMMAND...: sudo asks for a password only at a terminal.
+as_root() {
+  if [ "$EUID" -eq 0 ]; then
+    "$@"
+  elif [ -t 0 ]; then
+    sudo "$@"
+  else
+    sudo --non-interactive "$@"
+  fi
+}
+
+# Nothing that apt runs reads the terminal. It waits for another installation, such as that of automatic updates.
+apt_get() {
+  # shellcheck disable=SC2016 # the inner shell expands its own arguments
+  as_root sh -c 'DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 "$@" </dev/null' apt-get "$@"
+}
+
+has_package() { [ "$(dpkg-query --show --showformat='${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
+
+switch_off_services() { # PACKAGE
+  local units
+  command -v systemctl >/dev/null && has_package "$1" || return 0
+  mapfile -t units < <(dpkg-query --listfiles "$1" | sed -nE 's,.*/systemd/system/([^/@]+\.(service|socket|timer))$,\1,p')
+  [ ${#units[@]} -gt 0 ] || return 0
+  as_root systemctl disable "${units[@]}" && { [ ! -d /run/systemd/system ] || as_root systemctl stop "${units[@]}"; }
+}
+
+# install_offered PACKAGE...: one package that the distribution lacks does not keep the others out. Prints apt's last words on failure.
+install_offered() {
+  local package log offered=() new_services=()
+  log=$(apt_get update 2>&1) || tail -n 3 <<<"$log" >&2
+  for package in "$@"; do
+    is_offered "$package" || continue
+    offered+=("$package")
+    [[ " ${PACKAGES_WITH_SERVICES[*]} " != *" $package "* ]] || has_package "$package" || new_services+=("$package")
+  done
+  [ ${#offered[@]} -gt 0 ] || return 0
+  log=$(apt_get install --no-install-recommends --no-remove "${offered[@]}" 2>&1) || tail -n 5 <<<"$log" >&2
+  for package in "${new_services[@]}"; do
+    log=$(switch_off_services "$package" 2>&1) || note "the services of $package could not be switched off: ${log##*$'\n'}"
+  done
+}
+
+# Eclipse Temurin, into a folder in which locate_jdk looks.
+advise_on_jdk() {
+  local machine=${HOSTTYPE/x86_64/x64}
+  note "this command installs a JDK $JDK_MIN for you alone:"
+  echo "  mkdir -p ~/.jdks && curl -fsSL https://api.adoptium.net/v3/binary/latest/$JDK_MIN/ga/linux/$machine/jdk/hotspot/normal/eclipse" \
+    "| tar -xz -C ~/.jdks" >&2
+}
+
+# advise REASON PACKAGE...: says how the user gets those that are still absent.
+advise() {
+  local reason=$1 package offered=() others=()
+  shift
+  for package in $(missing "$@"); do
+    if command -v apt-get >/dev/null && is_offered "$package"; then offered+=("$package"); else others+=("$package"); fi
+  done
+  if [ ${#offered[@]} -gt 0 ]; then
+    note "some tools are missing, and $reason. This command installs them$(command -v sudo >/dev/null || echo ', as root'):"
+    echo "  $(install_command "${offered[@]}")" >&2
+  fi
+  [ ${#others[@]} -gt 0 ] || return 0
+  if command -v apt-get >/dev/null; then
+    note "apt offers no ${others[*]} on this system"
+  else
+    note "this system has no apt. Install its equivalent of what this command installs on Debian 13:"
+    echo "  $(install_command "${others[@]}")" >&2
+  fi
+  [[ ${others[*]} != *"$JDK_WITH_WINDOWS"* ]] || advise_on_jdk
+}
+
+# provide PACKAGE...: installs those that are absent, or says how to. It never fails: `missing` tells what is absent afterwards.
+provide() {
+  local absent reason='the installation did not provide them'
+  mapfile -t absent < <(missing "$@")
+  [ ${#absent[@]} -gt 0 ] || return 0
+  if ! command -v apt-get >/dev/null; then
+    reason='this system has no apt'
+  elif [ "$EUID" -eq 0 ]; then
+    note "installing ${absent[*]} ..."
+    install_offered "${absent[@]}"
+  elif command -v sudo >/dev/null; then
+    note "installing ${absent[*]} through sudo ..."
+    if as_root true; then install_offered "${absent[@]}"; else reason='sudo did not grant root'; fi
+  else
+    reason='there is no sudo'
+  fi
+  hash -r
+  advise "$reason" "${absent[@]}"
+}
+
+# provide_build_tools [PACKAGE...]: provides the JDK, Maven and these in one installation. Ends the script without the JDK or Maven.
+provide_build_tools() {
+  local absent
+  provide "$JDK_PACKAGE" maven "$@"
+  mapfile -t absent < <(missing "$JDK_PACKAGE" maven)
+  [ ${#absent[@]} -eq 0 ] || die "the build needs a JDK $JDK_MIN (found through JAVA_HOME, too) and Maven; install ${absent[*]} as shown above"
+  find_jdk
+  find_maven
+}
