@@ -135,12 +135,12 @@ function heard(at) {
 /** After an answer that ends a stream for good: signed out, or the node is not there. */
 async function again() {
   try {
-    const answer = await fetch("/status.json", {method: "HEAD", cache: "no-store"});
-    if (answer.status === 401) {
+    const response = await fetch("/status.json", {method: "HEAD", cache: "no-store"});
+    if (response.status === 401) {
       location.reload();
       return;
     }
-  } catch (failure) {
+  } catch {
     // Not there at present.
   }
   follow();

@@ -12,7 +12,7 @@ function trade(turn) {
   const [host, port] = address.split(':');
   const ib = new IBApi({ host, port: +port, clientId: 7 });
   let ended = false;
-  let left = ['BUY', 'SELL'];
+  const left = ['BUY', 'SELL'];
   let orderId;
   const next = () => {
     if (!ended) {
