@@ -1,9 +1,12 @@
 package io.understudy.controller;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.testing.GrpcCleanupRule;
 import io.understudy.controller.client.Channels;
 import io.understudy.controller.client.Endpoint;
 import io.understudy.controller.output.Terminal;
@@ -31,6 +34,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.runner.Description;
+import org.junit.runners.model.Statement;
 
 /**
  * The command line against fake nodes inside this process: what is typed goes in, what is printed
@@ -50,6 +55,7 @@ public final class Harness implements AutoCloseable {
   private final Map<Endpoint, FakeControlPlane> nodes = new LinkedHashMap<>();
   private final Map<Endpoint, FakeDrills> drills = new HashMap<>();
   private final Map<Endpoint, Server> servers = new HashMap<>();
+  private final GrpcCleanupRule cleanup = new GrpcCleanupRule();
   private final String id = "harness-" + System.nanoTime();
   private ByteArrayOutputStream out = new ByteArrayOutputStream();
   private ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -154,11 +160,12 @@ public final class Harness implements AutoCloseable {
     try {
       servers.put(
           endpoint,
-          InProcessServerBuilder.forName(id + endpoint)
-              .addService(nodes.get(endpoint))
-              .addService(drills.get(endpoint))
-              .build()
-              .start());
+          cleanup.register(
+              InProcessServerBuilder.forName(id + endpoint)
+                  .addService(nodes.get(endpoint))
+                  .addService(drills.get(endpoint))
+                  .build()
+                  .start()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -244,8 +251,14 @@ public final class Harness implements AutoCloseable {
     return InProcessChannelBuilder.forName(id + endpoint).directExecutor().build();
   }
 
+  /** Fails if the command line has left a call open, because then a server does not terminate. */
   @Override
   public void close() {
-    servers.values().forEach(Server::shutdownNow);
+    Statement nothing =
+        new Statement() {
+          @Override
+          public void evaluate() {}
+        };
+    assertDoesNotThrow(cleanup.apply(nothing, Description.EMPTY)::evaluate);
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.controller.probe;
 
+import static io.understudy.controller.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,7 +125,7 @@ final class ProbingClientTest {
     try (StandInRelay relay = StandInRelay.plain()) {
       relay.answersWith(response);
       try (ProbingClient client = start(relay.relay("a"))) {
-        await(() -> relay.requests().size() >= 3);
+        await().until(() -> relay.requests().size() >= 3);
         assertThat(client.log().answered()).isZero();
       }
     }
@@ -139,14 +139,6 @@ final class ProbingClientTest {
       throws IOException, InterruptedException {
     for (int i = 0; i < count; i++) {
       assertThat(client.awaitAnswer(node, System.nanoTime(), PATIENCE)).isTrue();
-    }
-  }
-
-  private static void await(BooleanSupplier condition) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - end).isNegative();
-      Thread.onSpinWait();
     }
   }
 }

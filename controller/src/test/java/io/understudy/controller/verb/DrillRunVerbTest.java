@@ -1,5 +1,6 @@
 package io.understudy.controller.verb;
 
+import static io.understudy.controller.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -381,11 +381,7 @@ final class DrillRunVerbTest {
   /** Until two more requests have come through it. */
   private static void awaitRequests(StandInRelay relay) {
     int wanted = relay.requests().size() + 2;
-    long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-    while (relay.requests().size() < wanted) {
-      assertThat(System.nanoTime() - end).isNegative();
-      Thread.onSpinWait();
-    }
+    await("two more requests").until(() -> relay.requests().size() >= wanted);
   }
 
   private String id() {

@@ -1,5 +1,6 @@
 package io.understudy.controller.verb;
 
+import static io.understudy.controller.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.stub.StreamObserver;
@@ -16,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,12 +90,12 @@ final class ReadingVerbsTest {
     HistoryEntry three = Clusters.entry(7, "live", "Serving", "", "three");
     Thread following = following("events", "--follow", "-o", "json");
     next(first).onNext(Event.newBuilder().setEntry(one).build());
-    until(() -> harness.printed().contains("one"));
+    await().timeoutMessage(harness::printed).until(() -> harness.printed().contains("one"));
     second.history.add(two);
     second.history.add(one);
     harness.kill(ADDRESS);
     next(second).onNext(Event.newBuilder().setEntry(three).build());
-    until(() -> harness.printed().contains("three"));
+    await().timeoutMessage(harness::printed).until(() -> harness.printed().contains("three"));
     following.interrupt();
     following.join();
     assertThat(harness.printed().lines()).hasSize(3).allMatch(line -> line.startsWith("{"));
@@ -116,10 +116,12 @@ final class ReadingVerbsTest {
     Thread watching = following("status", "--watch=1h");
     StreamObserver<Event> events = next(node);
     events.onNext(Event.newBuilder().setCluster(Clusters.loggedOut()).build());
-    until(() -> harness.printed().contains("Degraded: no node serves live"));
+    await()
+        .timeoutMessage(harness::printed)
+        .until(() -> harness.printed().contains("Degraded: no node serves live"));
     events.onNext(
         Event.newBuilder().setEntry(Clusters.entry(1, "live", "Claimed", "", "epoch 8")).build());
-    until(() -> harness.printed().contains("Claimed"));
+    await().timeoutMessage(harness::printed).until(() -> harness.printed().contains("Claimed"));
     watching.interrupt();
     watching.join();
     assertThat(harness.printed()).contains("\u001b[H\u001b[2mGATEWAY").contains("\u001b[K\n");
@@ -132,7 +134,9 @@ final class ReadingVerbsTest {
     harness.terminal.rows = Optional.of(8);
     Thread watching = following("status", "--watch=1h");
     next(node);
-    until(() -> harness.printed().contains("more lines; enlarge the window to see them"));
+    await()
+        .timeoutMessage(harness::printed)
+        .until(() -> harness.printed().contains("more lines; enlarge the window to see them"));
     watching.interrupt();
     watching.join();
     assertThat(harness.printed().split("\u001b\\[H", -1))
@@ -144,7 +148,7 @@ final class ReadingVerbsTest {
     FakeControlPlane node = harness.node(ADDRESS, Clusters.serving());
     Thread watching = following("status", "--watch=50ms", "-o", "json");
     next(node);
-    until(() -> harness.printed().lines().count() > 3);
+    await().timeoutMessage(harness::printed).until(() -> harness.printed().lines().count() > 3);
     watching.interrupt();
     watching.join();
     assertThat(harness.printed().lines()).allMatch(line -> line.startsWith("{\"name\":\"demo\""));
@@ -266,14 +270,6 @@ final class ReadingVerbsTest {
     StreamObserver<Event> observer = node.watchers.poll(20, TimeUnit.SECONDS);
     assertThat(observer).isNotNull();
     return observer;
-  }
-
-  private static void until(BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).isLessThan(end);
-      Thread.onSpinWait();
-    }
   }
 
   private static String[] concat(String[] one, String[] other) {
