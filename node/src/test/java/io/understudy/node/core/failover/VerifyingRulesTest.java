@@ -72,7 +72,7 @@ class VerifyingRulesTest {
     assertThat(node.asks(Effect.StartGateway.class)).isFalse();
 
     node.ends(Effect.FenceGateway.class);
-    node.waits(Duration.ofMillis(100));
+    node.pass();
     assertThat(node.asks(Effect.StartGateway.class)).isTrue();
   }
 
@@ -81,9 +81,7 @@ class VerifyingRulesTest {
     node.logsIn();
     node.loginEnds(LoginResult.Kind.FORM_RETURNED);
     node.waits(Duration.ofSeconds(1));
-    node.ends(Effect.FenceGateway.class);
-    node.waits(Duration.ofMillis(100));
-    node.ends(Effect.StartGateway.class);
+    restartsTheProgram();
     node.waits(OneNode.BACKOFF);
     node.loginEnds(LoginResult.Kind.FORM_RETURNED);
     node.waits(Duration.ofSeconds(1));
@@ -95,23 +93,35 @@ class VerifyingRulesTest {
   void aSessionThatNeverComesIsFollowedByLoginsWithinTheBudget() {
     node.logsIn();
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
-    for (int i = 0; i < 2; i++) {
-      node.loginEnds(LoginResult.Kind.SUBMITTED);
-      node.waits(OneNode.VERIFY_TIMEOUT.plus(OneNode.PROBE_INTERVAL));
-      assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
-      node.ends(Effect.FenceGateway.class);
-      node.waits(Duration.ofMillis(100));
-      node.ends(Effect.StartGateway.class);
-      node.waits(OneNode.BACKOFF.multipliedBy(2));
-    }
-    node.loginEnds(LoginResult.Kind.SUBMITTED);
-    node.waits(OneNode.VERIFY_TIMEOUT.plus(OneNode.PROBE_INTERVAL));
 
-    node.ends(Effect.FenceGateway.class);
-    node.waits(Duration.ofMillis(100));
-    node.ends(Effect.StartGateway.class);
+    submitsALoginThatBringsNoSession();
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    restartsTheProgram();
+    node.waits(OneNode.BACKOFF);
+
+    submitsALoginThatBringsNoSession();
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    restartsTheProgram();
+    // The pause doubles with each failure.
+    node.waits(OneNode.BACKOFF.multipliedBy(2));
+
+    submitsALoginThatBringsNoSession();
+    restartsTheProgram();
     assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
     assertThat(node.record().reason().sentence()).contains("3 failed", "never established");
+  }
+
+  /** The node gives up at the first probe after the timeout. */
+  private void submitsALoginThatBringsNoSession() {
+    node.loginEnds(LoginResult.Kind.SUBMITTED);
+    node.waits(OneNode.VERIFY_TIMEOUT.plus(OneNode.PROBE_INTERVAL));
+  }
+
+  /** The node asks for the start in the pass after the one that saw the program end. */
+  private void restartsTheProgram() {
+    node.ends(Effect.FenceGateway.class);
+    node.pass();
+    node.ends(Effect.StartGateway.class);
   }
 
   // ---- positions
