@@ -1,32 +1,45 @@
 package io.understudy.node.api;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.fail;
 
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.ClientCalls;
+import io.grpc.testing.TestMethodDescriptors;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
+import io.understudy.node.testing.GrpcCleanup;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.DrillsGrpc;
 import io.understudy.v1.GetClusterRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.PeerGrpc;
 import io.understudy.v1.ProbeRequest;
+import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class AccessTest {
   private final FakeNodeControl control = new FakeNodeControl(new ClusterScript().status());
+  @RegisterExtension private final GrpcCleanup grpc = new GrpcCleanup();
   private final InProcessApi api = new InProcessApi(control);
 
   @AfterEach
@@ -44,6 +57,30 @@ class AccessTest {
             .map(MethodDescriptor::getFullMethodName)
             .toList();
     assertThat(withoutRow).isEmpty();
+  }
+
+  @Test
+  void aMethodWithoutARowIsDeniedEvenToAnOperator() throws IOException {
+    MethodDescriptor<Void, Void> forgotten = TestMethodDescriptors.voidMethod();
+    String name = InProcessServerBuilder.generateName();
+    InProcessServerBuilder server =
+        InProcessServerBuilder.forName(name)
+            .addService(
+                ServerServiceDefinition.builder(requireNonNull(forgotten.getServiceName()))
+                    .addMethod(forgotten, (_, _) -> fail("The call has reached the service"))
+                    .build())
+            .intercept(
+                new RoleInterceptor(_ ->
+                    new CallerSource.Identification.Known(
+                        new Caller("olga", CallerRole.OPERATOR))));
+    var _ = grpc.register(server.build().start());
+    ManagedChannel channel = grpc.register(InProcessChannelBuilder.forName(name).build());
+
+    Received<Void> answers = new Received<>();
+    ClientCalls.asyncBidiStreamingCall(channel.newCall(forgotten, CallOptions.DEFAULT), answers)
+        .onCompleted();
+
+    assertThat(answers.refusal().getStatus().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
   }
 
   @Test

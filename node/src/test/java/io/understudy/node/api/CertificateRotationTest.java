@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
+import io.understudy.node.testing.GrpcCleanup;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.tls.Reloaded;
@@ -28,11 +29,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that runs on while its files are replaced, with a caller that never stops calling. */
 class CertificateRotationTest {
   private final FakeNodeControl control = new FakeNodeControl(new ClusterScript().status());
+  @RegisterExtension private final GrpcCleanup grpc = new GrpcCleanup();
   @TempDir private Path directory;
   private TestAuthority former;
   private TestAuthority next;
@@ -62,7 +65,6 @@ class CertificateRotationTest {
 
   @AfterEach
   void stop() {
-    standing.shutdownNow();
     server.close();
   }
 
@@ -73,14 +75,15 @@ class CertificateRotationTest {
   }
 
   private ManagedChannel channel(PemFiles files) throws IOException {
-    return Grpc.newChannelBuilderForAddress(
-            "127.0.0.1",
-            server.addresses().getFirst().getPort(),
-            TlsChannelCredentials.newBuilder()
-                .keyManager(files.certificate().toFile(), files.key().toFile())
-                .trustManager(files.authority().toFile())
-                .build())
-        .build();
+    return grpc.register(
+        Grpc.newChannelBuilderForAddress(
+                "127.0.0.1",
+                server.addresses().getFirst().getPort(),
+                TlsChannelCredentials.newBuilder()
+                    .keyManager(files.certificate().toFile(), files.key().toFile())
+                    .trustManager(files.authority().toFile())
+                    .build())
+            .build());
   }
 
   private static void call(ManagedChannel channel) {
@@ -95,21 +98,12 @@ class CertificateRotationTest {
   /** Over the connection that has stood from the beginning, and over a new one. */
   private void callsPass() throws IOException {
     call(standing);
-    ManagedChannel fresh = channel(caller);
-    try {
-      call(fresh);
-    } finally {
-      var _ = fresh.shutdownNow();
-    }
+    call(channel(caller));
   }
 
   private Status refusal(PemFiles files) throws IOException {
     ManagedChannel channel = channel(files);
-    try {
-      return catchThrowableOfType(StatusRuntimeException.class, () -> call(channel)).getStatus();
-    } finally {
-      var _ = channel.shutdownNow();
-    }
+    return catchThrowableOfType(StatusRuntimeException.class, () -> call(channel)).getStatus();
   }
 
   @Test

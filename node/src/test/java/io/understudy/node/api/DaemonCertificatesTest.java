@@ -1,6 +1,6 @@
 package io.understudy.node.api;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.understudy.node.testing.Waits.await;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,15 +46,13 @@ class DaemonCertificatesTest {
     }
   }
 
-  private static void willAnswer(RealDaemon daemon, PemFiles caller, Status.Code expected)
-      throws IOException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    Status answer = answer(daemon, caller);
-    while (answer.getCode() != expected && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(100_000_000);
-      answer = answer(daemon, caller);
-    }
-    assertThat(answer.getCode()).as("%s %s", answer, daemon.log()).isEqualTo(expected);
+  private static void willAnswer(RealDaemon daemon, PemFiles caller, Status.Code expected) {
+    var _ =
+        await("the daemon answers " + expected)
+            .atMost(PATIENCE)
+            .pollInterval(Duration.ofMillis(100))
+            .timeoutMessage(daemon::log)
+            .until(() -> answer(daemon, caller), answer -> answer.getCode() == expected);
   }
 
   private static Status answer(RealDaemon daemon, PemFiles caller) throws IOException {

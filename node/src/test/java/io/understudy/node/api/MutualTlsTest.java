@@ -18,6 +18,7 @@ import io.grpc.stub.StreamObserver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
+import io.understudy.node.testing.GrpcCleanup;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.v1.Cluster;
@@ -36,21 +37,20 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real server on loopback with real certificates. */
 class MutualTlsTest {
   private final FakeNodeControl control = new FakeNodeControl(new ClusterScript().status());
-  private final List<ManagedChannel> channels = new ArrayList<>();
+  @RegisterExtension private final GrpcCleanup grpc = new GrpcCleanup();
   private final AtomicReference<ImmutableSet<BigInteger>> revoked =
       new AtomicReference<>(ImmutableSet.of());
   @TempDir private Path directory;
@@ -67,7 +67,6 @@ class MutualTlsTest {
 
   @AfterEach
   void stop() {
-    channels.forEach(ManagedChannel::shutdownNow);
     server.close();
   }
 
@@ -164,24 +163,23 @@ class MutualTlsTest {
   @Test
   void aLoginThatIsFollowedEndsWhenItsCallerIsRevoked() throws Exception {
     PemFiles olga = authority.issue("olga", "operator");
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    StreamObserver<LoginRequest> requests =
-        ControlPlaneGrpc.newStub(channel(olga)).login(new Ending(ended));
+    Received<Progress> progress = new Received<>();
+    StreamObserver<LoginRequest> requests = ControlPlaneGrpc.newStub(channel(olga)).login(progress);
     revoked.set(ImmutableSet.of(olga.serial()));
     requests.onNext(LoginRequest.newBuilder().setCode("123456").build());
-    assertThat(ended.handle((_, error) -> String.valueOf(error)).get(20, TimeUnit.SECONDS))
-        .contains("UNAUTHENTICATED")
-        .contains("is revoked");
+    Status ended = progress.refusal().getStatus();
+    assertThat(ended.getCode()).isEqualTo(Status.Code.UNAUTHENTICATED);
+    assertThat(ended.getDescription()).contains("is revoked");
   }
 
   @Test
   void reflectionListsTheServices() throws Exception {
-    CompletableFuture<ServerReflectionResponse> answer = new CompletableFuture<>();
+    Received<ServerReflectionResponse> answers = new Received<>();
     StreamObserver<ServerReflectionRequest> requests =
         ServerReflectionGrpc.newStub(channel(authority.issue("vera", "viewer")))
-            .serverReflectionInfo(new FirstAnswer(answer));
+            .serverReflectionInfo(answers);
     requests.onNext(ServerReflectionRequest.newBuilder().setListServices("*").build());
-    assertThat(answer.get(10, TimeUnit.SECONDS).getListServicesResponse().getServiceList())
+    assertThat(answers.take().getListServicesResponse().getServiceList())
         .extracting("name")
         .contains("understudy.v1.ControlPlane", "understudy.v1.Peer", "grpc.health.v1.Health");
   }
@@ -236,42 +234,9 @@ class MutualTlsTest {
   }
 
   private ManagedChannel channel(ChannelCredentials credentials) {
-    ManagedChannel channel =
+    return grpc.register(
         Grpc.newChannelBuilderForAddress(
                 "127.0.0.1", server.addresses().getFirst().getPort(), credentials)
-            .build();
-    channels.add(channel);
-    return channel;
-  }
-
-  private record Ending(CompletableFuture<Void> ended) implements StreamObserver<Progress> {
-    @Override
-    public void onNext(Progress progress) {}
-
-    @Override
-    public void onError(Throwable error) {
-      ended.completeExceptionally(error);
-    }
-
-    @Override
-    public void onCompleted() {
-      ended.complete(null);
-    }
-  }
-
-  private record FirstAnswer(CompletableFuture<ServerReflectionResponse> answer)
-      implements StreamObserver<ServerReflectionResponse> {
-    @Override
-    public void onNext(ServerReflectionResponse response) {
-      answer.complete(response);
-    }
-
-    @Override
-    public void onError(Throwable error) {
-      answer.completeExceptionally(error);
-    }
-
-    @Override
-    public void onCompleted() {}
+            .build());
   }
 }

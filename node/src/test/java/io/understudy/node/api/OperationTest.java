@@ -1,7 +1,7 @@
 package io.understudy.node.api;
 
-import static io.understudy.node.spi.Eventually.eventually;
 import static io.understudy.node.testing.ClusterScript.LIVE;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -43,9 +43,8 @@ class OperationTest {
   void whatIsOverKeepsNeitherTheRecordsFromBeforeItNorItsReason() {
     Operation operation = ended();
 
-    eventually(
-        "nothing of what it was given is kept",
-        () -> {
+    await("nothing of what it was given is kept")
+        .until(() -> {
           System.gc();
           return given.stream().allMatch(each -> each.refersTo(null));
         });

@@ -3,6 +3,7 @@ package io.understudy.node.api;
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
 import static io.understudy.node.testing.ClusterScript.LIVE;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -140,7 +141,7 @@ class OperationsTest {
                 .setForce(true)
                 .build(),
             new Received<>());
-    Received.await(() -> !control.submitted().isEmpty());
+    await().until(() -> !control.submitted().isEmpty());
     assertThat(control.submitted())
         .containsExactly(
             new Command.Failover(
@@ -258,7 +259,7 @@ class OperationsTest {
     assertThat(asked.getReason().getSentence()).isEqualTo("Waiting for a one-time code");
     control.awaitCode(true);
     requests.onNext(code("123456"));
-    Received.await(() -> !control.codes().isEmpty());
+    await().until(() -> !control.codes().isEmpty());
     assertThat(control.codes()).containsExactly("123456");
     cluster.codeRequested(false).after(SECOND).cell(A, Phase.SERVING, 1);
     publish();

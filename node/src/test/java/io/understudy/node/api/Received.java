@@ -12,8 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** What a caller received on a stream; every wait has a deadline. */
@@ -94,15 +92,5 @@ public final class Received<M> implements ClientResponseObserver<Object, M> {
 
   void cancel() {
     call.join().cancel("the test goes away", null);
-  }
-
-  static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("not in time");
-      }
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -53,8 +54,8 @@ class DrillsOverTwoNodesTest extends LivePair {
   void aHandOverAndItsWayBackAreCarriedOnByWhoeverLeadsAndPass() throws Exception {
     assertThat(a.ask(start("drill-1", DrillKind.SWITCHOVER, true)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    await(b::serves);
-    await(() -> isOver(a, "drill-1"));
+    await().atMost(PATIENCE).until(b::serves);
+    await().atMost(PATIENCE).until(() -> isOver(a, "drill-1"));
 
     assertThat(a.serves()).isTrue();
     Drill drill = drill(a).orElseThrow();
@@ -80,15 +81,15 @@ class DrillsOverTwoNodesTest extends LivePair {
   void aGatewayThatIsKilledIsLoggedInAgainAndTheNextDrillMovesThisOneToTheList() throws Exception {
     assertThat(a.ask(start("drill-1", DrillKind.GATEWAY_CRASH, false)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    await(() -> isOver(a, "drill-1"));
+    await().atMost(PATIENCE).until(() -> isOver(a, "drill-1"));
 
     Drill first = drill(a).orElseThrow();
     assertThat(first.stage()).as(first.sentence()).isEqualTo(DrillStage.PASSED);
     assertThat(first.after().orElseThrow().epoch()).isEqualTo(first.originEpoch());
-    await(() -> a.sees(b));
+    await().atMost(PATIENCE).until(() -> a.sees(b));
     assertThat(a.ask(start("drill-2", DrillKind.LOGIN_ONLY, false)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    await(() -> isOver(a, "drill-2"));
+    await().atMost(PATIENCE).until(() -> isOver(a, "drill-2"));
     assertThat(a.loop.pastDrills(TestNode.LIVE, 10)).containsExactly(first);
     assertThat(drill(a).orElseThrow().stage()).isEqualTo(DrillStage.PASSED);
   }

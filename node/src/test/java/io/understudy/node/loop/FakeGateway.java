@@ -1,5 +1,7 @@
 package io.understudy.node.loop;
 
+import static io.understudy.node.testing.Waits.await;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
@@ -222,9 +224,9 @@ final class FakeGateway implements GatewayDriver {
 
   @Override
   public void leaveRoom(BooleanSupplier mayGoOn) {
-    while (crowded && mayGoOn.getAsBoolean()) {
-      Thread.onSpinWait();
-    }
+    await("there is room, or the call is given up")
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !crowded || !mayGoOn.getAsBoolean());
   }
 
   @Override

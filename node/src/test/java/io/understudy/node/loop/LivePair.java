@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.login.SecondFactorKind;
@@ -8,8 +9,6 @@ import io.understudy.node.testing.ServerSpecs;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
  */
 abstract class LivePair {
   private static final int TICK_MILLIS = 200;
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  static final Duration PATIENCE = Duration.ofSeconds(40);
 
   final FakeBroker broker = new FakeBroker();
   final Map<NodeId, TestNode> nodes = new ConcurrentHashMap<>();
@@ -38,9 +37,9 @@ abstract class LivePair {
     server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true);
     a = node("a");
     a.logsInFirst();
-    await(a::serves);
+    await().atMost(PATIENCE).until(a::serves);
     b = node("b");
-    await(() -> a.sees(b));
+    await().atMost(PATIENCE).until(() -> a.sees(b));
   }
 
   @AfterEach
@@ -54,13 +53,5 @@ abstract class LivePair {
 
   final TestNode node(String name) throws Exception {
     return new TestNode(name, server.getConnectString(), broker, nodes, secondFactor);
-  }
-
-  static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).isLessThan(deadline);
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 }

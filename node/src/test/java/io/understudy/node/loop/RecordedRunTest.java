@@ -1,6 +1,6 @@
 package io.understudy.node.loop;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.failover.Command;
@@ -33,9 +33,9 @@ class RecordedRunTest {
     try (TestingServer server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true)) {
       TestNode a = node(server, "a");
       a.logsInFirst();
-      eventually("a serves", a::serves);
+      await("a serves").until(a::serves);
       TestNode b = node(server, "b");
-      eventually("a sees that b is ready", () -> a.sees(b));
+      await("a sees that b is ready").until(() -> a.sees(b));
       CommandAnswer answer =
           a.ask(
               new Command.Failover(
@@ -49,8 +49,8 @@ class RecordedRunTest {
                   Optional.of(b.id),
                   false));
       assertThat(answer).isInstanceOf(CommandAnswer.Accepted.class);
-      eventually("b serves", b::serves);
-      eventually("a stands by", a::standsBy);
+      await("b serves").until(b::serves);
+      await("a stands by").until(a::standsBy);
       for (TestNode node : nodes.values()) {
         node.stop();
       }

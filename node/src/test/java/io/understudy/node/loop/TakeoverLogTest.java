@@ -1,6 +1,6 @@
 package io.understudy.node.loop;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -51,15 +51,15 @@ class TakeoverLogTest {
   void everyLineFromTheClaimToTheOpenGateCarriesGatewayAndEpoch() throws Exception {
     TestNode a = node("a");
     a.logsInFirst();
-    eventually("a serves", a::serves);
+    await("a serves").until(a::serves);
     TestNode b = node("b");
     b.gateway.asksForCodes();
-    eventually("a sees that b is ready", () -> a.sees(b));
+    await("a sees that b is ready").until(() -> a.sees(b));
     nodes.remove(a.id);
     try (LogLines lines = LogLines.ofAll()) {
       a.die();
       a.coordination().close();
-      eventually("b serves", b::serves);
+      await("b serves").until(b::serves);
 
       ImmutableList<ILoggingEvent> takeover = takeover(lines.events());
       String epoch = b.cell().epoch().toString();
@@ -84,7 +84,7 @@ class TakeoverLogTest {
             "gateway", "live", "result", "NO_ANSWER", "reason", "the page did not go on");
     try (LogLines lines = LogLines.ofAll()) {
       a.logsInFirst();
-      eventually("the log has the reason", () -> indexOf(lines.events(), failure) >= 0);
+      await("the log has the reason").until(() -> indexOf(lines.events(), failure) >= 0);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.understudy.node.loop;
 
+import static io.understudy.node.testing.Waits.await;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
@@ -37,7 +39,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 
 /** One node: the real loop on real coordination, with a gateway that takes no time. */
 final class TestNode {
@@ -215,13 +216,10 @@ final class TestNode {
         new Command.Login(
             new Command.Meta(
                 LIVE, UUID.randomUUID().toString(), Epoch.NONE, "first day", "tester", false));
-    long deadline = System.nanoTime() + Duration.ofSeconds(40).toNanos();
-    while (!(ask(login) instanceof CommandAnswer.Accepted)) {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError(id + " was not elected");
-      }
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-    }
+    var _ =
+        await(id + " is elected")
+            .atMost(Duration.ofSeconds(40))
+            .until(() -> ask(login), CommandAnswer.Accepted.class::isInstance);
   }
 
   Optional<ControlLoop.End> end() {

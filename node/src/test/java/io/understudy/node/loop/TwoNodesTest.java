@@ -1,6 +1,6 @@
 package io.understudy.node.loop;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -56,7 +56,7 @@ class TwoNodesTest extends LivePair {
     assertThat(b.loop.fenced()).as("while it runs").isFalse();
     b.gateway.cannotBeFenced(true);
     b.loop.stop();
-    eventually("b has ended", () -> b.end().isPresent());
+    await("b has ended").until(() -> b.end().isPresent());
     assertThat(b.loop.fenced()).as("its gateway may still live").isFalse();
 
     a.stop();
@@ -67,28 +67,28 @@ class TwoNodesTest extends LivePair {
   void aSwitchoverHandsOverAndTheFormerLeaderStandsByAgain() throws Exception {
     CommandAnswer answer = a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false));
     assertThat(answer).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b serves", b::serves);
-    eventually("a stands by", a::standsBy);
+    await("b serves").until(b::serves);
+    await("a stands by").until(a::standsBy);
     assertThat(b.cell().epoch().isAfter(new Epoch(1))).isTrue();
     assertThat(broker.logins()).isEqualTo(2);
-    eventually("the directive is gone", () -> directives(b).switchover().isEmpty());
+    await("the directive is gone").until(() -> directives(b).switchover().isEmpty());
   }
 
   @Test
   void theRelayOfTheStandbyLeadsToTheNodeThatServesWhileItsGateIsOpen() throws Exception {
-    eventually("b passes clients on to a", () -> leadsTo(b, a));
+    await("b passes clients on to a").until(() -> leadsTo(b, a));
     assertThat(a.relay.route()).isEmpty();
 
     assertThat(a.ask(new Command.HaltTrading(meta("test"))))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("no gate is open", () -> b.relay.route().isEmpty());
+    await("no gate is open").until(() -> b.relay.route().isEmpty());
     assertThat(a.ask(new Command.ResumeTrading(meta("test"))))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b passes clients on again", () -> leadsTo(b, a));
+    await("b passes clients on again").until(() -> leadsTo(b, a));
 
     assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("a passes clients on to b", () -> leadsTo(a, b));
+    await("a passes clients on to b").until(() -> leadsTo(a, b));
     assertThat(b.relay.route()).isEmpty();
     assertThat(b.relay.isOpen()).isTrue();
   }
@@ -103,11 +103,11 @@ class TwoNodesTest extends LivePair {
   @Test
   void aRelayThatHasShutItselfOpensAgainOnlyWhileTheNodeServes() throws Exception {
     a.relay.shut();
-    eventually("a serves by its relay again", a::serves);
+    await("a serves by its relay again").until(a::serves);
 
     assertThat(a.ask(new Command.HaltTrading(meta("test"))))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("the gate is shut", () -> !a.relay.isOpen());
+    await("the gate is shut").until(() -> !a.relay.isOpen());
     assertThat(a.loop.status().self().cells().getFirst().gateOpen()).isFalse();
   }
 
@@ -116,7 +116,7 @@ class TwoNodesTest extends LivePair {
     nodes.remove(a.id);
     a.die();
     a.coordination().close();
-    eventually("b serves", b::serves);
+    await("b serves").until(b::serves);
     assertThat(broker.logins()).isEqualTo(2);
     assertThat(b.loop.status().cluster().orElseThrow().nodes()).doesNotContainKey(a.id);
     assertThat(b.loop.status().lastContact()).containsKey(a.id);
@@ -127,28 +127,27 @@ class TwoNodesTest extends LivePair {
     b.gateway.isCrowded(true);
     assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b is logged in", () -> b.cell().phase() == Phase.RECONCILING);
+    await("b is logged in").until(() -> b.cell().phase() == Phase.RECONCILING);
     assertThat(b.ask(new Command.Logout(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("a logout does not wait for it", () -> b.cell().phase() == Phase.STANDBY);
+    await("a logout does not wait for it").until(() -> b.cell().phase() == Phase.STANDBY);
     assertThat(b.relay.openedNanos()).as("never opened").isZero();
 
     b.gateway.isCrowded(false);
     assertThat(b.ask(new Command.Login(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b serves", b::serves);
+    await("b serves").until(b::serves);
     assertThat(b.relay.isOpen()).isTrue();
   }
 
   @Test
   void theHighWaterMarkOutlivesTheLeaderThatSetIt() throws Exception {
     a.gateway.isWorth("1000.50");
-    eventually(
-        "a keeps the mark",
-        Duration.ofSeconds(60),
-        () -> b.loop.status().cluster().stream().anyMatch(TwoNodesTest::hasMark));
+    await("a keeps the mark")
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> b.loop.status().cluster().stream().anyMatch(TwoNodesTest::hasMark));
     nodes.remove(a.id);
     a.die();
     a.coordination().close();
-    eventually("b serves", b::serves);
+    await("b serves").until(b::serves);
     assertThat(b.loop.status().cluster()).hasValueSatisfying(c -> assertThat(hasMark(c)).isTrue());
   }
 
@@ -165,10 +164,10 @@ class TwoNodesTest extends LivePair {
   void aRepeatedRequestIsNotCarriedOutTwice() throws Exception {
     Command halt = new Command.HaltTrading(meta("test"));
     assertThat(a.ask(halt)).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("the gate is shut", () -> !a.relay.isOpen());
+    await("the gate is shut").until(() -> !a.relay.isOpen());
     assertThat(a.ask(new Command.ResumeTrading(meta("test"))))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("the gate is open", a.relay::isOpen);
+    await("the gate is open").until(a.relay::isOpen);
     CommandAnswer again = a.ask(halt);
     assertThat(again)
         .isInstanceOfSatisfying(
@@ -181,15 +180,14 @@ class TwoNodesTest extends LivePair {
     b.gateway.stallsLogins(true);
     assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b logs in", () -> newest(b).equals(Optional.of(LoginAttempt.Verdict.OPEN)));
+    await("b logs in").until(() -> newest(b).equals(Optional.of(LoginAttempt.Verdict.OPEN)));
     assertThat(b.ask(new Command.Logout(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b has given up", () -> b.cell().phase() == Phase.STANDBY);
-    eventually(
-        "the attempt costs nothing",
-        () -> newest(b).equals(Optional.of(LoginAttempt.Verdict.NOT_SUBMITTED)));
+    await("b has given up").until(() -> b.cell().phase() == Phase.STANDBY);
+    await("the attempt costs nothing")
+        .until(() -> newest(b).equals(Optional.of(LoginAttempt.Verdict.NOT_SUBMITTED)));
     b.gateway.stallsLogins(false);
     assertThat(b.ask(new Command.Login(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b serves", b::serves);
+    await("b serves").until(b::serves);
   }
 
   @Test
@@ -208,14 +206,13 @@ class TwoNodesTest extends LivePair {
   @Test
   void afterALogoutNobodyLogsInUntilLogin() throws Exception {
     assertThat(a.ask(new Command.Logout(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually(
-        "a is logged out",
-        () ->
+    await("a is logged out")
+        .until(() ->
             a.cell().phase() == Phase.STANDBY
                 && a.cell().reason().code().equals("LoggedOutByOperator"));
     assertThat(broker.holder()).isEmpty();
     assertThat(a.ask(new Command.Login(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("a serves", a::serves);
+    await("a serves").until(a::serves);
     assertThat(broker.logins()).isEqualTo(2);
   }
 
@@ -224,7 +221,7 @@ class TwoNodesTest extends LivePair {
     b.expects(ImmutableList.of(new Position("U1", "265598", "STK", new BigDecimal("100"))));
     assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b needs an operator", () -> b.cell().phase() == Phase.NEEDS_OPERATOR);
+    await("b needs an operator").until(() -> b.cell().phase() == Phase.NEEDS_OPERATOR);
     assertThat(b.relay.isOpen()).isFalse();
     ImmutableList<String> ids =
         b.cell().reconciliation().orElseThrow().discrepancies().stream()
@@ -232,7 +229,7 @@ class TwoNodesTest extends LivePair {
             .collect(ImmutableList.toImmutableList());
     assertThat(b.ask(new Command.Reconcile(meta("known"), ids)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b serves", b::serves);
+    await("b serves").until(b::serves);
   }
 
   @Test
@@ -240,7 +237,7 @@ class TwoNodesTest extends LivePair {
     b.gateway.refuses(LoginResult.of(LoginResult.Kind.CREDENTIALS_REFUSED, "wrong password"));
     assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
         .isInstanceOf(CommandAnswer.Accepted.class);
-    eventually("b is locked", () -> b.cell().phase() == Phase.NEEDS_OPERATOR);
+    await("b is locked").until(() -> b.cell().phase() == Phase.NEEDS_OPERATOR);
     assertThat(b.ask(new Command.Login(meta("test"))))
         .isInstanceOfSatisfying(
             CommandAnswer.Rejected.class,
@@ -250,8 +247,8 @@ class TwoNodesTest extends LivePair {
   @Test
   void aStopGivesUpInGoodOrder() throws Exception {
     a.loop.stop();
-    eventually("a has stopped", () -> a.end().isPresent());
+    await("a has stopped").until(() -> a.end().isPresent());
     assertThat(a.end()).contains(ControlLoop.End.STOPPED);
-    eventually("b serves", b::serves);
+    await("b serves").until(b::serves);
   }
 }

@@ -3,6 +3,7 @@ package io.understudy.node.metrics;
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
 import static io.understudy.node.testing.ClusterScript.LIVE;
+import static io.understudy.node.testing.Waits.await;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -14,7 +15,6 @@ import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
-import io.understudy.node.spi.Eventually;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
@@ -75,9 +75,8 @@ final class BusyNode implements AutoCloseable {
         .servers(new ServerView("10.0.0.1:2281", true, "leader"))
         .drill(SampleDrill.of("drill-1", DrillStage.PASSED, cluster.now()));
     publish();
-    Eventually.eventually(
-        "the takeover is counted",
-        () -> scrape(ScrapeFormat.TEXT).contains("ib_last_reconnect_unix{"));
+    await("the takeover is counted")
+        .until(() -> scrape(ScrapeFormat.TEXT).contains("ib_last_reconnect_unix{"));
   }
 
   /** It stands by again, and could not take over. */

@@ -3,6 +3,7 @@ package io.understudy.node.metrics;
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
 import static io.understudy.node.testing.ClusterScript.LIVE;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -23,7 +24,6 @@ import io.understudy.node.testing.SampleDrill;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,12 +59,7 @@ class NodeMetricsTest {
 
   /** Counters follow on a thread of their own. */
   private void willShow(String line) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-    while (metrics.scrape(ScrapeFormat.TEXT).lines().noneMatch(line::equals)
-        && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(1_000_000);
-    }
-    shows(line);
+    await().untilAsserted(() -> shows(line));
   }
 
   @Test

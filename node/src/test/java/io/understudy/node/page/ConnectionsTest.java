@@ -1,6 +1,6 @@
 package io.understudy.node.page;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.testing.ClusterScript;
@@ -41,7 +41,7 @@ class ConnectionsTest {
       silent.getFirst().close();
 
       try (HttpClient next = page.client(certificate)) {
-        eventually("room for one more", () -> heard(next, page));
+        await("room for one more").until(() -> heard(next, page));
       }
     } finally {
       for (Socket each : silent) {

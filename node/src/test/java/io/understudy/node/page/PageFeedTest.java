@@ -1,8 +1,8 @@
 package io.understudy.node.page;
 
-import static io.understudy.node.spi.Eventually.eventually;
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
+import static io.understudy.node.testing.Waits.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.node.core.failover.Phase;
@@ -29,14 +29,14 @@ class PageFeedTest {
       control.publish(cluster.cell(A, Phase.LOGGING_IN, 7).status());
       answers.release(Integer.MAX_VALUE);
       List<String> _ =
-          eventually(
-              "the steps",
-              () ->
-                  new ObjectMapper()
-                      .readTree(feed.document())
-                      .at("/timeline/takeovers/0/steps")
-                      .findValuesAsText("name"),
-              List.of("CLAIM", "FENCE", "LOGIN")::equals);
+          await("the steps")
+              .until(
+                  () ->
+                      new ObjectMapper()
+                          .readTree(feed.document())
+                          .at("/timeline/takeovers/0/steps")
+                          .findValuesAsText("name"),
+                  List.of("CLAIM", "FENCE", "LOGIN")::equals);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.understudy.node.page;
 
-import static io.understudy.node.spi.Eventually.eventually;
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -102,17 +102,17 @@ class PageStreamTest {
             new HistoryEntry(cluster.now(), A, new Epoch(7), "Claimed", "a", "claimed epoch 7")));
     try (OpenPage page = new OpenPage(folder, control);
         Listening viewer = new Listening(page, page.authority.issue("anna", "viewer"))) {
-      eventually("the first picture", () -> viewer.heard("data: {\"cluster\":\"demo\""));
-      eventually("a sign of life", () -> viewer.lines.contains("event: pulse"));
-      eventually("the history", () -> viewer.heard("\"lines\":[{", "claimed epoch 7"));
+      await("the first picture").until(() -> viewer.heard("data: {\"cluster\":\"demo\""));
+      await("a sign of life").until(() -> viewer.lines.contains("event: pulse"));
+      await("the history").until(() -> viewer.heard("\"lines\":[{", "claimed epoch 7"));
 
       control.publish(cluster.cell(A, Phase.FENCING, 7).status());
       control.publish(cluster.after(Duration.ofMillis(200)).cell(A, Phase.LOGGING_IN, 7).status());
 
-      eventually("the phase", () -> viewer.heard("\"phase\":\"LOGGING_IN\""));
-      eventually(
-          "the takeover with the step that is over",
-          () -> viewer.heard("\"outcome\":\"UNDER_WAY\"", "\"name\":\"FENCE\",\"seconds\":0.2"));
+      await("the phase").until(() -> viewer.heard("\"phase\":\"LOGGING_IN\""));
+      await("the takeover with the step that is over")
+          .until(() ->
+              viewer.heard("\"outcome\":\"UNDER_WAY\"", "\"name\":\"FENCE\",\"seconds\":0.2"));
     }
   }
 
@@ -121,9 +121,9 @@ class PageStreamTest {
     try (OpenPage page = new OpenPage(folder, control)) {
       PemFiles certificate = page.authority.issue("anna", "viewer");
       try (Listening viewer = new Listening(page, certificate)) {
-        eventually("the first picture", () -> viewer.heard("\"cluster\":\"demo\""));
+        await("the first picture").until(() -> viewer.heard("\"cluster\":\"demo\""));
         page.revoked.set(ImmutableSet.of(certificate.serial()));
-        eventually("the end of the stream", viewer.ended::get);
+        await("the end of the stream").until(viewer.ended::get);
       }
     }
   }
@@ -137,7 +137,7 @@ class PageStreamTest {
         viewers.add(new Listening(page, page.client(certificate, host(i))));
       }
       for (Listening viewer : viewers) {
-        eventually("the first picture", () -> viewer.heard("\"cluster\":\"demo\""));
+        await("the first picture").until(() -> viewer.heard("\"cluster\":\"demo\""));
       }
       try (HttpClient late = page.client(certificate, host(PageFeed.VIEWERS_MAX))) {
         HttpResponse<String> refused =
@@ -147,12 +147,11 @@ class PageStreamTest {
 
         viewers.getFirst().close();
 
-        eventually(
-            "the place of who left",
-            () -> {
+        await("the place of who left")
+            .until(() -> {
               Listening next = new Listening(page, page.client(certificate, host(0)));
               viewers.add(next);
-              eventually("an answer", () -> next.ended.get() || next.heard("demo"));
+              await("an answer").until(() -> next.ended.get() || next.heard("demo"));
               return next.heard("\"cluster\":\"demo\"");
             });
       }

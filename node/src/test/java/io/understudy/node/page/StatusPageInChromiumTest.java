@@ -1,8 +1,8 @@
 package io.understudy.node.page;
 
-import static io.understudy.node.spi.Eventually.eventually;
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -183,8 +183,8 @@ class StatusPageInChromiumTest {
     assertThat(browser.text("sentence")).contains("viewer token is needed");
     assertThat(problems()).isEmpty();
     browser.driver.findElement(By.id("token")).sendKeys(OpenPage.TOKEN, Keys.ENTER);
-    eventually("the picture", () -> browser.text("verdict").contains("Orders pass"));
-    eventually("the timeline", () -> browser.text("timeline").contains("Serving"));
+    await("the picture").until(() -> browser.text("verdict").contains("Orders pass"));
+    await("the timeline").until(() -> browser.text("timeline").contains("Serving"));
   }
 
   @SuppressWarnings("unchecked")
@@ -221,16 +221,16 @@ class StatusPageInChromiumTest {
     assertThat(browser.driver.getTitle()).isEqualTo("● Orders pass through b to IBKR (demo)");
 
     aTakesOver();
-    eventually(
-        "the phase", () -> browser.text("verdict").equals("No orders pass yet: a logs in to IBKR"));
-    eventually(
-        "the takeover", () -> browser.text("takeovers").contains("a takes over gateway live"));
-    eventually("the line", () -> browser.text("timeline").contains("claimed epoch 2"));
+    await("the phase")
+        .until(() -> browser.text("verdict").equals("No orders pass yet: a logs in to IBKR"));
+    await("the takeover")
+        .until(() -> browser.text("takeovers").contains("a takes over gateway live"));
+    await("the line").until(() -> browser.text("timeline").contains("claimed epoch 2"));
     assertThat(browser.text("takeovers")).contains("claim 34 ms", "fence 0.3 s", "former leader");
     assertThat(browser.text("to-do"))
         .contains("gateway live: nothing to do yet", "node b: it is down or cut off");
-    eventually(
-        "the ages go on", () -> browser.text("gateways").matches("(?s).*for ([3-9]|\\d\\d) s.*"));
+    await("the ages go on")
+        .until(() -> browser.text("gateways").matches("(?s).*for ([3-9]|\\d\\d) s.*"));
     browser.prefers("dark", "reduce");
     assertThat(problems()).isEmpty();
     assertThat(browser.driver.executeScript("return document.getAnimations().length"))
@@ -240,9 +240,9 @@ class StatusPageInChromiumTest {
     keep("takeover-dark");
 
     aServes();
-    eventually("service", () -> browser.text("verdict").startsWith("Orders pass through a"));
-    eventually("the whole", () -> browser.text("takeovers").contains("reconcile 0.2 s"));
-    eventually("the news", () -> browser.text("news").contains("a: holds the lease, epoch 2"));
+    await("service").until(() -> browser.text("verdict").startsWith("Orders pass through a"));
+    await("the whole").until(() -> browser.text("takeovers").contains("reconcile 0.2 s"));
+    await("the news").until(() -> browser.text("news").contains("a: holds the lease, epoch 2"));
 
     assertThat(browser.complaints())
         .as("what Chromium refused or missed, but for the sign-in page's own status")
@@ -271,15 +271,14 @@ class StatusPageInChromiumTest {
     browser.screen(360, 760);
     for (String scheme : ImmutableList.of("dark", "light")) {
       browser.prefers(scheme, "reduce");
-      eventually(
-          "an operator",
-          () ->
+      await("an operator")
+          .until(() ->
               browser
                   .text("verdict")
                   .equals(
                       "No orders pass until an operator acts: positions on a differ from what is"
                           + " expected"));
-      eventually("the line", () -> browser.text("timeline").contains("PositionsDiffer"));
+      await("the line").until(() -> browser.text("timeline").contains("PositionsDiffer"));
       assertThat(problems()).as(scheme).isEmpty();
       if (scheme.equals("dark")) {
         keep("phone-dark");
@@ -319,7 +318,7 @@ class StatusPageInChromiumTest {
 
   private void looksAt(String state, String headline, boolean green) throws Exception {
     publish();
-    eventually(state, () -> browser.text("verdict").equals(headline));
+    await(state).until(() -> browser.text("verdict").equals(headline));
     for (int width : new int[] {390, 1440}) {
       browser.screen(width, 900);
       for (String scheme : ImmutableList.of("light", "dark")) {
@@ -370,9 +369,8 @@ class StatusPageInChromiumTest {
     yesterday(A, B);
     signIn();
     loop.close();
-    eventually(
-        "the silence",
-        () ->
+    await("the silence")
+        .until(() ->
             browser
                 .text("verdict")
                 .equals("Not known whether orders pass: no word from node a since 08:47 UTC"));
@@ -388,8 +386,8 @@ class StatusPageInChromiumTest {
     line(A, 1, "Command", "alice", reason);
     positionsDiffer("<b>BOLD</b> <script>alert(1)</script>");
     publish();
-    eventually("the reason", () -> browser.text("timeline").contains(reason));
-    eventually("the instrument", () -> browser.text("gateways").contains("<b>BOLD</b> <script>"));
+    await("the reason").until(() -> browser.text("timeline").contains(reason));
+    await("the instrument").until(() -> browser.text("gateways").contains("<b>BOLD</b> <script>"));
     assertThat(found("return [...document.querySelectorAll('main img, main script, td b')]"))
         .isEmpty();
   }
@@ -415,9 +413,8 @@ class StatusPageInChromiumTest {
         "return [...document.querySelectorAll('h2')].filter(e => e.offsetParent)"
             + ".map(e => e.firstChild.data.trim())";
     browser.screen(390, 900);
-    eventually(
-        "one column",
-        () ->
+    await("one column")
+        .until(() ->
             found(titles)
                 .equals(
                     List.of(
@@ -429,7 +426,7 @@ class StatusPageInChromiumTest {
                         "Takeovers",
                         "Drills")));
     browser.screen(1440, 900);
-    eventually("two columns", () -> found(titles).indexOf("Timeline") == 2);
+    await("two columns").until(() -> found(titles).indexOf("Timeline") == 2);
   }
 
   @Test
@@ -444,10 +441,9 @@ class StatusPageInChromiumTest {
     assertThat(browser.driver.switchTo().activeElement().getText()).isEqualTo("Sign out");
 
     page.token.set(Optional.of(Secret.of("another-token-of-viewers-as-long")));
-    eventually("the form again", () -> !browser.driver.findElements(By.id("token")).isEmpty());
+    await("the form again").until(() -> !browser.driver.findElements(By.id("token")).isEmpty());
     browser.driver.findElement(By.id("token")).sendKeys(OpenPage.TOKEN, Keys.ENTER);
-    eventually(
-        "the refusal",
-        () -> browser.text("sentence").equals("This is not the viewer token of this node"));
+    await("the refusal")
+        .until(() -> browser.text("sentence").equals("This is not the viewer token of this node"));
   }
 }

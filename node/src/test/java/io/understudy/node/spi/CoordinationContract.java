@@ -1,6 +1,6 @@
 package io.understudy.node.spi;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -243,18 +243,17 @@ public abstract class CoordinationContract {
     a.driver().join(LIVE);
     ElectionTicket ticket = a.ticket();
     disconnect(A);
-    eventually(
-        "a is told that it is cut off",
-        () -> a.listener().connections().getLast() == Connection.SUSPENDED);
+    await("a is told that it is cut off")
+        .until(() -> a.listener().connections().getLast() == Connection.SUSPENDED);
 
     assertTransient(() -> a.driver().leave(LIVE));
 
     reconnect(A);
-    ElectionView view = eventually("a reads again", a::election, _ -> true);
+    ElectionView view = await("a reads again").until(a::election, _ -> true);
     assertThat(view.own()).isEmpty();
     assertThat(view.ownFirst()).isFalse();
     assertThat(a.write(ticket, claim(a, 1, 0))).isEqualTo(Result.REFUSED);
-    eventually("the entry is gone", () -> b.election().candidates().isEmpty());
+    await("the entry is gone").until(() -> b.election().candidates().isEmpty());
     a.driver().join(LIVE);
     assertThat(a.ticket()).isNotEqualTo(ticket);
   }
@@ -475,9 +474,8 @@ public abstract class CoordinationContract {
 
     expire(before);
 
-    eventually(
-        "a is told that its session expired and another one began",
-        () ->
+    await("a is told that its session expired and another one began")
+        .until(() ->
             a.listener().connections().contains(Connection.EXPIRED)
                 && a.listener().connections().getLast() == Connection.CONNECTED);
     assertThat(b.election().candidates()).containsExactly(B);
@@ -507,7 +505,7 @@ public abstract class CoordinationContract {
 
     assertThat(result).isEqualTo(Result.INDETERMINATE);
     reconnect(A);
-    GatewayRecords after = eventually("a reads again", () -> a.gateway(LIVE), _ -> true);
+    GatewayRecords after = await("a reads again").until(() -> a.gateway(LIVE), _ -> true);
     assertThat(after.claim().value().map(Claim::epoch)).contains(new Epoch(1));
     assertThat(after.claim().version()).isEqualTo(1);
     assertThat(after.election().own()).contains(ticket);
@@ -522,7 +520,7 @@ public abstract class CoordinationContract {
     assertTransient(a::renew);
 
     reconnect(A);
-    assertThat(eventually("a renews again", a::renew, _ -> true)).isEqualTo(session);
+    assertThat(await("a renews again").until(a::renew, _ -> true)).isEqualTo(session);
   }
 
   @Test
@@ -532,9 +530,8 @@ public abstract class CoordinationContract {
     a.driver().join(LIVE);
     ElectionTicket ticket = a.ticket();
     disconnect(A);
-    eventually(
-        "a is told that it is cut off",
-        () -> a.listener().connections().getLast() == Connection.SUSPENDED);
+    await("a is told that it is cut off")
+        .until(() -> a.listener().connections().getLast() == Connection.SUSPENDED);
 
     assertTransient(a::renew);
     assertTransient(a::read);
@@ -545,29 +542,28 @@ public abstract class CoordinationContract {
     assertThat(a.write(ticket, claim(a, 1, 0))).isEqualTo(Result.INDETERMINATE);
 
     reconnect(A);
-    eventually(
-        "a is told that it is back",
-        () -> a.listener().connections().getLast() == Connection.CONNECTED);
-    assertThat(eventually("a renews again", a::renew, _ -> true)).isEqualTo(session);
+    await("a is told that it is back")
+        .until(() -> a.listener().connections().getLast() == Connection.CONNECTED);
+    assertThat(await("a renews again").until(a::renew, _ -> true)).isEqualTo(session);
   }
 
   @Test
   void changesOfOthersAreAnnouncedOncePerRead() throws Exception {
     Member a = start(A);
     Member b = start(B);
-    eventually("a sees b", () -> a.read().nodes().containsKey(B));
-    eventually("a has heard of all that b did so far", () -> isQuiet(a));
+    await("a sees b").until(() -> a.read().nodes().containsKey(B));
+    await("a has heard of all that b did so far").until(() -> isQuiet(a));
     int before = a.listener().changes();
 
     b.driver().join(LIVE);
     b.driver().join(PAPER);
 
-    eventually("a is told", () -> a.listener().changes() == before + 1);
+    await("a is told").until(() -> a.listener().changes() == before + 1);
     assertThat(a.gateway(LIVE).election().candidates()).containsExactly(B);
-    eventually("a has heard of all that b did so far", () -> isQuiet(a));
+    await("a has heard of all that b did so far").until(() -> isQuiet(a));
     int between = a.listener().changes();
     b.driver().leave(LIVE);
-    eventually("a is told again", () -> a.listener().changes() == between + 1);
+    await("a is told again").until(() -> a.listener().changes() == between + 1);
   }
 
   /** Waits until no events from before a read are still on their way. */
@@ -589,7 +585,7 @@ public abstract class CoordinationContract {
     a.renew();
     a.driver().record(LIVE, entry("Command", 1));
 
-    eventually("a is told of the new line", () -> a.listener().changes() > before);
+    await("a is told of the new line").until(() -> a.listener().changes() > before);
     assertThat(a.listener().changes()).isEqualTo(before + 1);
   }
 
@@ -602,7 +598,7 @@ public abstract class CoordinationContract {
 
     a.driver().close();
 
-    eventually("b is elected", () -> b.election().ownFirst());
+    await("b is elected").until(() -> b.election().ownFirst());
     assertThat(b.read().nodes().keySet()).containsExactly(B);
   }
 

@@ -1,6 +1,6 @@
 package io.understudy.node.spi;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -108,7 +108,7 @@ public abstract class GatewayContract {
     holdUpLogins();
     PlayedConversation conversation = new PlayedConversation(code());
     var login = CompletableFuture.supplyAsync(() -> driver.login(PERMIT, conversation));
-    eventually("the login is about to submit", () -> conversation.checks() > 0);
+    await("the login is about to submit").until(() -> conversation.checks() > 0);
 
     driver.fence(END);
 
@@ -123,7 +123,7 @@ public abstract class GatewayContract {
 
     driver.kill();
 
-    eventually("it is stopped", () -> driver.probe().process() == ProcessState.STOPPED);
+    await("it is stopped").until(() -> driver.probe().process() == ProcessState.STOPPED);
     assertLoggedOut(driver.start());
     assertThat(submissions()).isEqualTo(1);
   }
@@ -155,7 +155,7 @@ public abstract class GatewayContract {
   private void logIn() {
     LoginResult result = driver.login(PERMIT, new PlayedConversation(code()));
     assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
   }
 
   private static void assertLoggedOut(GatewayStatus status) {

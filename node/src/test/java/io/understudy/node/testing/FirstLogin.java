@@ -1,6 +1,6 @@
 package io.understudy.node.testing;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -34,7 +34,7 @@ public final class FirstLogin {
                     .build())
             .build();
     try {
-      eventually("the login is accepted", START_MAX, () -> accepts(channel));
+      await("the login is accepted").atMost(START_MAX).until(() -> accepts(channel));
     } finally {
       var _ = channel.shutdownNow();
     }

@@ -1,6 +1,6 @@
 package io.understudy.node.undertaker;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -146,9 +146,8 @@ class UndertakerTest {
     command.addAll(List.of("sh", "-c", "sleep 60 & wait", marker()));
     Process process = new ProcessBuilder(command).start();
     started.add(process);
-    eventually(
-        "its child runs",
-        () ->
+    await("its child runs")
+        .until(() ->
             process
                 .children()
                 .anyMatch(

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,6 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Program;
-import io.understudy.node.program.Countdown;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
 import io.understudy.node.spi.DriverException;
@@ -24,7 +24,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,7 +69,7 @@ final class GatewayProcessTest {
       long killed = pid(ibkr);
 
       driver.kill();
-      await(() -> driver.probe().process() == ProcessState.STOPPED);
+      await().until(() -> driver.probe().process() == ProcessState.STOPPED);
 
       assertThat(driver.probe().detail()).contains("137");
       assertThat(driver.start().process()).isEqualTo(ProcessState.LISTENING);
@@ -153,7 +152,7 @@ final class GatewayProcessTest {
       Process browser =
           new ProcessBuilder("tail", "-f", "/dev/null", "--", OwnProcesses.browserMarker(base))
               .start();
-      GatewayProcessTest.await(() -> !driver.probe().harmless());
+      await().until(() -> !driver.probe().harmless());
 
       driver.fence(FENCE);
 
@@ -274,21 +273,13 @@ final class GatewayProcessTest {
             }
           });
       Path pidFile = ibkr.stateDirectory().resolve("client-portal/live/gateway.pid");
-      await(() -> Files.exists(pidFile));
+      await().until(() -> Files.exists(pidFile));
 
       driver.fence(FENCE);
 
       assertThat(start.get(10, TimeUnit.SECONDS)).contains("cut short by a fence");
       driver.fence(FENCE);
       assertPortClosed(ibkr.gatewayPort());
-    }
-  }
-
-  static void await(BooleanSupplier condition) {
-    Countdown deadline = Countdown.of(Duration.ofSeconds(15));
-    while (!condition.getAsBoolean()) {
-      assertThat(deadline.isOver()).as("waited in vain").isFalse();
-      assertThat(deadline.pause(Duration.ofMillis(10))).isTrue();
     }
   }
 

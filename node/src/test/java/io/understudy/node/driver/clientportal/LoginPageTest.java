@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -153,8 +154,9 @@ final class LoginPageTest {
                 change ->
                     change.secondFactor(SecondFactorKind.PUSH).timings(LoginPageWorld.longPush()),
                 conversation));
-    GatewayProcessTest.await(
-        () -> conversation.sentences().stream().anyMatch(line -> line.contains("notification")));
+    await()
+        .until(() ->
+            conversation.sentences().stream().anyMatch(line -> line.contains("notification")));
     assertThat(login)
         .as("the challenge form that comes after 2 s does not end it")
         .failsWithin(Duration.ofSeconds(3))

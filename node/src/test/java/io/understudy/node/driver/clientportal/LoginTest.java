@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -60,7 +61,7 @@ final class LoginTest {
 
       assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
       assertThat(conversation.checks()).as("before credentials and before the code").isEqualTo(2);
-      GatewayProcessTest.await(() -> driver.probe().usable());
+      await().until(() -> driver.probe().usable());
       assertThat(driver.probe().brokerClockOffset())
           .hasValueSatisfying(offset ->
               assertThat(offset)
@@ -136,7 +137,7 @@ final class LoginTest {
       ibkr.fault("{\"kind\": \"login-hang\"}");
       PlayedConversation conversation = new PlayedConversation(ibkr.freshCode());
       var login = CompletableFuture.supplyAsync(() -> driver.login(PERMIT, conversation));
-      GatewayProcessTest.await(() -> ibkr.report().path("submissions").asInt() == 1);
+      await().until(() -> ibkr.report().path("submissions").asInt() == 1);
       long children = childrenOfThisProcess();
 
       driver.fence(END);
@@ -147,7 +148,7 @@ final class LoginTest {
       assertThat(driver.probe().process()).isEqualTo(ProcessState.STOPPED);
       assertThat(driver.probe().session()).isEqualTo(SessionState.LOGGED_OUT);
       assertThat(children).isPositive();
-      GatewayProcessTest.await(() -> childrenOfThisProcess() == 0);
+      await().until(() -> childrenOfThisProcess() == 0);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -93,7 +94,7 @@ final class ReadyBrowserTest {
       var _ = driver.start();
       awaitReady(1);
       browsers().forEach(ProcessHandle::destroyForcibly);
-      GatewayProcessTest.await(() -> browsers().isEmpty());
+      await().until(() -> browsers().isEmpty());
       PlayedConversation conversation = new PlayedConversation(ibkr.freshCode());
 
       LoginResult result = driver.login(LoginTest.PERMIT, conversation);
@@ -114,7 +115,7 @@ final class ReadyBrowserTest {
 
       driver.fence(END);
 
-      GatewayProcessTest.await(() -> browsers().isEmpty() && !Files.exists(profile(ibkr)));
+      await().until(() -> browsers().isEmpty() && !Files.exists(profile(ibkr)));
     }
   }
 
@@ -126,7 +127,7 @@ final class ReadyBrowserTest {
       awaitReady(1);
       ImmutableList<ProcessHandle> former = browsers();
       driver.kill();
-      GatewayProcessTest.await(() -> driver.probe().process() == ProcessState.STOPPED);
+      await().until(() -> driver.probe().process() == ProcessState.STOPPED);
 
       var _ = driver.start();
 
@@ -142,7 +143,7 @@ final class ReadyBrowserTest {
     try (PlayedIbkr ibkr = PlayedIbkr.open(folder)) {
       try (ClientPortalDriver driver = ibkr.driver(change -> change.browser(KEPT))) {
         var _ = driver.start();
-        GatewayProcessTest.await(() -> !browsers().isEmpty());
+        await().until(() -> !browsers().isEmpty());
       }
 
       assertThat(browsers()).isEmpty();
@@ -217,11 +218,13 @@ final class ReadyBrowserTest {
   }
 
   private void awaitReady(int times) {
-    GatewayProcessTest.await(() ->
-        List.copyOf(log.list).stream()
-                .filter(event -> event.getFormattedMessage().startsWith("Opened the login page"))
-                .count()
-            == times);
+    await()
+        .until(() ->
+            List.copyOf(log.list).stream()
+                    .filter(
+                        event -> event.getFormattedMessage().startsWith("Opened the login page"))
+                    .count()
+                == times);
   }
 
   private static Path profile(PlayedIbkr ibkr) {

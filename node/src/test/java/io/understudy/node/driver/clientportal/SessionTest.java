@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -203,7 +204,7 @@ final class SessionTest {
     logIn();
     String source = ibkr.stateDirectory().resolve("client-portal/live/run").toRealPath().toString();
     ibkr.control("POST", "gateways", "{\"source\": \"" + source + "\", \"fault\": \"exit 3\"}");
-    GatewayProcessTest.await(() -> driver.probe().process() == ProcessState.STOPPED);
+    await().until(() -> driver.probe().process() == ProcessState.STOPPED);
     assertThat(driver.probe().detail()).contains("ended with 3");
 
     assertThat(driver.start().session()).isEqualTo(SessionState.LOGGED_OUT);
@@ -315,11 +316,11 @@ final class SessionTest {
     assertThat(figures.grossExposure().orElseThrow()).isEqualByComparingTo("250");
     assertThat(figures.netExposure().orElseThrow()).isEqualByComparingTo("150");
 
-    GatewayProcessTest.await(() -> account().ordersKnown());
+    await().until(() -> account().ordersKnown());
     ibkr.user(
         "{\"orders\": [{\"orderId\": 1, \"status\": \"Filled\"},"
             + " {\"orderId\": 2, \"status\": \"Inactive\"}]}");
-    GatewayProcessTest.await(() -> account().orders().equals(new OrderCounts(1, 1, 1)));
+    await().until(() -> account().orders().equals(new OrderCounts(1, 1, 1)));
 
     ibkr.positions("[" + position("1", "10", "20", "EUR") + "]");
     var _ = driver.positions();
@@ -376,6 +377,6 @@ final class SessionTest {
   private void logIn() {
     LoginResult result = submit();
     assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
-    GatewayProcessTest.await(() -> driver.probe().usable());
+    await().until(() -> driver.probe().usable());
   }
 }

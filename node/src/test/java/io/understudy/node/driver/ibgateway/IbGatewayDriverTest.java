@@ -1,5 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
+import static io.understudy.node.testing.Waits.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,7 +20,6 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
-import io.understudy.node.program.Countdown;
 import io.understudy.node.program.LocalPort;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.LeaseGuard;
@@ -45,6 +45,7 @@ class IbGatewayDriverTest {
   private static final Epoch EPOCH = new Epoch(7);
   private static final LoginPermit PERMIT = new LoginPermit("attempt", EPOCH);
   private static final Duration STOP = Duration.ofSeconds(20);
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(50);
 
   @TempDir Path directory;
   private final Lease lease = new Lease();
@@ -331,11 +332,10 @@ class IbGatewayDriverTest {
   void aLockedProgramServesWhileItsApiAnswers() throws Exception {
     IbGatewayDriver driver = loggedIn();
     ibkr().order("show app-locked");
-    Countdown patience = Countdown.of(STOP);
-    while (!driver.probe().detail().contains("locked") && !patience.isOver()) {
-      Thread.sleep(50);
-    }
-    GatewayStatus status = driver.probe();
+    GatewayStatus status =
+        await("the program is locked")
+            .pollInterval(PROBE_PAUSE)
+            .until(driver::probe, probed -> probed.detail().contains("locked"));
     assertThat(status.detail()).endsWith("its windows are locked until the next login");
     assertThat(status.session()).isEqualTo(SessionState.ESTABLISHED);
 
@@ -363,10 +363,9 @@ class IbGatewayDriverTest {
   @IndependentTest
   void allowsOrdersAndPlansTheDailyRestart() throws Exception {
     var _ = loggedIn("set read-only-api yes");
-    Countdown patience = Countdown.of(STOP);
-    while (ibkr().configuration().isEmpty() && !patience.isOver()) {
-      Thread.sleep(50);
-    }
+    await("the program is configured")
+        .pollInterval(PROBE_PAUSE)
+        .until(() -> !ibkr().configuration().isEmpty());
     assertThat(ibkr().configuration())
         .contains("read-only=false", "restart=true", "time=12\\:05", "morning=true");
   }
@@ -460,15 +459,11 @@ class IbGatewayDriverTest {
     assertThat(ibkr().report().path("submissions").asInt()).as("a whole login").isEqualTo(2);
   }
 
-  private static void awaitSession(IbGatewayDriver driver, SessionState wanted)
-      throws InterruptedException {
-    Countdown patience = Countdown.of(STOP);
-    GatewayStatus status = driver.probe();
-    while (status.session() != wanted && !patience.isOver()) {
-      Thread.sleep(50);
-      status = driver.probe();
-    }
-    assertThat(status.session()).as(status.detail()).isEqualTo(wanted);
+  private static void awaitSession(IbGatewayDriver driver, SessionState wanted) {
+    var _ =
+        await("the session is " + wanted)
+            .pollInterval(PROBE_PAUSE)
+            .until(driver::probe, status -> status.session() == wanted);
   }
 
   @Test

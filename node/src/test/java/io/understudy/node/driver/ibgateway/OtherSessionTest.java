@@ -1,6 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableMap;
@@ -32,7 +32,7 @@ class OtherSessionTest {
   void hostNamesAreResolved() {
     NodeAddresses nodes = new NodeAddresses(ImmutableMap.of("a", "localhost"));
     nodes.refresh();
-    eventually("it is resolved", () -> nodes.whose("127.0.0.1").contains("node a"));
+    await("it is resolved").until(() -> nodes.whose("127.0.0.1").contains("node a"));
   }
 
   @Test

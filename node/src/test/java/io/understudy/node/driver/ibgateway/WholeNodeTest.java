@@ -1,6 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,7 @@ class WholeNodeTest {
       Process daemon = start(config, played.settings().program().agent().orElseThrow());
       try {
         FirstLogin.order(api, operators.issue("olga", "operator"));
-        eventually("a client is let through", PATIENCE, () -> sees(relay));
+        await("a client is let through").atMost(PATIENCE).until(() -> sees(relay));
         assertThat(gateways()).hasSize(2);
         assertThat(played.report().path("logins").path("succeeded").asInt()).isEqualTo(1);
 
@@ -73,7 +74,7 @@ class WholeNodeTest {
         gateways().forEach(ProcessHandle::destroyForcibly);
         var _ = daemon.waitFor();
       }
-    } catch (AssertionError e) {
+    } catch (AssertionError | ConditionTimeoutException e) {
       throw new AssertionError(Files.readString(folder.resolve("understudyd.log")), e);
     }
   }

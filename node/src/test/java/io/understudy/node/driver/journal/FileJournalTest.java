@@ -1,6 +1,6 @@
 package io.understudy.node.driver.journal;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -160,10 +160,9 @@ class FileJournalTest {
     ScriptedRun run = new ScriptedRun(journal);
     run.run(200);
     disk.countDown();
-    eventually("the disk is back", () -> Files.exists(directory().resolve("journal.jsonl")));
-    eventually(
-        "a pass behind the gap is kept",
-        () -> {
+    await("the disk is back").until(() -> Files.exists(directory().resolve("journal.jsonl")));
+    await("a pass behind the gap is kept")
+        .until(() -> {
           run.run(1);
           return lines().contains("Resume");
         });
@@ -197,18 +196,16 @@ class FileJournalTest {
             directory(), LIMITS, file -> new FillingDisk(openFile(file), full, refused));
     ScriptedRun run = new ScriptedRun(journal);
     run.run(50);
-    eventually("the first lines are kept", () -> lines().contains("Pass"));
+    await("the first lines are kept").until(() -> lines().contains("Pass"));
     full.set(true);
-    eventually(
-        "the disk is full",
-        () -> {
+    await("the disk is full")
+        .until(() -> {
           run.run(1);
           return refused.get() > 1;
         });
     full.set(false);
-    eventually(
-        "it is written again",
-        () -> {
+    await("it is written again")
+        .until(() -> {
           run.run(1);
           return lines().contains("Resume");
         });

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.Timestamp;
 import io.grpc.ManagedChannel;
-import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.testing.GrpcCleanup;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.GatewaySight;
 import io.understudy.v1.PeerGrpc;
@@ -22,32 +22,33 @@ import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Node a probes node b, which says whatever a test lets it say. */
 class ProbedPeersTest {
   private static final NodeId B = new NodeId("b");
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+  @RegisterExtension private final GrpcCleanup grpc = new GrpcCleanup();
   private final String name = InProcessServerBuilder.generateName();
   private final ProbedPeers peers = new ProbedPeers(new NodeId("a"), new InProcess());
   private ProbeResponse response = sane().build();
-  private Server server;
 
   @BeforeEach
   void start() throws IOException {
-    server = InProcessServerBuilder.forName(name).addService(new PeerB()).build().start();
+    var _ =
+        grpc.register(InProcessServerBuilder.forName(name).addService(new PeerB()).build().start());
   }
 
   @AfterEach
   void stop() {
     peers.startOver();
-    server.shutdownNow();
   }
 
   private final class InProcess implements ProbedPeers.Connecting {
     @Override
     public ManagedChannel connect(NodeId node, String address, Duration timeout) {
-      return InProcessChannelBuilder.forName(name).build();
+      return grpc.register(InProcessChannelBuilder.forName(name).build());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,7 @@ final class NettyRelayTest {
   private static final Duration CHECK_NEVER = Duration.ofHours(1);
   private static final int CONNECTIONS_MAX = 16;
   private static final int DEADLINE_MILLIS = 10_000;
+  private static final ConditionFactory SOON = await().atMost(Duration.ofMillis(DEADLINE_MILLIS));
 
   /** The epoch that holds the lease; 0 for none. */
   private final AtomicLong entitled = new AtomicLong(SEVEN.number());
@@ -96,7 +98,7 @@ final class NettyRelayTest {
     server.getOutputStream().write("filled".getBytes(UTF_8));
     assertThat(client.getInputStream().readNBytes(6)).asString(UTF_8).isEqualTo("filled");
 
-    eventually(() -> relay.traffic().bytesToClients() == 6);
+    SOON.until(() -> relay.traffic().bytesToClients() == 6);
     assertThat(relay.traffic().bytesToGateway()).isEqualTo(5);
     assertThat(relay.traffic().connections()).isEqualTo(1);
     assertThat(relay.traffic().openConnections()).isEqualTo(1);
@@ -134,7 +136,7 @@ final class NettyRelayTest {
     assertThat(client.getInputStream().readNBytes(6)).asString(UTF_8).isEqualTo("filled");
     client.close();
     server.close();
-    eventually(() -> read.contains("end"));
+    SOON.until(() -> read.contains("end"));
     assertThat(String.join("", read)).isEqualTo("orderend");
   }
 
@@ -143,10 +145,10 @@ final class NettyRelayTest {
     heldBack = Duration.ofHours(1);
     relay.open(SEVEN);
     Socket first = connect();
-    eventually(() -> heldBackAsked.get() == 1);
+    SOON.until(() -> heldBackAsked.get() == 1);
     heldBack = Duration.ZERO;
     Socket second = connect();
-    eventually(() -> relay.traffic().connections() == 2);
+    SOON.until(() -> relay.traffic().connections() == 2);
     relay.shut();
     assertReset(first);
     assertReset(second);
@@ -167,7 +169,7 @@ final class NettyRelayTest {
     try (Socket server = gateway.nextConnection()) {
       assertThat(server.getInputStream().read()).isEqualTo(-1);
     }
-    eventually(() -> relay.traffic().openConnections() == 0);
+    SOON.until(() -> relay.traffic().openConnections() == 0);
 
     heldBack = Duration.ofHours(1);
     connect().getOutputStream().write("order".getBytes(UTF_8));
@@ -191,7 +193,7 @@ final class NettyRelayTest {
 
     assertThat(client.getInputStream().readAllBytes()).isEqualTo(answer);
     answering.get(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
-    eventually(() -> relay.traffic().openConnections() == 0);
+    SOON.until(() -> relay.traffic().openConnections() == 0);
   }
 
   @Test
@@ -232,8 +234,8 @@ final class NettyRelayTest {
 
     assertReset(client);
     assertReset(server);
-    eventually(() -> relay.traffic().openConnections() == 0);
-    eventually(this::refused);
+    SOON.until(() -> relay.traffic().openConnections() == 0);
+    SOON.until(this::refused);
   }
 
   @Test
@@ -333,7 +335,7 @@ final class NettyRelayTest {
 
     assertThatThrownBy(() -> relay.open(SEVEN))
         .hasMessage("Relay of gateway live: shut while it opened, so it stays shut");
-    eventually(this::refused);
+    SOON.until(this::refused);
   }
 
   @Test
@@ -416,7 +418,7 @@ final class NettyRelayTest {
     relay.open(SEVEN);
 
     assertConnectionReset();
-    eventually(() -> relay.traffic().openConnections() == 0);
+    SOON.until(() -> relay.traffic().openConnections() == 0);
   }
 
   @Test
@@ -434,7 +436,7 @@ final class NettyRelayTest {
     }
     assertThat(most).isBetween(1, CONNECTIONS_MAX);
     assertThat(reset).isLessThan(1000);
-    eventually(() -> {
+    SOON.until(() -> {
       gateway.closeAccepted();
       return relay.traffic().openConnections() == 0;
     });
@@ -442,7 +444,7 @@ final class NettyRelayTest {
     for (int i = 0; i < CONNECTIONS_MAX; i++) {
       var _ = connect();
     }
-    eventually(() -> relay.traffic().openConnections() == CONNECTIONS_MAX);
+    SOON.until(() -> relay.traffic().openConnections() == CONNECTIONS_MAX);
     assertConnectionReset();
     assertThat(relay.traffic().openConnections()).isEqualTo(CONNECTIONS_MAX);
   }
@@ -457,7 +459,7 @@ final class NettyRelayTest {
     Socket server = gateway.nextConnection();
 
     assertThat(server.getInputStream().read()).isEqualTo(-1);
-    eventually(() -> relay.traffic().openConnections() == 0);
+    SOON.until(() -> relay.traffic().openConnections() == 0);
   }
 
   private NettyRelay relay(Duration checkInterval) {
@@ -558,13 +560,5 @@ final class NettyRelayTest {
     byte[] bytes = new byte[size];
     new Random(size).nextBytes(bytes);
     return bytes;
-  }
-
-  private static void eventually(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + Duration.ofMillis(DEADLINE_MILLIS).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("deadline").isLessThan(deadline);
-      Thread.onSpinWait();
-    }
   }
 }

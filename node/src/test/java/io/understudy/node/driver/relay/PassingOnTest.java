@@ -1,5 +1,6 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,7 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,7 @@ final class PassingOnTest {
   private static final NodeId A = new NodeId("a");
   private static final Epoch SEVEN = new Epoch(7);
   private static final int DEADLINE_MILLIS = 10_000;
+  private static final ConditionFactory SOON = await().atMost(Duration.ofMillis(DEADLINE_MILLIS));
   private static final int CONNECTIONS_MAX = 4;
   private static final byte[] MARK = "\r\n\r\n\0\r\nQUIT\n!\0\0\0".getBytes(UTF_8);
 
@@ -82,7 +84,7 @@ final class PassingOnTest {
     server.getOutputStream().write("filled".getBytes(UTF_8));
     assertThat(client.getInputStream().readNBytes(6)).asString(UTF_8).isEqualTo("filled");
 
-    eventually(() -> a.traffic().bytesToGateway() == 5 && a.traffic().bytesToClients() == 6);
+    SOON.until(() -> a.traffic().bytesToGateway() == 5 && a.traffic().bytesToClients() == 6);
     assertThat(String.join("", read)).isEqualTo("order");
     assertThat(a.usedWithin(Duration.ZERO)).isTrue();
     assertThat(b.usedWithin(Duration.ofHours(1))).isFalse();
@@ -102,7 +104,7 @@ final class PassingOnTest {
       server.getOutputStream().write(new byte[100_000]);
     }
     assertThat(client.getInputStream().readAllBytes()).hasSize(100_000);
-    eventually(() -> b.traffic().passedOn() == 0);
+    SOON.until(() -> b.traffic().passedOn() == 0);
   }
 
   @Test
@@ -114,7 +116,7 @@ final class PassingOnTest {
     client.getOutputStream().write("order".getBytes(UTF_8));
 
     assertReset(client);
-    eventually(() -> a.traffic().passedOn() == 0 && b.traffic().passedOn() == 0);
+    SOON.until(() -> a.traffic().passedOn() == 0 && b.traffic().passedOn() == 0);
     assertThat(gateway.accepted()).isZero();
   }
 
@@ -181,7 +183,7 @@ final class PassingOnTest {
       client.getOutputStream().write(1);
       assertReset(client);
     }
-    eventually(() -> b.traffic().passedOn() == 0);
+    SOON.until(() -> b.traffic().passedOn() == 0);
   }
 
   @Test
@@ -191,7 +193,7 @@ final class PassingOnTest {
     for (int i = 0; i < CONNECTIONS_MAX; i++) {
       var _ = connect(atB);
     }
-    eventually(() -> b.traffic().passedOn() == CONNECTIONS_MAX);
+    SOON.until(() -> b.traffic().passedOn() == CONNECTIONS_MAX);
     assertThatThrownBy(() -> assertThat(connect(atB).getInputStream().read()).isGreaterThan(1000))
         .isInstanceOf(SocketException.class);
   }
@@ -283,7 +285,7 @@ final class PassingOnTest {
     assertThat(b.servingOpening()).isPositive();
     connect(atB).getOutputStream().write("order".getBytes(UTF_8));
     var _ = gateway.nextConnection();
-    eventually(() -> b.traffic().connections() == 1);
+    SOON.until(() -> b.traffic().connections() == 1);
   }
 
   private static Optional<Route> to(HostAndPort relay) {
@@ -301,13 +303,5 @@ final class PassingOnTest {
     assertThatThrownBy(() -> assertThat(socket.getInputStream().read()).isGreaterThan(1000))
         .isInstanceOf(SocketException.class)
         .hasMessageContaining("reset");
-  }
-
-  private static void eventually(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + Duration.ofMillis(DEADLINE_MILLIS).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("deadline").isLessThan(deadline);
-      Thread.onSpinWait();
-    }
   }
 }

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.relay;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -72,7 +72,7 @@ final class RelayWarningTest {
             /* explains= */ false);
     relay.open(SEVEN);
     end.run();
-    eventually("the relay has shut by itself", () -> !accepts(port));
+    await("the relay has shut by itself").until(() -> !accepts(port));
     relay.close();
     return log.list.stream()
         .map(ILoggingEvent::getFormattedMessage)

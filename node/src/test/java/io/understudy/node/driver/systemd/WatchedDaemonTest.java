@@ -1,6 +1,6 @@
 package io.understudy.node.driver.systemd;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.testing.RealDaemon;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +35,7 @@ class WatchedDaemonTest {
         StandInSocket systemd = new StandInSocket(folder.resolve("notify").toString());
         RealDaemon daemon = daemon(zookeeper, systemd)) {
       awaitReady(daemon, systemd);
-      eventually("signs of life", () -> heard(systemd, "WATCHDOG=1") >= 4);
+      await("signs of life").until(() -> heard(systemd, "WATCHDOG=1") >= 4);
       assertThat(heard).anyMatch(line -> line.matches("STATUS=live [A-Z_]+: .+"));
       assertThat(heard(systemd, "READY=1")).isEqualTo(1);
 
@@ -81,10 +80,9 @@ class WatchedDaemonTest {
   }
 
   private void awaitReady(RealDaemon daemon, StandInSocket systemd) {
-    eventually(
-        "the daemon is ready",
-        RealDaemon.START_MAX,
-        () -> {
+    await("the daemon is ready")
+        .atMost(RealDaemon.START_MAX)
+        .until(() -> {
           assertThat(daemon.process().isAlive()).as(daemon.log()).isTrue();
           return heard(systemd, "READY=1") == 1;
         });
@@ -100,13 +98,9 @@ class WatchedDaemonTest {
 
   /** As systemd does: SIGKILL once the last sign of life is older than the watchdog's time. */
   private static void killWhenSilent(RealDaemon daemon, StandInSocket systemd) {
-    long last = System.nanoTime();
-    while (System.nanoTime() - last < WATCHDOG.toNanos()) {
-      if (systemd.poll().filter("WATCHDOG=1"::equals).isPresent()) {
-        last = System.nanoTime();
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-    }
+    await("the daemon is silent")
+        .during(WATCHDOG)
+        .until(() -> systemd.poll().filter("WATCHDOG=1"::equals).isEmpty());
     daemon.process().destroyForcibly();
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedInputStream;
@@ -54,13 +55,13 @@ final class PlayedTws implements AutoCloseable {
   }
 
   /** Fails if a client keeps its connection or its thread. */
-  void checkNothingLeft() throws InterruptedException {
-    long deadline = System.nanoTime() + DEADLINE.toNanos();
-    while ((!open.isEmpty() || hasReader()) && System.nanoTime() < deadline) {
-      Thread.sleep(1);
-    }
-    assertThat(open).as("connections that the client left open").isEmpty();
-    assertThat(hasReader()).as("a reader still runs").isFalse();
+  void checkNothingLeft() {
+    await()
+        .atMost(DEADLINE)
+        .untilAsserted(() -> {
+          assertThat(open).as("connections that the client left open").isEmpty();
+          assertThat(hasReader()).as("a reader still runs").isFalse();
+        });
   }
 
   private boolean hasReader() {

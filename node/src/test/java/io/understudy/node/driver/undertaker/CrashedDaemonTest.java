@@ -1,6 +1,6 @@
 package io.understudy.node.driver.undertaker;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -80,9 +80,12 @@ class CrashedDaemonTest {
                 ImmutableList.of(new GatewayId("live")),
                 Optional.of(files.material())));
     standby.start(self(), new RecordingListener(), Duration.ofSeconds(40));
-    eventually(
-        "the daemon has joined", RealDaemon.START_MAX, () -> standby.read().nodes().containsKey(A));
-    eventually("its gateway answers", RealDaemon.START_MAX, () -> listens(daemon.gatewayPort()));
+    await("the daemon has joined")
+        .atMost(RealDaemon.START_MAX)
+        .until(() -> standby.read().nodes().containsKey(A));
+    await("its gateway answers")
+        .atMost(RealDaemon.START_MAX)
+        .until(() -> listens(daemon.gatewayPort()));
   }
 
   @AfterEach

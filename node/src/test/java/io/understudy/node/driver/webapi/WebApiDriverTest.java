@@ -1,6 +1,6 @@
 package io.understudy.node.driver.webapi;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -63,7 +63,7 @@ final class WebApiDriverTest {
     assertThat(ask("GET", "/v1/api/iserver/accounts", "").statusCode()).isEqualTo(503);
 
     assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
 
     assertThat(ask("GET", "/v1/api/iserver/accounts", "").body()).contains(PlayedWebApi.ACCOUNT);
     HttpResponse<String> order =
@@ -84,7 +84,7 @@ final class WebApiDriverTest {
   @Test
   void nothingPassesWhileTheGateIsShut() throws Exception {
     var _ = logIn();
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
     ibkr.gateOpening = 0;
 
     assertThat(ask("GET", "/", "").statusCode()).isEqualTo(503);
@@ -97,7 +97,7 @@ final class WebApiDriverTest {
   @Test
   void anOrderThatIsSentAgainIsPlacedOnce() throws Exception {
     var _ = logIn();
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
     String orders = "/v1/api/iserver/account/" + PlayedWebApi.ACCOUNT + "/orders";
     String order =
         "{\"orders\":[{\"conid\":265598,\"orderType\":\"LMT\",\"side\":\"BUY\",\"tif\":\"DAY\",\"quantity\":100.0,\"price\":1.5}]}";
@@ -119,7 +119,7 @@ final class WebApiDriverTest {
   void aFilledBracketThatTheListLacksIsFoundByItsExecutions() throws Exception {
     ibkr.control("users/" + PlayedWebApi.USER, "{\"coldOrderLists\": 100}");
     var _ = logIn();
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
     String orders = "/v1/api/iserver/account/" + PlayedWebApi.ACCOUNT + "/orders";
     String bracket =
         """
@@ -139,7 +139,7 @@ final class WebApiDriverTest {
     ibkr.byClient = true;
     LoginResult result = logIn();
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SUBMITTED);
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
 
     assertThat(ask("GET", "/v1/api/iserver/accounts", "").body()).contains(PlayedWebApi.ACCOUNT);
     driver.logout(Duration.ofSeconds(5));
@@ -165,14 +165,13 @@ final class WebApiDriverTest {
   @Test
   void theTokenOfADayIsRenewedWithoutALogin() throws Exception {
     var _ = logIn();
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
     // The broker would drop a session that was silent for all that time.
     ibkr.control("faults", "{\"kind\": \"stranded-session\"}");
 
     ibkr.passes(Duration.ofHours(23).plusMinutes(5));
-    eventually(
-        "there is another token",
-        () ->
+    await("there is another token")
+        .until(() ->
             driver.probe().usable() && ibkr.report().path("logins").path("succeeded").asInt() == 2);
     ibkr.passes(Duration.ofHours(2));
 
@@ -185,7 +184,7 @@ final class WebApiDriverTest {
   @Test
   void aStreamPassesInBothDirections() throws Exception {
     var _ = logIn();
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     try (HttpClient client = HttpClient.newBuilder().sslContext(ibkr.trustingContext()).build()) {
       WebSocket stream =
@@ -207,8 +206,8 @@ final class WebApiDriverTest {
 
       var _ = stream.sendText("sor+{}", true).get(10, TimeUnit.SECONDS);
 
-      eventually(
-          "the orders have come", () -> heard.stream().anyMatch(text -> text.contains("sor")));
+      await("the orders have come")
+          .until(() -> heard.stream().anyMatch(text -> text.contains("sor")));
       stream.abort();
     }
   }
@@ -216,7 +215,7 @@ final class WebApiDriverTest {
   @Test
   void aTradingProgramTakesTheSessionFromNobody() throws Exception {
     var _ = logIn();
-    eventually("the session is established", () -> driver.probe().usable());
+    await("the session is established").until(() -> driver.probe().usable());
     ibkr.control("third-party-login/" + PlayedWebApi.USER, "{\"kind\": \"tws\"}");
 
     var _ = ask("POST", "/v1/api/iserver/auth/ssodh/init", "{\"publish\":true,\"compete\":true}");

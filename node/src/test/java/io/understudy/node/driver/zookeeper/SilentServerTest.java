@@ -1,5 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -11,7 +12,6 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
-import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RecordingListener;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,17 +120,17 @@ final class SilentServerTest {
     if (before.isPresent()) {
       sleepUntil(before.get().lastSent().plus(TIMINGS.renewInterval()));
     }
-    while (true) {
-      MonotonicTime sentAt = now();
-      try {
-        SessionId session = driver.renew(record(node));
-        MonotonicTime writtenAt = now();
-        driver.sync();
-        return Lease.renewed(before, session, sentAt, writtenAt);
-      } catch (DriverException _) {
-        sleepUntil(now().plus(AGAIN));
-      }
-    }
+    return await("the lease is renewed")
+        .pollInterval(AGAIN)
+        .until(
+            () -> {
+              MonotonicTime sentAt = now();
+              SessionId session = driver.renew(record(node));
+              MonotonicTime writtenAt = now();
+              driver.sync();
+              return Lease.renewed(before, session, sentAt, writtenAt);
+            },
+            _ -> true);
   }
 
   private static MonotonicTime now() {

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -165,7 +165,7 @@ final class ZooKeeperCoordinationTest {
     for (int life = 0; life < 3; life++) {
       SessionId session = renewed(a);
       TestServers.endSession(server.getConnectString(), session.value());
-      eventually("another session began", () -> !renewed(a).equals(session));
+      await("another session began").until(() -> !renewed(a).equals(session));
 
       assertThat(election(a)).isEqualTo(ElectionView.EMPTY);
     }
@@ -178,10 +178,9 @@ final class ZooKeeperCoordinationTest {
     ZooKeeperCoordination a = started(A);
     SessionId session = renewed(a);
     TestServers.endSession(server.getConnectString(), session.value());
-    eventually("another session began", () -> !renewed(a).equals(session));
-    eventually(
-        "the watch is quiet",
-        () -> {
+    await("another session began").until(() -> !renewed(a).equals(session));
+    await("the watch is quiet")
+        .until(() -> {
           int before = listener.changes();
           return a.read().nodes().containsKey(A) && listener.changes() == before;
         });
@@ -189,7 +188,7 @@ final class ZooKeeperCoordinationTest {
 
     raw.setData(paths.root() + "/gateways/live/directives", new byte[0], -1);
 
-    eventually("a is told", () -> listener.changes() > before);
+    await("a is told").until(() -> listener.changes() > before);
   }
 
   @Test
@@ -311,9 +310,9 @@ final class ZooKeeperCoordinationTest {
       a.record(LIVE, new HistoryEntry(AT, A, new Epoch(i), "Command", "alice", "Paused"));
     }
 
-    eventually(
-        "the oldest lines are gone",
-        () -> raw.getChildren(paths.history(LIVE), false).size() == GatewayHistory.ENTRIES_MAX);
+    await("the oldest lines are gone")
+        .until(
+            () -> raw.getChildren(paths.history(LIVE), false).size() == GatewayHistory.ENTRIES_MAX);
     ImmutableList<HistoryEntry> lines = a.history(LIVE, 1_000);
     assertThat(lines).hasSize(GatewayHistory.ENTRIES_MAX);
     assertThat(lines.getFirst().epoch()).isEqualTo(new Epoch(written));

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
-import static io.understudy.node.spi.Eventually.eventually;
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -86,9 +86,9 @@ final class ZooKeeperEnsembleTest {
 
     assertThat(cluster.killServer(leader())).isTrue();
 
-    assertThat(eventually("a renews again", () -> a.renew(record(A)), _ -> true))
+    assertThat(await("a renews again").until(() -> a.renew(record(A)), _ -> true))
         .isEqualTo(session);
-    assertThat(eventually("a reads again", () -> election(a), _ -> true)).isEqualTo(before);
+    assertThat(await("a reads again").until(() -> election(a), _ -> true)).isEqualTo(before);
     assertThat(a.write(claim(before.own().orElseThrow(), 0)))
         .isEqualTo(GuardedWrite.Result.COMMITTED);
     assertThat(listener.connections()).doesNotContain(Connection.EXPIRED);
@@ -108,14 +108,14 @@ final class ZooKeeperEnsembleTest {
     assertThat(a.write(claim(ticket, 0))).isEqualTo(GuardedWrite.Result.INDETERMINATE);
 
     assertThat(cluster.restartServer(servers.get(0))).isTrue();
-    SessionId _ = eventually("a renews again", () -> a.renew(record(A)), _ -> true);
+    SessionId _ = await("a renews again").until(() -> a.renew(record(A)), _ -> true);
     assertThat(a.read().nodes()).containsKey(A);
   }
 
   /** The server whose answer to {@code srvr} says that it leads. */
   private InstanceSpec leader() {
-    return eventually(
-            "a server leads",
+    return await("a server leads")
+        .until(
             () ->
                 cluster.getInstances().stream()
                     .filter(spec -> srvr(spec).contains("Mode: leader"))

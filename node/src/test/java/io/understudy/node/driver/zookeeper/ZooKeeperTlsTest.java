@@ -1,5 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
+import static io.understudy.node.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -173,16 +173,7 @@ final class ZooKeeperTlsTest {
   }
 
   private static void willRead(ZooKeeperCoordination driver) {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (true) {
-      try {
-        var _ = driver.read();
-        return;
-      } catch (DriverException e) {
-        assertThat(System.nanoTime()).as(e.getMessage()).isLessThan(deadline);
-        LockSupport.parkNanos(50_000_000);
-      }
-    }
+    var _ = await("the driver reads again").atMost(START_TIMEOUT).until(driver::read, _ -> true);
   }
 
   private DriverException startFailure(PemFiles files) {

@@ -1,0 +1,31 @@
+package io.understudy.node.testing;
+
+import io.understudy.node.spi.DriverException;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** The settings of Awaitility for the tests of this module. */
+public final class Waits {
+  private Waits() {}
+
+  /**
+   * Polls at once, and on the caller's thread. Exceptions of other threads are left alone, because
+   * they may belong to another test. A {@link DriverException} means that the condition does not
+   * hold yet.
+   */
+  public static ConditionFactory await() {
+    return Awaitility.await()
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .ignoreException(DriverException.class)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(Duration.ofSeconds(20));
+  }
+
+  /** A timeout names the condition in these words. */
+  public static ConditionFactory await(String condition) {
+    return await().alias(condition);
+  }
+}
