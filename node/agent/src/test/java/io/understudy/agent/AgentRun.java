@@ -36,7 +36,7 @@ import javax.tools.ToolProvider;
 /** The agent in a program of the test's, with the test as its daemon. */
 final class AgentRun implements AutoCloseable {
   private static final Path XVFB = Path.of("/usr/bin/Xvfb");
-  private static final long PATIENCE_SECONDS = 30;
+  static final long PATIENCE_SECONDS = 30;
 
   private static boolean compiled;
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,10 +204,16 @@ class GatewayAgentTest {
         kinds.put(window.get(3) + "|" + window.get(4), window.get(2));
       }
       long answered = KnownWindows.ALL.stream().filter(row -> !row.answer.isEmpty()).count();
-      while (run.seen().stream().filter(fields -> fields.get(0).equals("pressed")).count()
-          < answered) {
-        Thread.onSpinWait();
-      }
+      Awaitility.await("the agent has pressed " + answered + " buttons")
+          .pollInSameThread()
+          .dontCatchUncaughtExceptions()
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(10))
+          .atMost(Duration.ofSeconds(AgentRun.PATIENCE_SECONDS))
+          .timeoutMessage(() -> "It sent " + run.seen())
+          .until(() ->
+              run.seen().stream().filter(fields -> fields.get(0).equals("pressed")).count()
+                  >= answered);
       for (List<String> fields : run.seen()) {
         if (fields.get(0).equals("pressed")) {
           pressed.put(titles.get(fields.get(1)), fields.get(2));
