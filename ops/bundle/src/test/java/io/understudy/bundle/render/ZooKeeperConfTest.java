@@ -1,5 +1,6 @@
 package io.understudy.bundle.render;
 
+import static io.understudy.bundle.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -23,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -37,8 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ZooKeeperConfTest {
   private static final String ETC = "/etc/understudy-zookeeper";
-  private static final Duration LIMIT = Duration.ofSeconds(90);
-  private static final Duration PAUSE = Duration.ofMillis(100);
 
   private static final List<ACL> ANYBODY =
       Collections.singletonList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
@@ -139,7 +136,7 @@ class ZooKeeperConfTest {
             Materials.STEADY.coordinationTrust(),
             Optional.of(identity(Materials.STEADY.coordinationClients(), "alpha")));
     for (Host host : cluster.voters()) {
-      await(() -> !mode(node, host, port).isEmpty());
+      await().until(() -> !mode(node, host, port).isEmpty());
     }
     assertThat(cluster.voters().stream().map(host -> mode(node, host, port)))
         .containsExactlyInAnyOrder("leader", "follower", "follower");
@@ -149,9 +146,9 @@ class ZooKeeperConfTest {
 
     Identity renewed = Materials.renewedServer(Clusters.ALPHA);
     replace(Clusters.ALPHA, renewed);
-    await(() -> node.serialAt(loopback(Clusters.ALPHA), port).equals(renewed.serial()));
+    await().until(() -> node.serialAt(loopback(Clusters.ALPHA), port).equals(renewed.serial()));
     int election = cluster.ports().election();
-    await(() -> node.serialAt(loopback(Clusters.ALPHA), election).equals(renewed.serial()));
+    await().until(() -> node.serialAt(loopback(Clusters.ALPHA), election).equals(renewed.serial()));
     assertThat(mode(node, Clusters.ALPHA, port)).isNotEmpty();
     assertThat(servers).allSatisfy(server -> assertThat(server.isAlive()).isTrue());
   }
@@ -166,21 +163,21 @@ class ZooKeeperConfTest {
             Materials.STEADY.coordinationTrust(),
             Optional.of(identity(Materials.STEADY.coordinationClients(), "alpha")));
     Process single = start(with(cluster, Clusters.ALPHA), Materials.STEADY, Clusters.ALPHA);
-    await(() -> mode(node, Clusters.ALPHA, port).equals("leader"));
+    await().until(() -> mode(node, Clusters.ALPHA, port).equals("leader"));
     ZooKeeper before = session(port);
     var _ = before.create("/kept", new byte[] {7}, ANYBODY, CreateMode.PERSISTENT);
     before.close();
     var _ = start(cluster, Materials.GROWN, Clusters.BETA);
     var _ = start(cluster, Materials.GROWN, Clusters.GAMMA);
-    await(() -> !node.ask(loopback(Clusters.BETA), port, "srvr").isEmpty());
-    await(() -> !node.ask(loopback(Clusters.GAMMA), port, "srvr").isEmpty());
+    await().until(() -> !node.ask(loopback(Clusters.BETA), port, "srvr").isEmpty());
+    await().until(() -> !node.ask(loopback(Clusters.GAMMA), port, "srvr").isEmpty());
 
     single.destroy();
     assertThat(single.waitFor(30, TimeUnit.SECONDS)).isTrue();
     var _ = start(cluster, Materials.GROWN, Clusters.ALPHA);
 
     for (Host host : cluster.voters()) {
-      await(() -> !mode(node, host, port).isEmpty());
+      await().until(() -> !mode(node, host, port).isEmpty());
     }
     ZooKeeper after = session(port);
     assertThat(after.getData("/kept", false, null)).containsExactly(7);
@@ -263,7 +260,7 @@ class ZooKeeperConfTest {
     config.setProperty("zookeeper.ssl.trustStore.location", home + ETC + "/authority.pem");
     String server = loopback(Clusters.ALPHA) + ":" + port;
     ZooKeeper session = new ZooKeeper(server, 30_000, _ -> {}, config);
-    await(() -> session.getState().isConnected());
+    await().until(() -> session.getState().isConnected());
     return session;
   }
 
@@ -304,13 +301,5 @@ class ZooKeeperConfTest {
 
   private static Identity identity(Map<String, Identity> byName, String name) {
     return Optional.ofNullable(byName.get(name)).orElseThrow();
-  }
-
-  private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("nothing within %s", LIMIT).isLessThan(deadline);
-      LockSupport.parkNanos(PAUSE.toNanos());
-    }
   }
 }

@@ -1,6 +1,8 @@
 package io.understudy.bundle.doctor.machine;
 
+import static io.understudy.bundle.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.understudy.bundle.doctor.HostManifest.CertificateFiles;
 import io.understudy.bundle.doctor.HostManifest.CoordinationServer;
@@ -8,6 +10,7 @@ import io.understudy.bundle.doctor.TestAuthority;
 import io.understudy.bundle.doctor.machine.Machine.ServerReport;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,14 +80,16 @@ final class CoordinationCallTest {
   }
 
   /** The first handshake of a cold server may take longer than the doctor is willing to wait. */
-  private static void waitUntilItAnswers() throws Exception {
-    long end = System.nanoTime() + START_MAX.toNanos();
-    while (System.nanoTime() < end && !server.waitFor(50, TimeUnit.MILLISECONDS)) {
-      if (ask(IDENTITY, Duration.ofSeconds(6)) instanceof Answer.Known<ServerReport>) {
-        return;
-      }
-    }
-    throw new AssertionError(Files.readString(root.resolve("server.log")));
+  private static void waitUntilItAnswers() {
+    await("the server answers")
+        .atMost(START_MAX)
+        .timeoutMessage(CoordinationCallTest::log)
+        .failFastWithReason(CoordinationCallTest::log, () -> !server.isAlive())
+        .until(() -> ask(IDENTITY, Duration.ofSeconds(6)) instanceof Answer.Known<ServerReport>);
+  }
+
+  private static String log() {
+    return contentOf(root.resolve("server.log").toFile(), StandardCharsets.UTF_8);
   }
 
   @AfterAll
