@@ -1,5 +1,6 @@
 package io.understudy.simulator.desktop;
 
+import static io.understudy.simulator.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,10 +12,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The program with its real windows, on a display of its own. */
 @Timeout(120)
 final class DesktopProgramTest {
+  private static final Duration START_MAX = Duration.ofSeconds(100);
+  private static final Duration PAUSE = Duration.ofMillis(100);
   private static final String TOTP =
       "{\"kind\": \"device-chooser\", \"secret\": \"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ\","
           + " \"tolerance\": 1}";
@@ -284,13 +289,14 @@ final class DesktopProgramTest {
   void notificationIsApprovedAndThePortIsSetInTheConfiguration() throws Exception {
     try (DesktopWorld world = new DesktopWorld("{\"kind\": \"push\"}")) {
       int port = FreePorts.next();
-      Thread approval =
-          Thread.ofVirtual()
-              .start(() -> {
-                while (!approved(world)) {
-                  Thread.onSpinWait();
-                }
-              });
+      CompletableFuture<Void> approval =
+          CompletableFuture.runAsync(
+              () ->
+                  await("a notification is approved")
+                      .atMost(START_MAX)
+                      .pollInterval(PAUSE)
+                      .until(() -> approved(world)),
+              Thread.ofVirtual()::start);
       var _ =
           run(
               world,
@@ -317,26 +323,15 @@ final class DesktopProgramTest {
   }
 
   /** Approves what waits; returns whether something did. */
-  private static boolean approved(DesktopWorld world) {
-    try {
-      Thread.sleep(100);
-      return world.control("push/ana/approve", "").path("approved").asInt() > 0;
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+  private static boolean approved(DesktopWorld world) throws IOException, InterruptedException {
+    return world.control("push/ana/approve", "").path("approved").asInt() > 0;
   }
 
-  private static ApiTalk connect(int port) throws IOException, InterruptedException {
-    for (int i = 0; ; i++) {
-      try {
-        return ApiTalk.start(port, "v100..187", 1);
-      } catch (IOException e) {
-        if (i == 100) {
-          throw e;
-        }
-        Thread.sleep(100);
-      }
-    }
+  private static ApiTalk connect(int port) {
+    return await("the API answers on port " + port)
+        .pollInterval(PAUSE)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> ApiTalk.start(port, "v100..187", 1), _ -> true);
   }
 
   @Test
@@ -357,10 +352,12 @@ final class DesktopProgramTest {
       builder.environment().put("DISPLAY", display);
       Process started = builder.start();
       programs.add(started);
-      while (!world.gateways().contains("installed")) {
-        assertThat(started.isAlive()).as(Files.readString(folder.resolve("output"))).isTrue();
-        Thread.sleep(50);
-      }
+      await("the broker knows the program")
+          .atMost(START_MAX)
+          .pollInterval(PAUSE)
+          .failFast(() ->
+              assertThat(started.isAlive()).as(Files.readString(folder.resolve("output"))).isTrue())
+          .until(() -> world.gateways().contains("installed"));
       assertThat(folder.resolve("settings/jts.ini")).isRegularFile();
     }
   }

@@ -1,7 +1,9 @@
 package io.understudy.simulator.desktop;
 
+import static io.understudy.simulator.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.simulator.tws.ApiFault;
@@ -10,9 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,16 +105,20 @@ final class ForeignClientTest {
     }
   }
 
-  /** The timeout of the class is the deadline. */
-  private static void awaitPositions(Process process, Path log, String... hosts) throws Exception {
+  private static void awaitPositions(Process process, Path log, String... hosts) {
     String expected =
         Stream.of(hosts)
             .map("%1$s AAPL 100\n%1$s ES -1\n"::formatted)
             .collect(Collectors.joining());
-    for (String said = ""; !said.equals(expected); said = Files.readString(log)) {
-      assertThat(expected).startsWith(said);
-      assertThat(process.waitFor(50, TimeUnit.MILLISECONDS)).as("ended after: %s", said).isFalse();
-    }
+    await("the client has printed the positions")
+        .atMost(Duration.ofSeconds(80))
+        .timeoutMessage(() -> contentOf(log.toFile(), UTF_8))
+        .until(() -> {
+          String said = Files.readString(log);
+          assertThat(expected).startsWith(said);
+          assertThat(process.isAlive()).as("ended after: %s", said).isTrue();
+          return said.equals(expected);
+        });
   }
 
   private static ProcessBuilder node(String... arguments) {

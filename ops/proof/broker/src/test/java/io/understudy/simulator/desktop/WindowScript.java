@@ -1,5 +1,7 @@
 package io.understudy.simulator.desktop;
 
+import static io.understudy.simulator.Waits.await;
+
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import ibgateway.GWClient;
 import java.awt.Component;
@@ -7,11 +9,14 @@ import java.awt.Container;
 import java.awt.Frame;
 import java.awt.Window;
 import java.awt.event.WindowEvent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
@@ -25,6 +30,7 @@ import javax.swing.JMenuItem;
 import javax.swing.JTree;
 import javax.swing.SwingUtilities;
 import javax.swing.text.JTextComponent;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Runs the program and uses its windows as a person would: {@code WindowScript SETTINGS STEP...}.
@@ -35,7 +41,7 @@ import javax.swing.text.JTextComponent;
  * it is possible, and is printed when it is done.
  */
 public final class WindowScript {
-  private static final long PATIENCE = 40_000_000_000L;
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   private WindowScript() {}
 
@@ -43,32 +49,25 @@ public final class WindowScript {
     GWClient.main(new String[] {arguments[0]});
     for (String step : List.of(arguments).subList(1, arguments.length)) {
       String[] words = step.split(" ", 2);
-      await(step, () -> tried(words[0], words.length > 1 ? words[1] : ""));
+      make(step, () -> tried(words[0], words.length > 1 ? words[1] : ""));
       System.out.println(step);
     }
     System.out.println("done");
   }
 
-  private interface Attempt {
-    boolean make() throws Exception;
-  }
-
-  private static void await(String step, Attempt attempt) throws Exception {
-    long end = System.nanoTime() + PATIENCE;
-    boolean[] made = new boolean[1];
-    while (!made[0]) {
-      if (System.nanoTime() - end > 0) {
-        System.out.println("NOT POSSIBLE: " + step + "\n" + dump());
-        Runtime.getRuntime().halt(3);
-      }
-      SwingUtilities.invokeAndWait(() -> {
-        try {
-          made[0] = attempt.make();
-        } catch (Exception e) {
-          throw new IllegalStateException(e);
-        }
-      });
-      Thread.sleep(20);
+  private static void make(String step, Callable<Boolean> attempt) throws Exception {
+    try {
+      await(step)
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(20))
+          .until(() -> {
+            FutureTask<Boolean> made = new FutureTask<>(attempt);
+            SwingUtilities.invokeLater(made);
+            return made.get();
+          });
+    } catch (ConditionTimeoutException _) {
+      System.out.println("NOT POSSIBLE: " + step + "\n" + dump());
+      Runtime.getRuntime().halt(3);
     }
   }
 

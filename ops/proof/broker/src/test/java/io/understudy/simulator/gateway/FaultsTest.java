@@ -1,9 +1,9 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.PASSWORD;
 import static io.understudy.simulator.gateway.World.USER;
 import static io.understudy.simulator.gateway.World.body;
-import static io.understudy.simulator.gateway.World.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,7 +99,7 @@ final class FaultsTest {
     gateway.submitCode(loginId, world.code());
     gateway.form("/sso/Dispatcher", Map.of("loginId", loginId));
 
-    until(() -> world.report().path("initList").size() == 1);
+    await().until(() -> world.report().path("initList").size() == 1);
     assertThat(gateway.status().path("authenticated").asBoolean()).isFalse();
     assertThat(gateway.status().path("connected").asBoolean()).isTrue();
   }
@@ -152,9 +152,9 @@ final class FaultsTest {
     gateway.submitCode(loginId, world.code());
     gateway.form("/sso/Dispatcher", Map.of("loginId", loginId));
 
-    until(() -> world.report().path("initList").size() == 2);
+    await().until(() -> world.report().path("initList").size() == 2);
     world.control("DELETE", "faults", "");
-    until(() -> gateway.status().path("authenticated").asBoolean());
+    await().until(() -> gateway.status().path("authenticated").asBoolean());
     assertThat(world.report().path("initList").size()).isLessThan(5);
   }
 
@@ -175,10 +175,10 @@ final class FaultsTest {
   void aGatewayHangsAndResumesOnCommand() throws Exception {
     World.Gateway gateway = world.gateway("a");
     world.control("POST", "gateways", "{\"source\": \"a\", \"fault\": \"hang\"}");
-    until(() -> !answers(gateway));
+    await().until(() -> !answers(gateway));
 
     world.control("POST", "gateways", "{\"source\": \"a\", \"fault\": \"resume\"}");
-    until(() -> answers(gateway));
+    await().until(() -> answers(gateway));
   }
 
   private static boolean answers(World.Gateway gateway) {

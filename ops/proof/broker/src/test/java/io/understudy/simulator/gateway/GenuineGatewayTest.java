@@ -1,8 +1,8 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.PASSWORD;
 import static io.understudy.simulator.gateway.World.USER;
-import static io.understudy.simulator.gateway.World.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -69,7 +69,7 @@ final class GenuineGatewayTest {
     try (HttpClient gateway = HttpClient.newHttpClient()) {
       work(gateway);
     }
-    until(() -> world.journalled("source-disconnected"));
+    await().until(() -> world.journalled("source-disconnected"));
 
     world.gateway("b").submitCredentials(PASSWORD);
 

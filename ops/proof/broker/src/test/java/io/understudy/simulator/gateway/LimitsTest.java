@@ -1,5 +1,6 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -106,14 +107,14 @@ final class LimitsTest {
     World.Gateway gateway = world.gateway("a");
     world.limits("{\"on\": false}");
     gateway.logIn();
-    World.until(() -> world.ownCalls("a", accounts) == 1);
+    await().until(() -> world.ownCalls("a", accounts) == 1);
     world.limits("{\"on\": true}");
 
     // Six calls each, sso/validate among them, in the same instant of the broker's clock.
     gateway.post("/v1/api/iserver/reauthenticate", "");
     gateway.post("/v1/api/iserver/reauthenticate", "");
 
-    World.until(() -> world.ownCalls("a", accounts) == 3);
+    await().until(() -> world.ownCalls("a", accounts) == 3);
     assertThat(world.report().path("pacingAnswers").asInt()).isZero();
   }
 

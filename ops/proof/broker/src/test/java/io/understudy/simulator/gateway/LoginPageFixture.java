@@ -1,5 +1,6 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.USER;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,14 +115,8 @@ abstract class LoginPageFixture {
   /**
    * Waits for a condition of the page; one that changes while it is looked at does not hold yet.
    */
-  static void until(BooleanSupplier condition) {
-    World.until(() -> {
-      try {
-        return condition.getAsBoolean();
-      } catch (WebDriverException _) {
-        return false;
-      }
-    });
+  static void until(Callable<Boolean> condition) {
+    await().ignoreExceptionsInstanceOf(WebDriverException.class).until(condition);
   }
 
   List<String> visibleBlocks() {

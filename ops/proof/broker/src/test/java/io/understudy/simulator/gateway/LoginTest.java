@@ -1,10 +1,10 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.ACCOUNT;
 import static io.understudy.simulator.gateway.World.PASSWORD;
 import static io.understudy.simulator.gateway.World.USER;
 import static io.understudy.simulator.gateway.World.body;
-import static io.understudy.simulator.gateway.World.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -84,7 +84,7 @@ final class LoginTest {
     World.Gateway unconfirmed = world.gateway("a");
     world.control("POST", "addresses", "{\"address\": \"a\", \"confirmed\": false}");
     unconfirmed.passLoginPage();
-    until(() -> world.ownCalls("a", "/v1/portal/sso/validate") == 3);
+    await().until(() -> world.ownCalls("a", "/v1/portal/sso/validate") == 3);
     assertThat(unconfirmed.get("/v1/api/iserver/auth/status").status()).isEqualTo(401);
     assertThat(world.report().path("initList")).isEmpty();
 
@@ -269,9 +269,9 @@ final class LoginTest {
           .isInstanceOf(SocketTimeoutException.class);
     }
 
-    until(() -> world.report().path("submissions").asInt() == 2);
+    await().until(() -> world.report().path("submissions").asInt() == 2);
     wedged.close();
-    until(() -> world.control("GET", "gateways", "").isEmpty());
+    await().until(() -> world.control("GET", "gateways", "").isEmpty());
 
     assertThat(world.gateway("a").submitCredentials(PASSWORD).path("state").asText())
         .isEqualTo("code");
@@ -395,7 +395,7 @@ final class LoginTest {
 
     world.pass(Duration.ofMinutes(7));
 
-    until(() -> !gateway.status().path("authenticated").asBoolean());
+    await().until(() -> !gateway.status().path("authenticated").asBoolean());
     assertThat(gateway.status().path("connected").asBoolean()).isTrue();
   }
 }

@@ -1,9 +1,9 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.ACCOUNT;
 import static io.understudy.simulator.gateway.World.USER;
 import static io.understudy.simulator.gateway.World.body;
-import static io.understudy.simulator.gateway.World.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -86,7 +86,7 @@ final class OrderListTest {
     world.pass(Duration.ofSeconds(30));
     logIn(gateway);
 
-    until(() -> list(gateway, "").path("orders").size() == 1);
+    await().until(() -> list(gateway, "").path("orders").size() == 1);
     assertThat(list(gateway, "").at("/orders/0/orderId").asText()).isEqualTo(id);
     JsonNode status = body(gateway.get("/v1/api/iserver/account/order/status/" + id));
     assertThat(status.path("order_status").asText()).isEqualTo("Submitted");

@@ -1,6 +1,6 @@
 package io.understudy.simulator.gateway;
 
-import static io.understudy.simulator.gateway.World.until;
+import static io.understudy.simulator.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -152,7 +152,7 @@ final class ProgramTest {
   void sigtermEndsItWith143AndWithoutALogout() throws Exception {
     configure("listenSsl: false");
     Process process = launch();
-    until(this::reachable);
+    await().until(this::reachable);
     assertThat(World.request(URI.create("http://127.0.0.1:" + port), "GET", "/", "").status())
         .isEqualTo(302);
     assertThat(output()).contains("Open http://localhost:" + port + " to login");
@@ -161,7 +161,7 @@ final class ProgramTest {
 
     assertThat(process.waitFor()).isEqualTo(143);
     assertThat(world.report().path("logouts").asInt()).isZero();
-    until(() -> world.control("GET", "gateways", "").isEmpty());
+    await().until(() -> world.control("GET", "gateways", "").isEmpty());
   }
 
   @Test
@@ -180,7 +180,7 @@ final class ProgramTest {
       assertThat(other.isBound()).isTrue();
       Process process = launch();
 
-      until(() -> output().contains("to login"));
+      await().until(() -> output().contains("to login"));
       assertThat(output()).contains("Server listen failed Address already in use");
       assertThat(process.isAlive()).isTrue();
     }
@@ -191,7 +191,7 @@ final class ProgramTest {
     createKeystore();
     configure("sslCert: own.jks");
     launch();
-    until(this::reachable);
+    await().until(this::reachable);
 
     assertThat(handshakes()).isTrue();
   }
@@ -201,7 +201,7 @@ final class ProgramTest {
     createKeystore();
     configure("sslCert: own.jks\nsslPwd: wrong");
     Process process = launch();
-    until(this::reachable);
+    await().until(this::reachable);
 
     assertThat(handshakes()).isFalse();
     assertThat(process.isAlive()).isTrue();
@@ -211,7 +211,7 @@ final class ProgramTest {
   void whoIsNotAllowedIsDenied() throws Exception {
     configure("listenSsl: false\nips:\n  allow:\n    - 10.*\n  deny:\n    - 0.0.0.0/0");
     launch();
-    until(this::reachable);
+    await().until(this::reachable);
 
     var answer = World.request(URI.create("http://127.0.0.1:" + port), "GET", "/", "");
     assertThat(answer.status()).isEqualTo(404);
@@ -222,7 +222,7 @@ final class ProgramTest {
   void theBrokerCanEndItWithAnExitCode() throws Exception {
     configure("listenSsl: false");
     Process process = launch();
-    until(() -> !world.control("GET", "gateways", "").isEmpty());
+    await().until(() -> !world.control("GET", "gateways", "").isEmpty());
 
     world.control("POST", "gateways", "{\"source\": \"alone\", \"fault\": \"exit 3\"}");
 
@@ -233,8 +233,8 @@ final class ProgramTest {
   void theBrokerCanMakeItIgnoreSigterm() throws Exception {
     configure("listenSsl: false");
     Process process = launch();
-    until(() -> !world.control("GET", "gateways", "").isEmpty());
-    until(this::reachable);
+    await().until(() -> !world.control("GET", "gateways", "").isEmpty());
+    await().until(this::reachable);
     world.control("POST", "gateways", "{\"source\": \"alone\", \"fault\": \"stubborn\"}");
 
     process.destroy();
@@ -248,8 +248,8 @@ final class ProgramTest {
   void itsLogsShowTheCookiesInClear() throws Exception {
     configure("listenSsl: false");
     Process process = launch();
-    until(() -> !world.control("GET", "gateways", "").isEmpty());
-    until(this::reachable);
+    await().until(() -> !world.control("GET", "gateways", "").isEmpty());
+    await().until(this::reachable);
     world.control("POST", "users/" + World.USER, "{\"secondFactor\": {\"kind\": \"none\"}}");
     var page = URI.create("http://127.0.0.1:" + port);
     String login = "ACTION=LOGIN&user=ana&password=correct+horse&paper=false";
@@ -259,7 +259,7 @@ final class ProgramTest {
             .asText();
     World.request(page, "POST", "/sso/Dispatcher", "loginId=" + loginId);
 
-    until(() -> logs().contains("XYZAB="));
+    await().until(() -> logs().contains("XYZAB="));
     assertThat(logs()).doesNotContain("correct");
     assertThat(process.isAlive()).isTrue();
   }

@@ -1,9 +1,9 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.PASSWORD;
 import static io.understudy.simulator.gateway.World.USER;
 import static io.understudy.simulator.gateway.World.body;
-import static io.understudy.simulator.gateway.World.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -40,7 +40,7 @@ final class TakeoverTest {
     a.logIn();
     a.get("/v1/api/iserver/account/orders");
     a.close();
-    until(() -> world.control("GET", "gateways", "").isEmpty());
+    await().until(() -> world.control("GET", "gateways", "").isEmpty());
     World.Gateway b = world.gateway("b");
     b.submitCredentials(PASSWORD);
     world.pass(STEP);
@@ -56,11 +56,11 @@ final class TakeoverTest {
   private void logIn(World.Gateway gateway, String name, String sessionStart) {
     gateway.passLoginPage();
     if (sessionStart.equals("explicit")) {
-      until(() -> world.ownCalls(name, "/v1/portal/iserver/auth/ssodh/response") == 1);
+      await().until(() -> world.ownCalls(name, "/v1/portal/iserver/auth/ssodh/response") == 1);
       assertThat(gateway.status().path("authenticated").asBoolean()).isFalse();
       gateway.post("/v1/api/iserver/auth/ssodh/init", "{\"publish\": true, \"compete\": true}");
     }
-    until(() -> gateway.status().path("authenticated").asBoolean());
+    await().until(() -> gateway.status().path("authenticated").asBoolean());
   }
 
   @ParameterizedTest
@@ -122,7 +122,7 @@ final class TakeoverTest {
         "{\"kind\": \"status\", \"path\": \"/tickle\", \"status\": 503, \"count\": 1,"
             + " \"source\": \"a\"}");
 
-    until(() -> a.status().path("authenticated").asBoolean());
+    await().until(() -> a.status().path("authenticated").asBoolean());
     assertThat(b.status().path("competing").asBoolean()).isTrue();
     assertThat(singleSession()).isPositive();
   }
@@ -131,12 +131,12 @@ final class TakeoverTest {
   void aClearedGatewayFallsSilentAfterSixRefusedValidates() throws Exception {
     World.Gateway a = world.gateway("a", Duration.ofMillis(100));
     a.logIn();
-    until(() -> world.ownCalls("a", "/v1/portal/tickle") > 1);
+    await().until(() -> world.ownCalls("a", "/v1/portal/tickle") > 1);
     long validates = world.ownCalls("a", "/v1/portal/sso/validate");
 
     a.get("/clear");
 
-    until(() -> world.ownCalls("a", "/v1/portal/sso/validate") >= validates + 6);
+    await().until(() -> world.ownCalls("a", "/v1/portal/sso/validate") >= validates + 6);
     long tickles = world.ownCalls("a", "/v1/portal/tickle");
     assertThat(world.report().path("initList")).hasSize(1);
     world.pass(STEP);
@@ -154,7 +154,7 @@ final class TakeoverTest {
     a.post("/v1/api/logout", "");
     long tickles = world.ownCalls("a", "/v1/portal/tickle");
 
-    until(() -> world.ownCalls("a", "/v1/portal/tickle") > tickles + 1);
+    await().until(() -> world.ownCalls("a", "/v1/portal/tickle") > tickles + 1);
 
     assertThat(a.get("/v1/api/sso/validate").status()).isEqualTo(200);
     assertThat(world.ownCalls("a", "/v1/portal/logout")).isZero();
@@ -168,7 +168,7 @@ final class TakeoverTest {
     World.Gateway b = world.gateway("b");
     b.logIn();
 
-    until(() -> world.ownCalls("a", "/v1/portal/logout") > 2);
+    await().until(() -> world.ownCalls("a", "/v1/portal/logout") > 2);
 
     assertThat(b.status().path("authenticated").asBoolean()).isTrue();
     assertThat(a.status().path("competing").asBoolean()).isTrue();

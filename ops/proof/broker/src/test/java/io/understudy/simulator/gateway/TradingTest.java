@@ -1,9 +1,9 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.ACCOUNT;
 import static io.understudy.simulator.gateway.World.USER;
 import static io.understudy.simulator.gateway.World.body;
-import static io.understudy.simulator.gateway.World.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +58,7 @@ final class TradingTest {
 
     try (Stream stream = new Stream(gateway.address())) {
       stream.send("sor+{\"days\":7}");
-      until(() -> stream.messages("sor").size() == 1);
+      await().until(() -> stream.messages("sor").size() == 1);
       assertThat(stream.messages("sor").getFirst().path("args")).hasSize(2);
     }
   }
@@ -101,13 +101,13 @@ final class TradingTest {
   @Test
   void theStreamTellsOfADisplacementInBinaryFrames() throws Exception {
     try (Stream stream = new Stream(gateway.address())) {
-      until(() -> stream.messages("sts").size() == 1);
+      await().until(() -> stream.messages("sts").size() == 1);
       assertThat(stream.messages("system").getFirst().path("success").asText()).isEqualTo(USER);
       assertThat(stream.messages("sts").getFirst().at("/args/authenticated").asBoolean()).isTrue();
 
       world.control("POST", "third-party-login/" + USER, "");
 
-      until(() -> stream.messages("sts").size() == 2);
+      await().until(() -> stream.messages("sts").size() == 2);
       JsonNode displaced = stream.messages("sts").getLast().path("args");
       assertThat(displaced.path("authenticated").asBoolean()).isFalse();
       assertThat(displaced.path("competing").asBoolean()).isTrue();

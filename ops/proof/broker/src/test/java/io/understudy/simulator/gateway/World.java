@@ -1,5 +1,6 @@
 package io.understudy.simulator.gateway;
 
+import static io.understudy.simulator.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,8 +31,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -146,7 +145,7 @@ final class World implements AutoCloseable {
             name, address, tickle, Duration.ofMillis(50), Optional.empty(), Optional.empty());
     Gateway gateway = new Gateway(GatewayProgram.start(home, config, options));
     open.push(gateway);
-    until(() -> gateways().contains(name));
+    await().until(() -> gateways().contains(name));
     return gateway;
   }
 
@@ -207,14 +206,6 @@ final class World implements AutoCloseable {
 
   void assertNoViolation() {
     assertThat(report().path("violationList")).isEmpty();
-  }
-
-  static void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("deadline").isLessThan(deadline);
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-    }
   }
 
   static HttpResponse request(URI server, String method, String target, String body) {
@@ -303,7 +294,7 @@ final class World implements AutoCloseable {
     /** Logs in as the page does and waits until the gateway opened the brokerage session. */
     void logIn() {
       passLoginPage();
-      until(() -> status().path("authenticated").asBoolean());
+      await().until(() -> status().path("authenticated").asBoolean());
     }
 
     /** Logs in as the page does, up to what the gateway says then. */
