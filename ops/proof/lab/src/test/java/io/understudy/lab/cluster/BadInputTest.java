@@ -1,5 +1,6 @@
 package io.understudy.lab.cluster;
 
+import static io.understudy.lab.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -9,7 +10,6 @@ import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
-import io.understudy.lab.process.Waiting;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -280,15 +280,13 @@ final class BadInputTest {
 
   /** A new gateway stays logged out until an operator says otherwise. */
   private static void logIn(CommandLine commandLine) {
-    boolean accepted =
-        Waiting.until(
-            LIMIT,
-            () ->
-                commandLine
-                        .run(LIMIT, "login", "--no-wait", "--reason", "first day", "--yes")
-                        .exitCode()
-                    == 0);
-    assertThat(accepted).as("a node accepted the login").isTrue();
+    var _ =
+        await("a node accepts the login")
+            .atMost(LIMIT)
+            .until(
+                () ->
+                    commandLine.run(LIMIT, "login", "--no-wait", "--reason", "first day", "--yes"),
+                run -> run.exitCode() == 0);
   }
 
   private int submissions() {

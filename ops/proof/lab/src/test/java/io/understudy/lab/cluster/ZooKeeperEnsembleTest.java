@@ -1,5 +1,6 @@
 package io.understudy.lab.cluster;
 
+import static io.understudy.lab.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +8,6 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.process.Host;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabProcesses;
-import io.understudy.lab.process.Waiting;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ZooKeeperEnsembleTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   @TempDir Path directory;
 
@@ -28,10 +27,7 @@ final class ZooKeeperEnsembleTest {
 
       ensemble.server(first).kill();
 
-      assertThat(
-              Waiting.until(
-                  LIMIT, () -> ensemble.leader().filter(name -> !name.equals(first)).isPresent()))
-          .isTrue();
+      await().until(() -> ensemble.leader().filter(name -> !name.equals(first)).isPresent());
     }
   }
 
@@ -40,10 +36,7 @@ final class ZooKeeperEnsembleTest {
     try (LabProcesses processes = new LabProcesses()) {
       ZooKeeperEnsemble ensemble = start(processes);
       ensemble.server("witness").kill();
-      assertThat(
-              Waiting.until(
-                  LIMIT, () -> ensemble.leader().filter(l -> !l.equals("witness")).isPresent()))
-          .isTrue();
+      await().until(() -> ensemble.leader().filter(l -> !l.equals("witness")).isPresent());
       ensemble.restart("witness");
       ensemble.placeLeader("witness");
 

@@ -1,12 +1,12 @@
 package io.understudy.lab.fault;
 
+import static io.understudy.lab.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
-import io.understudy.lab.process.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,11 +46,10 @@ final class ClockAgentTest {
       assertThat(last(watch)).isBetween(start.minusSeconds(10), start.plusSeconds(10));
 
       ClockAgent.step(file, 3600);
-      assertThat(Waiting.until(LIMIT, () -> last(watch).isAfter(start.plusSeconds(3590)))).isTrue();
+      await().until(() -> last(watch).isAfter(start.plusSeconds(3590)));
 
       ClockAgent.step(file, -3600);
-      assertThat(Waiting.until(LIMIT, () -> last(watch).isBefore(start.minusSeconds(3500))))
-          .isTrue();
+      await().until(() -> last(watch).isBefore(start.minusSeconds(3500)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.understudy.lab.process;
 
+import static io.understudy.lab.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,7 +124,7 @@ final class LabProcessTest {
   }
 
   private static ProcessHandle onlyChild(LabProcess process) {
-    assertThat(Waiting.until(LIMIT, () -> process.children().size() == 1)).isTrue();
+    await().until(() -> process.children().size() == 1);
     return process.children().getFirst();
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.lab.trading;
 
+import static io.understudy.lab.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -7,7 +8,6 @@ import com.sun.net.httpserver.HttpsServer;
 import io.understudy.lab.cluster.Identity;
 import io.understudy.lab.cluster.Pki;
 import io.understudy.lab.process.Host;
-import io.understudy.lab.process.Waiting;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +33,7 @@ final class TradingClientTest {
         TradingClient.start(
             Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
       long started = System.nanoTime();
-      assertThat(Waiting.until(LIMIT, () -> client.answered() >= 3)).isTrue();
+      await().until(() -> client.answered() >= 3);
       server.stop(0);
       long away = System.nanoTime();
       assertThat(client.lastBefore(away).orElseThrow()).isBetween(started - 1, away);
@@ -41,7 +41,7 @@ final class TradingClientTest {
 
       server = serve(port, 200);
 
-      assertThat(Waiting.until(LIMIT, () -> client.firstAfter(away).isPresent())).isTrue();
+      await().until(() -> client.firstAfter(away).isPresent());
     } finally {
       server.stop(0);
     }
@@ -56,10 +56,10 @@ final class TradingClientTest {
         TradingClient.start(
             Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
       long started = System.nanoTime();
-      assertThat(Waiting.until(LIMIT, () -> client.answered() >= 20)).isTrue();
+      await().until(() -> client.answered() >= 20);
       server.stop(0);
       server = serve(port, 200);
-      assertThat(Waiting.until(LIMIT, () -> client.answered() >= 60)).isTrue();
+      await().until(() -> client.answered() >= 60);
       long halfSeconds = (System.nanoTime() - started) / 500_000_000 + 1;
       assertThat((long) orders.get()).isBetween(2L, halfSeconds);
     } finally {
@@ -74,7 +74,7 @@ final class TradingClientTest {
     try (TradingClient client =
         TradingClient.start(
             Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
-      Waiting.pause(Duration.ofMillis(500));
+      await("the client has read a refusal and asks again").until(() -> orders.get() >= 2);
 
       assertThat(client.answered()).isZero();
     } finally {
@@ -89,7 +89,7 @@ final class TradingClientTest {
     try (TradingClient client =
         TradingClient.start(
             Host.loopback("a"), port, TradingClients.PAUSE, webApi(), () -> false)) {
-      assertThat(Waiting.until(LIMIT, () -> client.answered() >= 3)).isTrue();
+      await().until(() -> client.answered() >= 3);
     } finally {
       server.stop(0);
     }
