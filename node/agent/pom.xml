@@ -17,11 +17,11 @@
   </properties>
 
   <dependencies>
-    <!-- Nothing but the JDK: this is loaded among the classes of another program. -->
+    <!-- Nothing but the JDK at run time: this is loaded among the classes of another program. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

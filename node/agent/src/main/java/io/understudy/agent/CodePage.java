@@ -4,6 +4,7 @@ import java.awt.Component;
 import java.util.List;
 import javax.swing.JPasswordField;
 import javax.swing.text.JTextComponent;
+import org.jspecify.annotations.Nullable;
 
 /** The page that wants a one-time code: a text that asks for it, and a field behind it. */
 final class CodePage {
@@ -13,7 +14,7 @@ final class CodePage {
    * The field for the code; null if this is no such page. The heading may be a text component, too,
    * and a login form that became this page may still have its own fields before the heading.
    */
-  static JTextComponent field(Look look) {
+  static @Nullable JTextComponent field(Look look) {
     boolean asked = false;
     for (Component component : look.components) {
       String text = Plain.key(Look.text(component));

@@ -9,6 +9,7 @@ import java.nio.file.Paths;
 import java.time.LocalTime;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** The agent's entry, its clock, and the daemon's requests. */
 public final class GatewayAgent {
@@ -52,7 +53,7 @@ public final class GatewayAgent {
   private final ClosingNote note;
 
   /** Of the event thread. */
-  private Current current;
+  private @Nullable Current current;
 
   private volatile boolean busy;
   private volatile boolean looking;
@@ -74,14 +75,18 @@ public final class GatewayAgent {
    *
    * @param socket where the daemon listens
    */
-  public static void premain(String socket) {
+  public static void premain(@Nullable String socket) {
     DaemonSocket daemon;
-    Path path;
+    Path directory;
     try {
       if (socket == null || socket.isEmpty()) {
         throw new IOException("the agent was started without the path of its socket");
       }
-      path = Paths.get(socket).toAbsolutePath();
+      Path path = Paths.get(socket).toAbsolutePath();
+      directory = path.getParent();
+      if (directory == null) {
+        throw new IOException(path + " is not the path of a socket");
+      }
       daemon = DaemonSocket.connect(path);
     } catch (IOException e) {
       // Nobody could drive the program or stop it cleanly.
@@ -89,7 +94,7 @@ public final class GatewayAgent {
       Runtime.getRuntime().halt(CANNOT_START);
       return;
     }
-    GatewayAgent agent = new GatewayAgent(daemon, new ClosingNote(path.getParent()));
+    GatewayAgent agent = new GatewayAgent(daemon, new ClosingNote(directory));
     daemon.send("hello", String.valueOf(PROTOCOL), System.getProperty("java.version"));
     Toolkit.getDefaultToolkit()
         .addAWTEventListener(event -> agent.wake = true, AWTEvent.WINDOW_EVENT_MASK);
@@ -228,7 +233,7 @@ public final class GatewayAgent {
           begin(request, words);
       }
     } catch (Task.Refusal e) {
-      reports.send("refused", request, e.getMessage());
+      reports.send("refused", request, e.sentence);
     } catch (NumberFormatException e) {
       reports.send("refused", request, "A number was expected in " + words.text(0));
     }
@@ -271,7 +276,7 @@ public final class GatewayAgent {
   private void begin(String request, Task task, Runnable after) {
     EventQueue.invokeLater(() -> {
       if (current != null) {
-        end("refused", "Another request came in between");
+        end(current, "refused", "Another request came in between");
       }
       current = new Current(request, task, after);
       busy = true;
@@ -280,26 +285,34 @@ public final class GatewayAgent {
   }
 
   private void goOn() {
-    if (current == null) {
+    Current running = current;
+    if (running == null) {
       return;
     }
     try {
-      if (current.task.step(screen)) {
-        end("done", "");
-      } else if (System.nanoTime() - current.begun > TASK_MAX) {
-        end("refused", "The gateway program did not show " + current.task.awaited());
+      if (running.task.step(screen)) {
+        end(running, "done", "");
+      } else if (System.nanoTime() - running.begun > TASK_MAX) {
+        end(running, "refused", "The gateway program did not show " + running.task.awaited());
       }
     } catch (Task.Refusal e) {
-      end("refused", e.getMessage());
+      end(running, "refused", e.sentence);
     } catch (RuntimeException e) {
       // The program's own components may fail, and the request may hold secrets.
-      end("refused", "The gateway program's windows failed with " + e.getClass().getSimpleName());
+      end(
+          running,
+          "refused",
+          "The gateway program's windows failed with " + e.getClass().getSimpleName());
     }
   }
 
-  private void end(String outcome, String sentence) {
-    current.after.run();
-    reports.send(outcome, current.request, sentence);
+  private void end(Current ended, String outcome, String sentence) {
+    if (!ended.equals(current)) {
+      // A step opened a modal dialog, and another request has ended this one meanwhile.
+      return;
+    }
+    ended.after.run();
+    reports.send(outcome, ended.request, sentence);
     current = null;
     busy = false;
   }

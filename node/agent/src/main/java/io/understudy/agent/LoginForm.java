@@ -6,6 +6,7 @@ import javax.swing.AbstractButton;
 import javax.swing.JPasswordField;
 import javax.swing.JToggleButton;
 import javax.swing.text.JTextComponent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills in the login form: the kind of API, live or paper, then user and password, since a change
@@ -39,7 +40,7 @@ final class LoginForm implements Task {
   }
 
   /** The button that submits; null if this is no login form. */
-  static AbstractButton button(Look look) {
+  static @Nullable AbstractButton button(Look look) {
     return look.button(LIVE_BUTTON, PAPER_BUTTON);
   }
 
@@ -64,9 +65,15 @@ final class LoginForm implements Task {
       awaited = "a field for the user name";
       return false;
     }
-    boolean hasUser = holds(fields.get(0), user);
-    boolean hasPassword = holds(form.passwordField(), password);
+    JPasswordField passwordField = form.passwordField();
     AbstractButton button = button(form);
+    if (passwordField == null || button == null) {
+      // The window has changed since it was recognised.
+      awaited = "its login form";
+      return false;
+    }
+    boolean hasUser = holds(fields.get(0), user);
+    boolean hasPassword = holds(passwordField, password);
     awaited = "an enabled button \"" + button.getText() + "\": check the user name and password";
     return hasUser && hasPassword && button.isEnabled();
   }
@@ -112,7 +119,9 @@ final class LoginForm implements Task {
     for (JTextComponent field : form.fields()) {
       field.setText("");
     }
-    form.passwordField().setText("");
+    for (JPasswordField field : form.all(JPasswordField.class)) {
+      field.setText("");
+    }
   }
 
   void wipe() {

@@ -19,6 +19,7 @@ import javax.swing.JToggleButton;
 import javax.swing.JTree;
 import javax.swing.text.BadLocationException;
 import javax.swing.text.JTextComponent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one window shows at one moment: its visible components in the order of the tree, by type and
@@ -147,7 +148,7 @@ final class Look {
   }
 
   /** The button with one of these captions, the earlier caption first; null if there is none. */
-  AbstractButton button(String... captions) {
+  @Nullable AbstractButton button(String... captions) {
     for (String caption : captions) {
       for (AbstractButton button : all(AbstractButton.class)) {
         if (!(button instanceof JToggleButton) && isCaptioned(button, caption)) {
@@ -158,7 +159,7 @@ final class Look {
     return null;
   }
 
-  JToggleButton toggle(String... captions) {
+  @Nullable JToggleButton toggle(String... captions) {
     for (String caption : captions) {
       for (JToggleButton toggle : all(JToggleButton.class)) {
         if (isCaptioned(toggle, caption)) {
@@ -184,7 +185,7 @@ final class Look {
     return fields;
   }
 
-  JPasswordField passwordField() {
+  @Nullable JPasswordField passwordField() {
     List<JPasswordField> fields = all(JPasswordField.class);
     return fields.isEmpty() ? null : fields.get(0);
   }
@@ -205,7 +206,7 @@ final class Look {
     return has(JTree.class);
   }
 
-  JMenu menu(String caption) {
+  @Nullable JMenu menu(String caption) {
     JMenuBar bar = window instanceof JFrame ? ((JFrame) window).getJMenuBar() : null;
     for (int i = 0; bar != null && i < bar.getMenuCount(); i++) {
       if (bar.getMenu(i) != null && isCaptioned(bar.getMenu(i), caption)) {

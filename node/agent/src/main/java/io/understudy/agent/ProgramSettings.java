@@ -14,6 +14,7 @@ import javax.swing.JToggleButton;
 import javax.swing.JTree;
 import javax.swing.text.JTextComponent;
 import javax.swing.tree.TreePath;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets what the daemon relies on where an operator would, behind Configure, Settings: the API's
@@ -128,7 +129,7 @@ final class ProgramSettings implements Task {
   }
 
   /** The field behind the label that begins like this. */
-  private static JTextComponent field(Look settings, String label) {
+  private static @Nullable JTextComponent field(Look settings, String label) {
     boolean labelled = false;
     for (Component component : settings.components) {
       labelled |=

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import javax.swing.AbstractButton;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The program's windows: reports those that appear, change and disappear, and answers those that
@@ -33,8 +34,10 @@ final class Screen {
     int presses;
     long pressedAt;
 
-    Known(int id) {
+    Known(int id, Look look, WindowKind kind) {
       this.id = id;
+      this.look = look;
+      this.kind = kind;
     }
   }
 
@@ -65,13 +68,15 @@ final class Screen {
       }
     }
     for (Window window : showing) {
+      Look look = new Look(window);
+      WindowKind kind = WindowKind.of(look);
       Known one = known.get(window);
       if (one == null) {
-        one = new Known(++ids);
+        one = new Known(++ids, look, kind);
         known.put(window, one);
       }
-      one.look = new Look(window);
-      one.kind = WindowKind.of(one.look);
+      one.look = look;
+      one.kind = kind;
       one.looks++;
       if (one.kind != WindowKind.UNKNOWN || one.looks >= LOOKS_MIN) {
         report(one);
@@ -109,7 +114,8 @@ final class Screen {
 
   private void answer(Known one) {
     AbstractButton button = automatic(one);
-    if (!Tasks.isReady(button)
+    if (button == null
+        || !Tasks.isReady(button)
         || one.presses >= PRESSES_MAX
         || (one.presses > 0 && System.nanoTime() - one.pressedAt < PRESS_PAUSE)) {
       return;
@@ -121,7 +127,7 @@ final class Screen {
     press(button, () -> !leading || lease.isLeading());
   }
 
-  private AbstractButton automatic(Known one) {
+  private @Nullable AbstractButton automatic(Known one) {
     Answer answer = one.kind.automatic();
     switch (answer.when) {
       case ALWAYS:
@@ -151,7 +157,7 @@ final class Screen {
   }
 
   /** The window of that kind that was seen last; null if none is shown. */
-  Look find(WindowKind kind) {
+  @Nullable Look find(WindowKind kind) {
     Known found = null;
     for (Known one : known.values()) {
       if (one.kind == kind && one.look.window.isShowing() && (found == null || one.id > found.id)) {
@@ -173,8 +179,8 @@ final class Screen {
    * @param before called when it is certain that it will be pressed
    * @return false while it cannot be pressed
    */
-  boolean click(AbstractButton button, long epoch, Runnable before) throws Task.Refusal {
-    if (!Tasks.isReady(button)) {
+  boolean click(@Nullable AbstractButton button, long epoch, Runnable before) throws Task.Refusal {
+    if (button == null || !Tasks.isReady(button)) {
       return false;
     }
     demandLease(epoch);

@@ -4,6 +4,7 @@ import java.awt.Rectangle;
 import java.awt.event.MouseEvent;
 import javax.swing.JTextPane;
 import javax.swing.text.BadLocationException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The link from the page that waits for a phone to the list of devices: text in a pane, so it is
@@ -15,7 +16,7 @@ final class SecurityDeviceLink {
   private SecurityDeviceLink() {}
 
   /** The pane with the link; null if the page has none. */
-  static JTextPane pane(Look look) {
+  static @Nullable JTextPane pane(Look look) {
     for (JTextPane pane : look.all(JTextPane.class)) {
       if (offset(pane) >= 0) {
         return pane;

@@ -20,8 +20,11 @@ interface Task {
   final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
 
+    final String sentence;
+
     Refusal(String sentence) {
       super(sentence);
+      this.sentence = sentence;
     }
   }
 }

@@ -98,6 +98,10 @@ final class Tasks {
       if (!typed) {
         screen.demandLease(epoch);
         JTextComponent field = CodePage.field(look);
+        if (field == null) {
+          // The window has changed since it was recognised.
+          return false;
+        }
         field.setText(new String(code));
         typed = true;
       }
@@ -121,7 +125,7 @@ final class Tasks {
       kind = each.word().equals(word) ? each : kind;
     }
     Answer answer = kind == null ? null : kind.choice(choice);
-    if (answer == null) {
+    if (kind == null || answer == null) {
       throw new Task.Refusal("No answer " + choice + " to a window " + word);
     }
     WindowKind wanted = kind;
@@ -159,6 +163,6 @@ final class Tasks {
 
   /** Whether a button can be pressed now. */
   static boolean isReady(AbstractButton button) {
-    return button != null && button.isEnabled() && button.isShowing();
+    return button.isEnabled() && button.isShowing();
   }
 }

@@ -4,6 +4,7 @@ import java.awt.Frame;
 import java.util.Locale;
 import java.util.function.Predicate;
 import javax.swing.JList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Every window that the agent knows, how it is recognised, and what is done about it. The first
@@ -205,7 +206,7 @@ enum WindowKind {
   }
 
   /** The answer that the daemon may choose by that name; null if there is none. */
-  Answer choice(String name) {
+  @Nullable Answer choice(String name) {
     for (Answer answer : answers) {
       if (name.equals(answer.choice)) {
         return answer;

@@ -70,4 +70,5 @@
  * <p>Passwords and codes arrive only in these requests, and the arrays that held them are
  * overwritten. Swing's fields take strings, which stay in memory until they are collected.
  */
+@NullMarked
 package io.understudy.agent;

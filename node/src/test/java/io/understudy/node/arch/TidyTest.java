@@ -25,9 +25,6 @@ class TidyTest {
   /** Put together here, so that this file does not find itself. */
   private static final Pattern LEFT_OVER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b");
 
-  /** Classes for Java 8 cannot use the annotation, which names things of later versions. */
-  private static final Path FOR_JAVA_8 = Path.of("node/agent/src/main/java/io/understudy/agent");
-
   private static ImmutableList<Path> files = ImmutableList.of();
 
   @BeforeAll
@@ -104,7 +101,7 @@ class TidyTest {
                 folder -> {
                   Path info = folder.resolve("package-info.java");
                   return !Files.exists(info)
-                      || !(text(info).contains("@NullMarked") || folder.endsWith(FOR_JAVA_8))
+                      || !text(info).contains("@NullMarked")
                       || !text(info).contains("/**");
                 }))
         .as("packages without a package-info.java that has a sentence and @NullMarked")
