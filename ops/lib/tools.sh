@@ -64,11 +64,19 @@ missing() {
   done
 }
 
+has_package() { [ "$(dpkg-query --show --showformat='${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
+
+# The services of a package that is installed already are the user's own.
+brings_services() { [[ " ${PACKAGES_WITH_SERVICES[*]} " == *" $1 "* ]] && ! has_package "$1"; }
+
 # install_command PACKAGE...: prints the command with which the user can install them.
 install_command() {
-  local sudo=''
+  local sudo='' package services=''
   [ "$EUID" -eq 0 ] || ! command -v sudo >/dev/null || sudo='sudo '
-  echo "${sudo}apt-get update && ${sudo}apt-get install --no-install-recommends $*"
+  for package in "$@"; do
+    ! brings_services "$package" || services+=" $package"
+  done
+  echo "${sudo}apt-get update && ${sudo}apt-get install --no-install-recommends $*${services:+ && ${sudo}systemctl disable --now$services}"
 }
 
 # Whether apt can install PACKAGE. Before its first update apt knows no packages, so the answer is yes.
@@ -93,8 +101,6 @@ apt_get() {
   as_root sh -c 'DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 "$@" </dev/null' apt-get "$@"
 }
 
-has_package() { [ "$(dpkg-query --show --showformat='${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
-
 switch_off_services() { # PACKAGE
   local units
   command -v systemctl >/dev/null && has_package "$1" || return 0
@@ -110,7 +116,7 @@ install_offered() {
   for package in "$@"; do
     is_offered "$package" || continue
     offered+=("$package")
-    [[ " ${PACKAGES_WITH_SERVICES[*]} " != *" $package "* ]] || has_package "$package" || new_services+=("$package")
+    ! brings_services "$package" || new_services+=("$package")
   done
   [ ${#offered[@]} -gt 0 ] || return 0
   log=$(apt_get install --no-install-recommends --no-remove "${offered[@]}" 2>&1) || tail -n 5 <<<"$log" >&2
