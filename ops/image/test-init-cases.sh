@@ -254,6 +254,13 @@ case_the_tunnel_is_up_until_the_stop() {
   expect happened 'wg-quick down wg0'
 }
 
+case_the_network_container_waits_for_its_stop() {
+  start understudy-init network
+  await catches_sigterm
+  signal TERM
+  ends_with 0
+}
+
 case_another_command_takes_its_place() {
   # shellcheck disable=SC2016 # the container's shell expands it
   start understudy-init sh -c 'exit $(($$ + 41))'
