@@ -57,6 +57,7 @@ public final class Phone implements Callable<Integer> {
             Installation.find(),
             directory.path(),
             LabSettings.loopback(LabSettings.SecondFactor.NONE))) {
+      cluster.differences().lines().forEach(narrator::say);
       Operator operator = new Operator(cluster.commandLine(), narrator);
       LabNode leader = logIn(cluster, operator);
       MonitoringPair pair = MonitoringPair.start(cluster, telegram);

@@ -8,12 +8,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** What the simulated broker wrote down, in the order in which it happened. */
 public record BrokerJournal(ImmutableList<JsonNode> events) {
+  /** How long a one-time code is valid. */
+  public static final Duration TIME_STEP = Duration.ofSeconds(30);
+
   private static final String PERSON = "human:";
   private static final ImmutableSet<String> SESSION_BUTTONS =
       ImmutableSet.of("relogin", "continue");
@@ -33,6 +38,32 @@ public record BrokerJournal(ImmutableList<JsonNode> events) {
       throw new UncheckedIOException("Cannot read " + file(directory), e);
     }
     return new BrokerJournal(events.build());
+  }
+
+  /** The beginning of the time step that contains the moment. */
+  public static Instant stepStart(Instant moment) {
+    long second = moment.getEpochSecond();
+    return Instant.ofEpochSecond(second - second % TIME_STEP.toSeconds());
+  }
+
+  /**
+   * How long that node's login between the two moments waited for the next time step. A node waits
+   * after it has submitted the password, so this is the time from one submission to the beginning
+   * of the step in which the next one came.
+   */
+  public Duration timeStepWait(String node, Instant from, Instant until) {
+    ImmutableList<Instant> submissions =
+        events.stream()
+            .filter(event -> event.path("event").asText().equals("call"))
+            .filter(event -> event.path("path").asText().equals("/sso/Authenticator"))
+            .filter(event -> event.path("source").asText().equals(node))
+            .map(event -> Instant.parse(event.path("at").asText()))
+            .filter(at -> !at.isBefore(from) && !at.isAfter(until))
+            .collect(ImmutableList.toImmutableList());
+    return IntStream.range(1, submissions.size())
+        .mapToObj(i -> Duration.between(submissions.get(i - 1), stepStart(submissions.get(i))))
+        .filter(Duration::isPositive)
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   /**

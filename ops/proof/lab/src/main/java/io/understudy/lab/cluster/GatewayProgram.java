@@ -20,19 +20,14 @@ interface GatewayProgram {
    */
   ImmutableList<String> installer(Path directory, String name, SimulatedBroker broker);
 
-  /** How the gateway logs in, for its configuration, with four blanks before. */
-  default String credentials(LabSecrets secrets) {
-    return """
-        password-file: %s
-        second-factor: %s
-    """
-        .formatted(
-            secrets.passwordFile(),
-            secrets.totpSecret().isPresent()
-                ? "{kind: totp, secret-file: %s}".formatted(secrets.totpFile())
-                : "{kind: none}");
-  }
+  /** The key of a gateway that takes the simulated broker's address, in both kinds of file. */
+  String brokerKey();
 
-  /** The part of a gateway's configuration that is about the program, with two blanks before. */
-  String section(LabWorld world, LabNode.Endpoints endpoints, int gateway);
+  /**
+   * Points the driver's section of a gateway's configuration at the installed stand-in.
+   *
+   * @param directory where it is installed
+   * @param gateway the gateway's number, from 0
+   */
+  void locate(YamlTree section, Path directory, LabNode.Endpoints endpoints, int gateway);
 }

@@ -2,8 +2,11 @@ package io.understudy.lab.cluster;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.LabException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** The stand-in of IB Gateway, which shows its windows on a display without a screen. */
@@ -28,31 +31,32 @@ final class IbGatewayProgram implements GatewayProgram {
               + " x11-utils)");
     }
     return ImmutableList.of(
-        "io.understudy.simulator.InstallIbGateway",
-        directory.toString(),
-        "name=" + name,
-        "broker=" + broker.uri());
+        "io.understudy.simulator.InstallIbGateway", directory.toString(), "broker=" + broker.uri());
   }
 
-  /** The port is set as if somebody had done that in the program's settings before. */
   @Override
-  public String section(LabWorld world, LabNode.Endpoints endpoints, int gateway) {
-    int port = endpoints.gateways().get(gateway).program();
-    return """
-        ib-gateway:
-          program: %s
-          listen-port: %d
-          java-options: [%s]
-          clock: %s
-    """
-        .formatted(
-            world.gatewayProgram(endpoints.id(), Driver.IB_GATEWAY),
-            port,
-            String.join(
-                ", ",
-                "-Xmx128m",
-                "-Dsimulator.gateway.api-port=" + port,
-                "-Dsimulator.gateway.name=" + LabCluster.source(endpoints.id(), gateway)),
-            world.broker().uri());
+  public String brokerKey() {
+    return "ib-gateway.clock";
+  }
+
+  /**
+   * Also gives the stand-in its port, as if an operator had set it in the program before. Otherwise
+   * the programs of both nodes would first open IBKR's default port on this machine. A node
+   * therefore has at most one gateway with this driver.
+   */
+  @Override
+  public void locate(YamlTree section, Path directory, LabNode.Endpoints endpoints, int gateway) {
+    section.set("program", directory);
+    Path options = directory.resolve("simulator.properties");
+    try {
+      Files.write(
+          options,
+          ImmutableList.of(
+              "api-port=" + endpoints.gateways().get(gateway).program(),
+              "name=" + LabCluster.source(endpoints.id(), gateway)),
+          StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write " + options, e);
+    }
   }
 }

@@ -29,6 +29,7 @@ public final class LabCluster implements AutoCloseable {
   private final Installation daemons;
   private final ImmutableList<LabNode> nodes;
   private final CommandLine commandLine;
+  private final Differences differences;
 
   private LabCluster(LabWorld world, Installation daemons) {
     this.world = world;
@@ -40,12 +41,18 @@ public final class LabCluster implements AutoCloseable {
     this.commandLine =
         CommandLine.of(world.installation(), world.writeContexts(endpoints)).at(world.pace());
     this.nodes = endpoints.stream().map(this::startNode).collect(ImmutableList.toImmutableList());
+    this.differences = Differences.of(world, nodes);
     nodes.forEach(LabNode::awaitReady);
   }
 
   /** The name of the gateway of that number, from 0. */
   static String gateway(int index) {
     return index == 0 ? GATEWAY : GATEWAY + "-" + (index + 1);
+  }
+
+  /** The key of that gateway's section, in a cluster file and in a daemon's configuration. */
+  static String section(int index) {
+    return "gateways." + gateway(index);
   }
 
   /** The brokerage user of the gateway of that number, from 0. */
@@ -73,8 +80,9 @@ public final class LabCluster implements AutoCloseable {
   }
 
   /**
-   * The same with daemons of another build than the rest. That build plays IBKR and its program,
-   * too: a former version may not cope with what this one knows of them.
+   * The same with daemons of another build than the rest. That build renders their configuration
+   * and plays IBKR and its program, too: a former version may not cope with what this one knows of
+   * them.
    */
   public static LabCluster start(
       LabProcesses processes,
@@ -88,6 +96,11 @@ public final class LabCluster implements AutoCloseable {
 
   public LabSettings settings() {
     return world.settings();
+  }
+
+  /** How this cluster differed from an installed one when it was started. */
+  public Differences differences() {
+    return differences;
   }
 
   /** How fast the machine was when the cluster was started. */

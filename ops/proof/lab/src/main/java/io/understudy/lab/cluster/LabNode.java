@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * a daemon that died; here the story does that. One thread.
  */
 public final class LabNode {
+  /** The environment variable with further options for the daemon's JVM. */
+  static final String OPTIONS = "UNDERSTUDYD_JAVA_OPTIONS";
+
   private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
   private static final Duration READY_LIMIT = Duration.ofMinutes(3);
   private static final Duration SERVING_LIMIT = Duration.ofMinutes(5);
@@ -138,6 +141,14 @@ public final class LabNode {
     return daemon;
   }
 
+  Path config() {
+    return config;
+  }
+
+  ImmutableList<String> options() {
+    return options;
+  }
+
   /** Whether the path is answered by plain HTTP. */
   public boolean answers(String path) {
     return Probe.answers(host(), endpoints.http(), path);
@@ -211,8 +222,7 @@ public final class LabNode {
         installation
             .daemon()
             .map(script ->
-                JavaCommand.script(
-                    script, "UNDERSTUDYD_JAVA_OPTIONS", options, "--config", config.toString()))
+                JavaCommand.script(script, OPTIONS, options, "--config", config.toString()))
             .orElseGet(this::formerCommand);
     return processes.start("node " + id(), host(), command, log);
   }

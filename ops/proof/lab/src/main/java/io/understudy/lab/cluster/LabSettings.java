@@ -1,5 +1,7 @@
 package io.understudy.lab.cluster;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.process.Host;
@@ -11,7 +13,7 @@ import java.util.Optional;
  * What kind of cluster to start.
  *
  * @param nodes the machines of the two nodes; a node has its machine's name
- * @param sessionTimeout T
+ * @param sessionTimeout T; when empty, that of an installed cluster
  * @param ensembleLeader the machine whose ZooKeeper server has to lead the ensemble at the
  *     beginning; when empty, chance decides, and the witness has the best one
  * @param reach which ZooKeeper servers a daemon knows
@@ -24,22 +26,27 @@ public record LabSettings(
     Host witness,
     Host broker,
     SecondFactor secondFactor,
-    Duration sessionTimeout,
+    Optional<Duration> sessionTimeout,
     ZooKeeperEnsemble.Timing timing,
     Optional<String> ensembleLeader,
     Reach reach,
     Start start,
     ImmutableList<Driver> drivers,
     DrillMeans drillMeans,
+    Shortcuts shortcuts,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
-  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
-
   /** Long enough to keep the lead on a busy machine. */
-  private static final Duration PATIENT_SESSION_TIMEOUT = Duration.ofSeconds(20);
+  private static final Optional<Duration> PATIENT = Optional.of(Duration.ofSeconds(20));
 
   private static final ImmutableList<Driver> ONE_PORTAL = ImmutableList.of(Driver.CLIENT_PORTAL);
 
-  /** How the brokerage login is confirmed; a login without a second factor takes no time. */
+  public LabSettings {
+    checkArgument(
+        Collections.frequency(drivers, Driver.IB_GATEWAY) <= 1,
+        "a node of the lab has one installation of IB Gateway, for one gateway");
+  }
+
+  /** How the brokerage login is confirmed; only a one-time code waits for its time step. */
   public enum SecondFactor {
     TOTP,
     NONE
@@ -60,6 +67,12 @@ public record LabSettings(
     ALL
   }
 
+  /** Whether the gateways save time and memory with the settings in {@link Overrides}. */
+  public enum Shortcuts {
+    NONE,
+    ALL
+  }
+
   /** How the nodes are started. */
   public enum Start {
     AT_ONCE,
@@ -72,27 +85,46 @@ public record LabSettings(
     return drivers.size();
   }
 
-  /** Everything on this machine, with the nodes {@code a} and {@code b}. */
-  public static LabSettings loopback(SecondFactor secondFactor) {
-    return loopback(secondFactor, Driver.CLIENT_PORTAL);
+  /**
+   * Everything on this machine, with the nodes {@code a} and {@code b}, and with the settings of an
+   * installed cluster.
+   */
+  public static LabSettings asInstalled(Driver driver) {
+    return loopback(
+        SecondFactor.TOTP,
+        Start.AT_ONCE,
+        ImmutableList.of(driver),
+        ImmutableList.of(),
+        Optional.empty(),
+        Shortcuts.NONE);
   }
 
-  /** The same with that gateway program. */
-  public static LabSettings loopback(SecondFactor secondFactor, Driver driver) {
+  /** The same with the Client Portal Gateway, and with shortcuts. */
+  public static LabSettings loopback(SecondFactor secondFactor) {
     return loopback(
-        secondFactor, Start.AT_ONCE, ImmutableList.of(driver), ImmutableList.of(), SESSION_TIMEOUT);
+        secondFactor,
+        Start.AT_ONCE,
+        ONE_PORTAL,
+        ImmutableList.of(),
+        Optional.empty(),
+        Shortcuts.ALL);
   }
 
   /** The same, of which node {@code a} leads at first. */
   public static LabSettings firstLeads(SecondFactor secondFactor) {
     return loopback(
-        secondFactor, Start.FIRST_LEADS, ONE_PORTAL, ImmutableList.of(), SESSION_TIMEOUT);
+        secondFactor,
+        Start.FIRST_LEADS,
+        ONE_PORTAL,
+        ImmutableList.of(),
+        Optional.empty(),
+        Shortcuts.ALL);
   }
 
   /** The same for stories in which no time is measured that depends on T. */
   public static LabSettings patient(SecondFactor secondFactor) {
     return loopback(
-        secondFactor, Start.FIRST_LEADS, ONE_PORTAL, ImmutableList.of(), PATIENT_SESSION_TIMEOUT);
+        secondFactor, Start.FIRST_LEADS, ONE_PORTAL, ImmutableList.of(), PATIENT, Shortcuts.ALL);
   }
 
   /**
@@ -105,7 +137,8 @@ public record LabSettings(
         Start.FIRST_LEADS,
         ImmutableList.copyOf(Collections.nCopies(gateways, Driver.CLIENT_PORTAL)),
         ImmutableList.of("-Xmx" + (64 + 8 * gateways) + "m"),
-        PATIENT_SESSION_TIMEOUT);
+        PATIENT,
+        Shortcuts.ALL);
   }
 
   private static LabSettings loopback(
@@ -113,7 +146,8 @@ public record LabSettings(
       Start start,
       ImmutableList<Driver> drivers,
       ImmutableList<String> daemonOptions,
-      Duration sessionTimeout) {
+      Optional<Duration> sessionTimeout,
+      Shortcuts shortcuts) {
     return new LabSettings(
         ImmutableList.of(Host.loopback("a"), Host.loopback("b")),
         Host.loopback("witness"),
@@ -126,6 +160,7 @@ public record LabSettings(
         start,
         drivers,
         DrillMeans.OWN,
+        shortcuts,
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));
   }
 }

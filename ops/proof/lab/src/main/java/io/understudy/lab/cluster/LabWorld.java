@@ -21,11 +21,13 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * What nodes need around them, in one private directory: certificates, secrets, three ZooKeeper
- * servers, the simulated broker, and a gateway program for each of the nodes. Starts no node. Its
- * processes end with the {@link LabProcesses} given.
+ * What nodes need around them, in one private directory: bundles, certificates, secrets, three
+ * ZooKeeper servers, the simulated broker, and a gateway program for each of the nodes. Starts no
+ * node. Its processes end with the {@link LabProcesses} given.
  */
 public final class LabWorld {
+  static final String OPERATOR = "alice";
+
   private static final Pki.Validity VALIDITY = Pki.Validity.lasting(Duration.ofDays(30));
   private static final Duration INSTALL_LIMIT = Duration.ofMinutes(2);
 
@@ -44,24 +46,20 @@ public final class LabWorld {
   private final LabSettings settings;
   private final LabSecrets secrets;
   private final SimulatedBroker broker;
+  private final InstalledCluster installed;
   private final ZooKeeperEnsemble zookeeper;
   private final Pace pace;
 
   private LabWorld(
       LabProcesses processes,
       Installation installation,
-      Installation simulator,
+      Installation daemons,
       Path directory,
       LabSettings settings) {
     this.processes = processes;
     this.installation = installation;
     this.directory = directory;
     this.settings = settings;
-    this.identities =
-        issue(host -> pki.issue(home(host.name()), host.name(), Pki.Role.NODE, VALIDITY, host));
-    this.coordinationIdentities =
-        issue(host ->
-            pki.issue(home(host.name()), "coordination", Pki.Role.COORDINATION, VALIDITY, host));
     this.secrets =
         LabSecrets.write(
             directory.resolve("secrets"),
@@ -74,7 +72,7 @@ public final class LabWorld {
         SimulatedBroker.launch(
             processes,
             settings.broker(),
-            simulator,
+            daemons,
             directory,
             LabPositions.users(secrets, settings.gateways()));
     List<LabProcess> installers =
@@ -82,8 +80,16 @@ public final class LabWorld {
             .flatMap(host ->
                 settings.drivers().stream()
                     .distinct()
-                    .map(driver -> installGateway(host.name(), driver, simulator)))
+                    .map(driver -> installGateway(host.name(), driver, daemons)))
             .toList();
+    installed =
+        InstalledCluster.render(
+            daemons, directory.resolve("installed"), settings, broker.uri(), expectedPositions());
+    this.identities =
+        issue(host -> pki.issue(home(host.name()), host.name(), Pki.Role.NODE, VALIDITY, host));
+    this.coordinationIdentities =
+        issue(host ->
+            pki.issue(home(host.name()), "coordination", Pki.Role.COORDINATION, VALIDITY, host));
     long begun = System.nanoTime();
     zookeeper =
         ZooKeeperEnsemble.start(processes, installation, directory, settings.timing(), machines());
@@ -100,18 +106,18 @@ public final class LabWorld {
   }
 
   /**
-   * The same with IBKR and its program as another build plays them.
+   * The same for daemons of another build.
    *
-   * @param simulator that build
+   * @param daemons that build, which also renders their configuration and plays IBKR
    */
   static LabWorld start(
       LabProcesses processes,
       Installation installation,
-      Installation simulator,
+      Installation daemons,
       Path directory,
       LabSettings settings) {
     return new LabWorld(
-        processes, installation, simulator, PrivateFiles.directory(directory), settings);
+        processes, installation, daemons, PrivateFiles.directory(directory), settings);
   }
 
   LabSettings settings() {
@@ -142,6 +148,10 @@ public final class LabWorld {
     return broker;
   }
 
+  InstalledCluster installed() {
+    return installed;
+  }
+
   ZooKeeperEnsemble zookeeper() {
     return zookeeper;
   }
@@ -153,7 +163,8 @@ public final class LabWorld {
 
   /** T, which a slow machine gets more of. */
   public Duration sessionTimeout() {
-    Duration stretched = pace.stretchToSeconds(settings.sessionTimeout());
+    Duration stretched =
+        pace.stretchToSeconds(settings.sessionTimeout().orElseGet(installed::sessionTimeout));
     return stretched.compareTo(SESSION_TIMEOUT_MAX) < 0 ? stretched : SESSION_TIMEOUT_MAX;
   }
 
@@ -203,7 +214,7 @@ public final class LabWorld {
   /** Writes a file of contexts for the command line: one with all nodes, and one for each alone. */
   Path writeContexts(ImmutableList<LabNode.Endpoints> nodes) {
     Identity operator =
-        pki.issue(directory.resolve("operator"), "alice", Pki.Role.OPERATOR, VALIDITY);
+        pki.issue(directory.resolve("operator"), OPERATOR, Pki.Role.OPERATOR, VALIDITY);
     StringBuilder text = new StringBuilder("current-context: all\ncontexts:\n");
     text.append(
         context("all", operator, nodes.stream().map(LabNode.Endpoints::apiAddress).toList()));

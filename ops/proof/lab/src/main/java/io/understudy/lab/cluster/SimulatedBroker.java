@@ -86,6 +86,16 @@ public final class SimulatedBroker {
     return call("GET", "report", "");
   }
 
+  /** Whether it enforces IBKR's request limits. That of the first release has no such setting. */
+  boolean limitsRequests() {
+    try {
+      HttpResponse<String> response = send("GET", "limits", "");
+      return response.statusCode() == 200 && JSON.readTree(response.body()).path("on").asBoolean();
+    } catch (IOException e) {
+      throw new LabException("The simulated broker does not report its limits", e);
+    }
+  }
+
   /** The numbers of all orders that it has of the user, by the ids that the client gave them. */
   public ImmutableListMultimap<String, String> orders(String user) {
     return call("GET", "orders/" + user, "")

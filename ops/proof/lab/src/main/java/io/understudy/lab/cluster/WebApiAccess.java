@@ -29,21 +29,12 @@ final class WebApiAccess implements GatewayProgram {
   }
 
   @Override
-  public String credentials(LabSecrets secrets) {
-    return "";
+  public String brokerKey() {
+    return "web-api.upstream";
   }
 
   @Override
-  public String section(LabWorld world, LabNode.Endpoints endpoints, int gateway) {
-    return """
-        web-api:
-          keys: %s
-          listen-port: %d
-          upstream: %s
-    """
-        .formatted(
-            world.gatewayProgram(endpoints.id(), Driver.WEB_API).resolve(LabCluster.user(gateway)),
-            endpoints.gateways().get(gateway).program(),
-            world.broker().uri());
+  public void locate(YamlTree section, Path directory, LabNode.Endpoints endpoints, int gateway) {
+    section.set("keys", directory.resolve(LabCluster.user(gateway)));
   }
 }

@@ -45,7 +45,7 @@ public final class ZooKeeperEnsemble {
    * @param syncLimitTicks how long a server that was cut off takes itself for a member
    */
   public record Timing(int tickMillis, int syncLimitTicks) {
-    /** As the project's documentation recommends. */
+    /** As in a bundle with the default session timeout. */
     public static final Timing QUICK = new Timing(500, 3);
 
     /** As in ZooKeeper's own sample configuration. */
@@ -152,6 +152,11 @@ public final class ZooKeeperEnsemble {
     return member(host).directory().resolve(DATA);
   }
 
+  /** The configuration of the server on that machine. */
+  Path configOf(String host) {
+    return member(host).directory().resolve("zoo.cfg");
+  }
+
   /** What the server on that machine has stored is gone, as after the loss of its disk. */
   public void loseData(String host) {
     PrivateFiles.deleteTree(dataOf(host));
@@ -213,7 +218,7 @@ public final class ZooKeeperEnsemble {
 
   private void launch(Member member) {
     Path data = PrivateFiles.directory(dataOf(member.host().name()));
-    Path config = PrivateFiles.write(member.directory().resolve("zoo.cfg"), config(member, data));
+    Path config = PrivateFiles.write(configOf(member.host().name()), config(member, data));
     PrivateFiles.write(data.resolve("myid"), member.id() + "\n");
     ImmutableList<String> command =
         JavaCommand.script(

@@ -1,6 +1,9 @@
 package io.understudy.lab.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.understudy.lab.cluster.BrokerJournal;
 import io.understudy.lab.cluster.ClusterView;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
@@ -18,6 +21,7 @@ import io.understudy.lab.trading.Handovers;
 import io.understudy.lab.trading.TakeoverFigures;
 import io.understudy.lab.trading.TradingClients;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,15 +33,14 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Measures what the project promises to be fast, on a real cluster with logins that take no time.
- */
+/** Measures what the project promises to be fast, with the settings of an installed cluster. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
     description = "Figures of a cluster of real processes on this machine.")
 public final class Benchmark implements Callable<Integer> {
-  private static final Duration LOAD_TIME = Duration.ofSeconds(20);
+  private static final int LOAD_SAMPLES = 20;
+  private static final Duration LOAD_PAUSE = Duration.ofSeconds(1);
   private static final int STATUS_RUNS = 10;
   private static final int SCRAPE_RUNS = 50;
 
@@ -72,19 +75,20 @@ public final class Benchmark implements Callable<Integer> {
   }
 
   private void measure(LabProcesses processes, LabDirectory directory) {
-    table.head();
     Installation installation = Installation.find();
     if (gateways > 0) {
       LabSettings many = LabSettings.loopback(gateways);
       try (LabCluster cluster = LabCluster.start(processes, installation, directory.path(), many)) {
+        table.head(cluster.differences());
         new LoadRun(cluster, table).measure();
         judge(cluster);
       }
       return;
     }
-    LabSettings one = LabSettings.loopback(LabSettings.SecondFactor.NONE, driver);
+    LabSettings one = LabSettings.asInstalled(driver);
     try (LabCluster cluster = LabCluster.start(processes, installation, directory.path(), one);
         TradingClients clients = TradingClients.start(cluster)) {
+      table.head(cluster.differences());
       cluster.logIn();
       measure(cluster, clients);
       judge(cluster);
@@ -112,22 +116,17 @@ public final class Benchmark implements Callable<Integer> {
     LabNode leader = awaitPair(cluster, operator);
     commandLine(cluster);
     scrape(leader);
-    for (LabNode node : cluster.nodes()) {
-      table.row(
-          "resident memory of node " + node.id() + (node == leader ? ", leading" : ", standby"),
-          node.daemon().residentKilobytes() / 1024 + " MB",
-          "200 MB");
-    }
     load(cluster, leader);
     List<TakeoverFigures> handedOver = new ArrayList<>();
     for (int i = 0; i < switchovers; i++) {
       LabNode to = cluster.other(leader);
+      awaitTimeStep();
       handedOver.add(handovers.switchover(leader, to, "benchmark"));
       leader = awaitPair(cluster, operator);
     }
     takeover(
         "switchover, last to first byte, median of " + switchovers,
-        median(handedOver),
+        handedOver,
         Duration.ofMillis(500));
     crashes(
         "host lost, no undertaker, median of " + crashes,
@@ -143,20 +142,36 @@ public final class Benchmark implements Callable<Integer> {
         Duration.ofSeconds(1));
   }
 
-  /** What a pair costs while it serves and nothing happens. */
+  /** What a pair costs while it serves a trading client. */
   private void load(LabCluster cluster, LabNode leader) {
+    ListMultimap<LabNode, Long> kilobytes = ArrayListMultimap.create();
+    long begin = System.nanoTime();
     List<Duration> before = cluster.nodes().stream().flatMap(Benchmark::used).toList();
-    Waiting.pause(LOAD_TIME);
+    for (int i = 0; i < LOAD_SAMPLES; i++) {
+      Waiting.pause(LOAD_PAUSE);
+      cluster.nodes().forEach(node -> kilobytes.put(node, node.daemon().residentKilobytes()));
+    }
     List<Duration> after = cluster.nodes().stream().flatMap(Benchmark::used).toList();
+    long nanos = System.nanoTime() - begin;
+    for (LabNode node : cluster.nodes()) {
+      table.row(
+          "resident memory of " + role(node, leader) + ", median of " + LOAD_SAMPLES,
+          median(kilobytes.get(node)) / 1024 + " MB",
+          "200 MB");
+    }
     List<String> names =
         cluster.nodes().stream()
-            .map(node -> node.id() + (node == leader ? ", leading" : ", standby"))
-            .flatMap(name -> Stream.of("processor time of node " + name, "  its gateway program"))
+            .map(node -> role(node, leader))
+            .flatMap(name -> Stream.of("processor time of " + name, "  its gateway program"))
             .toList();
     for (int i = 0; i < names.size(); i++) {
-      double share = (double) after.get(i).minus(before.get(i)).toNanos() / LOAD_TIME.toNanos();
+      double share = (double) after.get(i).minus(before.get(i)).toNanos() / nanos;
       table.row(names.get(i), String.format(Locale.ROOT, "%.1f %%", 100 * share), "");
     }
+  }
+
+  private static String role(LabNode node, LabNode leader) {
+    return node == leader ? "the leader" : "the standby";
   }
 
   /** The processor time of the daemon, and of all that it has started. */
@@ -177,20 +192,19 @@ public final class Benchmark implements Callable<Integer> {
       own.add(cluster.commandLine().asTyped().run(Waiting.PATIENCE, "status").wall());
       patronictl.ifPresent(known -> other.add(known.list(Waiting.PATIENCE)));
     }
-    table.row(
-        "understudy status, median of " + STATUS_RUNS, medianTime(own), Duration.ofMillis(500));
+    table.row("understudy status, median of " + STATUS_RUNS, median(own), Duration.ofMillis(500));
     table.row("  the quickest", Collections.min(own), "");
     if (other.isEmpty()) {
       table.row("patronictl list, to compare with", "-", "");
       table.note(Patronictl.HINT);
       return;
     }
-    table.row("patronictl list, median of " + STATUS_RUNS, medianTime(other), "");
+    table.row("patronictl list, median of " + STATUS_RUNS, median(other), "");
     table.row("  the quickest", Collections.min(other), "");
     table.row(
         "understudy status / patronictl list",
         String.format(
-            Locale.ROOT, "%.2f", (double) medianTime(own).toNanos() / medianTime(other).toNanos()),
+            Locale.ROOT, "%.2f", (double) median(own).toNanos() / median(other).toNanos()),
         "1.50");
   }
 
@@ -206,7 +220,7 @@ public final class Benchmark implements Callable<Integer> {
     }
     table.row(
         "scrape of the leader's metrics, median of " + SCRAPE_RUNS,
-        medianTime(scrapes),
+        median(scrapes),
         Duration.ofMillis(20));
   }
 
@@ -222,25 +236,47 @@ public final class Benchmark implements Callable<Integer> {
       LabNode leader = awaitPair(cluster, operator);
       // After three sessions that were lost soon the cluster would wait for an operator.
       var _ = operator.types(0, Waiting.PATIENCE, "unlock", "--reason", "benchmark", "--yes");
+      awaitTimeStep();
       figures.add(loss.of(leader, cluster.other(leader)));
       leader.restart();
       leader.awaitReady();
     }
-    takeover(name, median(figures), goal);
+    takeover(name, figures, goal);
   }
 
-  private static TakeoverFigures median(List<TakeoverFigures> figures) {
-    return figures.stream()
-        .sorted(Comparator.comparing(TakeoverFigures::withoutLogin))
-        .toList()
-        .get(figures.size() / 2);
+  /**
+   * A user name gets one code in each time step. A takeover that begins with a new step need not
+   * wait for the next one, so this wait comes before the measurement.
+   */
+  private void awaitTimeStep() {
+    if (driver != Driver.WEB_API) {
+      Instant now = Instant.now();
+      Waiting.pause(
+          Duration.between(now, BrokerJournal.stepStart(now).plus(BrokerJournal.TIME_STEP)));
+    }
   }
 
-  /** The goals are for logins that take no time, so the login is shown and not counted. */
-  private void takeover(String name, TakeoverFigures figures, Duration goal) {
-    table.row(name, figures.total(), "");
-    table.row("  without the login", figures.withoutLogin(), goal);
-    figures.phases().forEach((phase, duration) -> table.row("    " + phase, duration, ""));
+  /**
+   * Shows the median run with its phases. The goal leaves out the login, whose length IBKR decides.
+   */
+  private void takeover(String name, List<TakeoverFigures> runs, Duration goal) {
+    if (runs.isEmpty()) {
+      return;
+    }
+    List<TakeoverFigures> sorted =
+        runs.stream().sorted(Comparator.comparing(TakeoverFigures::withoutTimeStep)).toList();
+    TakeoverFigures median = sorted.get(sorted.size() / 2);
+    table.row(name, median.withoutTimeStep(), "");
+    table.row("  the quickest", sorted.getFirst().withoutTimeStep(), "");
+    table.row("  the slowest", sorted.getLast().withoutTimeStep(), "");
+    table.row("  without the login", median.withoutLogin(), goal);
+    median
+        .phases()
+        .forEach((phase, duration) ->
+            table.row(
+                "    " + phase + (phase.equals(TakeoverFigures.TIME_STEP) ? ", not counted" : ""),
+                duration,
+                ""));
   }
 
   /** Waits until one node serves and the other could take over; returns the one that serves. */
@@ -255,7 +291,7 @@ public final class Benchmark implements Callable<Integer> {
     return cluster.node(view.leader().orElseThrow());
   }
 
-  private static Duration medianTime(List<Duration> durations) {
-    return durations.stream().sorted().toList().get(durations.size() / 2);
+  private static <T extends Comparable<T>> T median(List<T> values) {
+    return values.stream().sorted().toList().get(values.size() / 2);
   }
 }

@@ -2,6 +2,7 @@ package io.understudy.lab.demo;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.understudy.lab.cluster.Differences;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
@@ -61,13 +62,11 @@ public final class Demo implements Callable<Integer> {
     long start = System.nanoTime();
     try (LabCluster cluster =
         LabCluster.start(
-            processes,
-            Installation.find(),
-            directory.path(),
-            LabSettings.loopback(LabSettings.SecondFactor.TOTP, driver))) {
+            processes, Installation.find(), directory.path(), LabSettings.asInstalled(driver))) {
       introduce(narrator, cluster, Duration.ofNanos(System.nanoTime() - start));
       Story.Figures figures = Story.tell(cluster, narrator);
       if (keep) {
+        figures.differences().lines().forEach(narrator::say);
         waitForInterrupt(cluster);
       }
       stop(narrator, cluster);
@@ -149,12 +148,13 @@ public final class Demo implements Callable<Integer> {
                 Narrator.seconds(figures.switchover().total()),
                 Narrator.seconds(figures.switchover().withoutTimeStep())));
     narrator.say("Logins %d, violations %d".formatted(figures.logins(), figures.violations()));
+    figures.differences().lines().forEach(narrator::say);
     if (json) {
       out.println(toJson(figures));
     }
   }
 
-  private static String toJson(Story.Figures figures) {
+  private String toJson(Story.Figures figures) {
     ObjectNode node = new JsonMapper().createObjectNode();
     node.put("crash_takeover_ms", figures.crash().total().toMillis());
     node.put("switchover_ms", figures.switchover().total().toMillis());
@@ -163,6 +163,9 @@ public final class Demo implements Callable<Integer> {
     phases(phases.putObject("switchover"), figures.switchover());
     node.put("logins", figures.logins());
     node.put("violations", figures.violations());
+    node.put("driver", driver.toString());
+    node.put("conditions", Differences.CONDITIONS);
+    node.set("differences", figures.differences().toJson());
     return node.toString();
   }
 

@@ -1,11 +1,15 @@
 package io.understudy.lab.demo;
 
+import io.understudy.lab.cluster.Differences;
 import java.io.PrintStream;
 import java.time.Duration;
 
 /** Figures beside their goals, printed row by row as they are taken. */
 record FigureTable(PrintStream out) {
-  void head() {
+  /** Begins with what the figures depend on. */
+  void head(Differences differences) {
+    differences.lines().forEach(out::println);
+    out.println();
     row("figure", "measured", "goal");
   }
 

@@ -2,6 +2,7 @@ package io.understudy.lab.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.lab.cluster.ClusterView;
+import io.understudy.lab.cluster.Differences;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.LabPositions;
@@ -38,8 +39,13 @@ final class Story implements AutoCloseable {
     this.handovers = new Handovers(cluster, clients, operator, narrator);
   }
 
-  /** What the story measured. */
-  record Figures(TakeoverFigures crash, TakeoverFigures switchover, int logins, int violations) {}
+  /** What the story measured, and with which settings. */
+  record Figures(
+      TakeoverFigures crash,
+      TakeoverFigures switchover,
+      int logins,
+      int violations,
+      Differences differences) {}
 
   static Figures tell(LabCluster cluster, Narrator narrator) {
     try (Story story = new Story(cluster, narrator)) {
@@ -205,7 +211,7 @@ final class Story implements AutoCloseable {
       throw new LabException(
           "The broker counted " + violations + " violations: " + report.path("violationList"));
     }
-    return new Figures(crash, switchover, logins, violations);
+    return new Figures(crash, switchover, logins, violations, cluster.differences());
   }
 
   private void explain(String before, String after, TakeoverFigures figures) {

@@ -1,11 +1,9 @@
 package io.understudy.lab.fault;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
-import io.understudy.lab.cluster.PhaseLog;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
@@ -15,7 +13,6 @@ import io.understudy.lab.trading.TradingClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -48,7 +45,6 @@ final class Expectations {
   private final ScenarioWorld world;
   private final LostServers servers;
   private final long begun = System.nanoTime();
-  private final Instant lastCode;
   private Optional<Fault> fault = Optional.empty();
   private Optional<NaivePair> naivePair = Optional.empty();
   private final List<String> notes = new ArrayList<>();
@@ -60,7 +56,6 @@ final class Expectations {
   Expectations(ScenarioWorld world) {
     this.world = world;
     this.servers = new LostServers(world.cluster().zookeeper());
-    this.lastCode = lastLogin();
   }
 
   /** The figures of the takeover that was expected, if any. */
@@ -106,10 +101,7 @@ final class Expectations {
     LabNode node = world.node(host);
     long resumed = world.clients().awaitFirst(node, since.nanos());
     Instant served = since.wall().plusNanos(resumed - since.nanos());
-    takeover =
-        Optional.of(
-            TakeoverFigures.of(
-                since.wall(), served, PhaseLog.phasesAfter(node, since.wall()), lastCode));
+    takeover = Optional.of(TakeoverFigures.of(world.cluster(), node, since.wall(), served));
     logins().expectOneMore(host, since.logins());
     Succession succession =
         Succession.after(
@@ -267,13 +259,5 @@ final class Expectations {
 
   private Logins logins() {
     return Logins.of(LabCluster.USER, world.cluster().broker().report());
-  }
-
-  private Instant lastLogin() {
-    JsonNode report = world.cluster().broker().report();
-    return Streams.stream(report.path("loginList"))
-        .map(login -> Instant.parse(login.path("at").asText()))
-        .max(Comparator.naturalOrder())
-        .orElse(Instant.EPOCH);
   }
 }

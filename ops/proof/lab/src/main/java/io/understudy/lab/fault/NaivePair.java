@@ -74,7 +74,7 @@ final class NaivePair {
         node,
         "naive-node",
         NaiveNode.class,
-        Long.toString(cluster.settings().sessionTimeout().toMillis()));
+        Long.toString(cluster.settings().sessionTimeout().orElseThrow().toMillis()));
   }
 
   private static ImmutableList<Long> times(LabProcess process, String what) {

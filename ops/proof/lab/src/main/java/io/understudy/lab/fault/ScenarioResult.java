@@ -4,14 +4,17 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
+import io.understudy.lab.cluster.Differences;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.trading.TakeoverFigures;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * One run of one scenario.
  *
+ * @param differences from an installed cluster; empty when the cluster did not start
  * @param leader the node that served in the end; empty when the run failed before
  * @param verdict empty when the run failed before it could be given
  * @param failure one sentence; empty when everything was as expected
@@ -19,6 +22,7 @@ import java.util.Optional;
  */
 record ScenarioResult(
     Scenario scenario,
+    Optional<Differences> differences,
     Optional<String> leader,
     Optional<TakeoverFigures> takeover,
     Optional<Verdict> verdict,
@@ -52,6 +56,10 @@ record ScenarioResult(
         |---|---|---|---|---|---|---|---|
         """);
     results.forEach(result -> text.append(result.row()));
+    text.append("\n" + Differences.CONDITIONS + "\n")
+        .append(
+            "Besides addresses and paths, these settings differ from an installed cluster:\n\n");
+    results.forEach(result -> text.append(result.differenceItems()));
     return text.toString();
   }
 
@@ -73,6 +81,15 @@ record ScenarioResult(
             verdict.flatMap(Verdict::margin).map(Narrator::seconds).orElse(NOTHING),
             loginsCell(),
             verdict.map(given -> Integer.toString(given.displaced())).orElse(NOTHING));
+  }
+
+  private String differenceItems() {
+    return differences
+        .map(found ->
+            found.all().stream()
+                .map(each -> "  - " + each + "\n")
+                .collect(Collectors.joining("", "- " + scenario.name() + "\n", "")))
+        .orElse("");
   }
 
   private String takeoverCell() {
@@ -99,6 +116,7 @@ record ScenarioResult(
     ObjectNode node = JSON.createObjectNode();
     node.put("scenario", scenario.name()).put("passed", passed());
     node.put("seconds", took.toMillis() / 1000.0);
+    differences.ifPresent(found -> node.set("differences", found.toJson()));
     leader.ifPresent(name -> node.put("leader", name));
     failure.ifPresent(sentence -> node.put("failure", sentence));
     notes.forEach(node.putArray("notes")::add);

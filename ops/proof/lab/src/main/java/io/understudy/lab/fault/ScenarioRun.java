@@ -1,6 +1,7 @@
 package io.understudy.lab.fault;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.lab.cluster.Differences;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.process.LabDirectory;
 import io.understudy.lab.process.LabException;
@@ -19,6 +20,7 @@ final class ScenarioRun {
   private final LabNetwork network;
   private final LabProcesses processes;
   private final LabDirectory directory;
+  private Optional<Differences> differences = Optional.empty();
   private Optional<String> leader = Optional.empty();
   private Optional<TakeoverFigures> takeover = Optional.empty();
   private ImmutableList<String> notes = ImmutableList.of();
@@ -37,6 +39,7 @@ final class ScenarioRun {
     Optional<String> failure = run();
     return new ScenarioResult(
         scenario,
+        differences,
         leader,
         takeover,
         verdict,
@@ -47,6 +50,7 @@ final class ScenarioRun {
 
   private Optional<String> run() {
     try (ScenarioWorld world = new ScenarioWorld(scenario, network, processes, directory)) {
+      differences = Optional.of(world.cluster().differences());
       Optional<String> disappointed = steps(world);
       // Judged in any case: a broken promise explains more than a step that was not as expected.
       Verdict given = Verdict.of(scenario, world);

@@ -95,13 +95,14 @@ final class ScenarioWorld implements AutoCloseable {
         network.host(LabNetwork.WITNESS),
         network.host(LabNetwork.BROKER),
         LabSettings.SecondFactor.TOTP,
-        scenario.sessionTimeout(),
+        Optional.of(scenario.sessionTimeout()),
         scenario.timing(),
         Optional.of(scenario.ensembleLeader()),
         scenario.reach(),
         LabSettings.Start.FIRST_LEADS,
         scenario.drivers(),
         LabSettings.DrillMeans.ALL,
+        LabSettings.Shortcuts.ALL,
         scenario.stepsClocks() ? clocks(directory) : ImmutableMap.of());
   }
 

@@ -17,6 +17,10 @@ public record Pace(double factor) {
     return new Pace(Math.clamp(ratio, 1, FACTOR_MAX));
   }
 
+  public boolean isSlow() {
+    return factor > 1;
+  }
+
   public Duration stretch(Duration time) {
     return Duration.ofMillis(Math.round(time.toMillis() * factor));
   }

@@ -1,17 +1,13 @@
 package io.understudy.lab.trading;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.Streams;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.Operator;
-import io.understudy.lab.cluster.PhaseLog;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
 import java.time.Instant;
-import java.util.Comparator;
 
 /**
  * Lets the leadership change hands, by force or by command, and measures it from the outside, as a
@@ -42,7 +38,6 @@ public record Handovers(
   }
 
   private TakeoverFigures crash(LabNode leader, LabNode successor, Runnable death) {
-    Instant lastCode = lastCode();
     LabProcess daemon = leader.daemon();
     String pids =
         String.join(
@@ -52,13 +47,11 @@ public record Handovers(
     death.run();
     narrator.typed("kill -9 %d %s".formatted(daemon.pid(), pids));
     long resumed = clients.awaitFirst(successor, nanos);
-    return TakeoverFigures.of(
-        wall, wall.plusNanos(resumed - nanos), PhaseLog.phasesAfter(successor, wall), lastCode);
+    return TakeoverFigures.of(cluster, successor, wall, wall.plusNanos(resumed - nanos));
   }
 
   /** Hands over by command. */
   public TakeoverFigures switchover(LabNode from, LabNode to, String reason) {
-    Instant lastCode = lastCode();
     Instant wall = Instant.now();
     long nanos = System.nanoTime();
     var _ =
@@ -70,21 +63,6 @@ public record Handovers(
       throw new LabException("The old relay still answered after the new one had begun");
     }
     return TakeoverFigures.of(
-        wall.plusNanos(stopped - nanos),
-        wall.plusNanos(resumed - nanos),
-        PhaseLog.phasesAfter(to, wall),
-        lastCode);
-  }
-
-  /** When the broker last saw a one-time code of the lab's user; the epoch when it needs none. */
-  private Instant lastCode() {
-    JsonNode report = cluster.broker().report();
-    if (report.path("codeSubmissions").asInt() == 0) {
-      return Instant.EPOCH;
-    }
-    return Streams.stream(report.path("loginList"))
-        .map(login -> Instant.parse(login.path("at").asText()))
-        .max(Comparator.naturalOrder())
-        .orElse(Instant.EPOCH);
+        cluster, to, wall.plusNanos(stopped - nanos), wall.plusNanos(resumed - nanos));
   }
 }

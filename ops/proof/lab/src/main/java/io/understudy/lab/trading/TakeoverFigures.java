@@ -1,6 +1,10 @@
 package io.understudy.lab.trading;
 
 import com.google.common.collect.ImmutableMap;
+import io.understudy.lab.cluster.BrokerJournal;
+import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
+import io.understudy.lab.cluster.PhaseLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -20,9 +24,6 @@ public record TakeoverFigures(Duration total, ImmutableMap<String, Duration> pha
   static final String LOGIN = "login";
   private static final String VERIFY = "verify";
 
-  private static final Duration STEP = Duration.ofSeconds(30);
-  private static final Duration LEFT_IN_STEP_MIN = Duration.ofSeconds(8);
-
   /** The phase of the node that ends each part of the takeover. */
   private static final ImmutableMap<String, List<String>> PARTS =
       ImmutableMap.<String, List<String>>builder()
@@ -34,20 +35,30 @@ public record TakeoverFigures(Duration total, ImmutableMap<String, Duration> pha
           .put("reconcile", List.of("SERVING"))
           .buildOrThrow();
 
+  /** Reads the phases from the new leader's log, and the wait from the broker's journal. */
+  public static TakeoverFigures of(
+      LabCluster cluster, LabNode successor, Instant start, Instant end) {
+    return of(
+        start,
+        end,
+        PhaseLog.phasesAfter(successor, start),
+        BrokerJournal.read(cluster.directory()).timeStepWait(successor.id(), start, end));
+  }
+
   /**
    * Puts the figures together.
    *
    * @param entered when the new leader entered each phase
-   * @param lastCode when a code was last submitted before; the epoch without a second factor
+   * @param timeStepWait the part of the login in which it waited for the next time step
    */
-  public static TakeoverFigures of(
-      Instant start, Instant end, Map<String, Instant> entered, Instant lastCode) {
+  static TakeoverFigures of(
+      Instant start, Instant end, Map<String, Instant> entered, Duration timeStepWait) {
     Map<String, Duration> phases = new LinkedHashMap<>();
     Instant reached = start;
     for (Map.Entry<String, List<String>> part : PARTS.entrySet()) {
       Instant next = firstOf(part.getValue(), entered, reached);
       if (part.getKey().equals(LOGIN)) {
-        Instant allowed = earliestCode(lastCode, reached);
+        Instant allowed = reached.plus(timeStepWait);
         Instant waited = allowed.isAfter(next) ? next : allowed;
         put(phases, TIME_STEP, Duration.between(reached, waited));
         reached = waited;
@@ -84,21 +95,6 @@ public record TakeoverFigures(Duration total, ImmutableMap<String, Duration> pha
       }
     }
     return otherwise;
-  }
-
-  /**
-   * From when on a code may be submitted: in a later step than the last one, with enough of it
-   * left.
-   */
-  private static Instant earliestCode(Instant lastCode, Instant now) {
-    if (lastCode.equals(Instant.EPOCH)) {
-      return now;
-    }
-    long last = lastCode.getEpochSecond() / STEP.toSeconds();
-    long current = now.getEpochSecond() / STEP.toSeconds();
-    Instant stepEnd = Instant.ofEpochSecond((current + 1) * STEP.toSeconds());
-    boolean usable = current > last && now.plus(LEFT_IN_STEP_MIN).compareTo(stepEnd) <= 0;
-    return usable ? now : Instant.ofEpochSecond((Math.max(current, last) + 1) * STEP.toSeconds());
   }
 
   private static void put(Map<String, Duration> phases, String name, Duration duration) {

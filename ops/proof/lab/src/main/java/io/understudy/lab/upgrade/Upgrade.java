@@ -45,11 +45,7 @@ public final class Upgrade implements Callable<Integer> {
   private void take(LabProcesses processes, LabDirectory directory) {
     Installation present = Installation.find();
     Installation former = new Installation(fromRoot);
-    UpgradeTable table =
-        new UpgradeTable(
-            out,
-            present.root().resolve("target/lab/upgrade.md"),
-            "From %s to this version and back:".formatted(from));
+    Path file = present.root().resolve("target/lab/upgrade.md");
     long start = System.nanoTime();
     try (LabCluster cluster =
         LabCluster.start(
@@ -61,10 +57,15 @@ public final class Upgrade implements Callable<Integer> {
       out.println(
           "Started a cluster on loopback whose nodes run %s (%s)"
               .formatted(from, Narrator.seconds(Duration.ofNanos(System.nanoTime() - start))));
+      String settings = String.join("\n", cluster.differences().lines());
+      out.println(settings);
+      UpgradeTable table =
+          new UpgradeTable(
+              out, file, "%s\n\nFrom %s to this version and back:".formatted(settings, from));
       try (UpgradeSteps steps = UpgradeSteps.in(cluster, former, present)) {
         steps.take(table);
       }
     }
-    out.println("All passed; the table is " + table.file());
+    out.println("All passed; the table is " + file);
   }
 }

@@ -25,10 +25,6 @@ final class UpgradeTable {
             .append("\n\n| step | shows | result | took | measured |\n|---|---|---|---|---|\n");
   }
 
-  Path file() {
-    return file;
-  }
-
   /**
    * Takes one step; a failure is recorded too, and ends the run.
    *

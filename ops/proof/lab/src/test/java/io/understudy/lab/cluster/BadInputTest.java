@@ -79,7 +79,7 @@ final class BadInputTest {
             .replaceFirst("session-timeout: \\d+s", "session-timeout: 6 minutes")
             .replace("driver: client-portal", "driver: client-portale")
             .replace("mode: live", "mod: live")
-            .replace("listen: \"127.0.0.1:" + endpoints.relay() + "\"", "listen: here")
+            .replace("127.0.0.1:" + endpoints.relay(), "here")
             .replace("source: json-file", "source: json");
 
     String output = refused(config, WRONG_FILE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,44 @@ final class BrokerJournalTest {
             displacedAlive(
                 LOGIN_A, "{\"event\":\"displacement\",\"from\":\"a\",\"by\":\"human:tws\"}"))
         .isZero();
+  }
+
+  @Test
+  void aLoginWaitsFromItsPasswordUntilTheStepOfItsCode() throws IOException {
+    assertThat(timeStepWait(submission("b", "00:24"), submission("b", "00:31")))
+        .isEqualTo(Duration.ofSeconds(6));
+  }
+
+  @Test
+  void aCodeInTheStepOfThePasswordHasNotWaited() throws IOException {
+    assertThat(timeStepWait(submission("b", "00:32"), submission("b", "00:35"))).isZero();
+  }
+
+  @Test
+  void otherNodesAndOtherLoginsAreNoWait() throws IOException {
+    assertThat(
+            timeStepWait(
+                submission("b", "00:05"),
+                submission("a", "00:20"),
+                submission("b", "00:32"),
+                submission("b", "00:33"),
+                submission("b", "01:05")))
+        .isZero();
+  }
+
+  private static String submission(String node, String minuteAndSecond) {
+    return "{\"event\":\"call\",\"path\":\"/sso/Authenticator\",\"source\":\"%s\",\"at\":\"%s\"}"
+        .formatted(node, at(minuteAndSecond));
+  }
+
+  private static Instant at(String minuteAndSecond) {
+    return Instant.parse("2026-01-05T10:" + minuteAndSecond + "Z");
+  }
+
+  /** For node b, in a takeover from 00:10 to 00:50. */
+  private Duration timeStepWait(String... lines) throws IOException {
+    Files.write(BrokerJournal.file(directory), List.of(lines));
+    return BrokerJournal.read(directory).timeStepWait("b", at("00:10"), at("00:50"));
   }
 
   private int displacedAlive(String... lines) throws IOException {

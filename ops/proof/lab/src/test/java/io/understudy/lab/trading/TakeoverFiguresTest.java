@@ -9,8 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class TakeoverFiguresTest {
-  /** The beginning of a time step. */
-  private static final Instant STEP = Instant.ofEpochSecond(30L * 60_000_000);
+  private static final Instant BEGIN = Instant.ofEpochSecond(1_800_000_000);
 
   @Test
   void thePhasesAddUpToTheWhole() {
@@ -25,7 +24,7 @@ final class TakeoverFiguresTest {
                 "VERIFYING", at(8_000),
                 "RECONCILING", at(8_200),
                 "SERVING", at(8_900)),
-            Instant.EPOCH);
+            Duration.ZERO);
 
     assertThat(figures.total()).isEqualTo(Duration.ofSeconds(9));
     assertThat(figures.phases())
@@ -47,7 +46,7 @@ final class TakeoverFiguresTest {
             at(0),
             at(500),
             ImmutableMap.of("LOGGING_IN", at(100), "SERVING", at(400)),
-            Instant.EPOCH);
+            Duration.ZERO);
 
     assertThat(figures.phases())
         .containsExactly(
@@ -68,26 +67,26 @@ final class TakeoverFiguresTest {
             at(6_000),
             at(31_000),
             ImmutableMap.of("LOGGING_IN", at(10_000), "SERVING", at(30_900)),
-            at(2_000));
+            Duration.ofSeconds(20));
 
     assertThat(figures.phases()).contains(phase("time_step", 20_000), phase("login", 900));
     assertThat(figures.withoutTimeStep()).isEqualTo(Duration.ofSeconds(5));
   }
 
   @Test
-  void aStepThatIsNearlyOverIsNotUsed() {
+  void theWaitIsNoLongerThanTheLogin() {
     TakeoverFigures figures =
         TakeoverFigures.of(
             at(20_000),
             at(31_000),
             ImmutableMap.of("LOGGING_IN", at(25_000), "SERVING", at(30_900)),
-            at(-5_000));
+            Duration.ofSeconds(9));
 
-    assertThat(figures.phases()).contains(phase("time_step", 5_000), phase("login", 900));
+    assertThat(figures.phases()).contains(phase("time_step", 5_900), phase("login", 0));
   }
 
   private static Instant at(long millis) {
-    return STEP.plusMillis(millis);
+    return BEGIN.plusMillis(millis);
   }
 
   private static Map.Entry<String, Duration> phase(String name, long millis) {

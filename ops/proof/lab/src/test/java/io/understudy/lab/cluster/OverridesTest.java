@@ -1,0 +1,66 @@
+package io.understudy.lab.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.lab.process.Pace;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class OverridesTest {
+  private static final String INSTALLED =
+      """
+      coordination: {session-timeout: 6s}
+      gateways:
+        live:
+          second-factor: {kind: totp, secret-file: /run/live-totp}
+          client-portal: {browser: {engine: chromium}}
+      """;
+  private static final Pace IDLE = new Pace(1);
+  private static final Duration T = Duration.ofSeconds(6);
+  private static final LabSettings DEMO = LabSettings.asInstalled(Driver.CLIENT_PORTAL);
+
+  @ParameterizedTest
+  @EnumSource
+  void theDemoChangesNothingOnAnIdleMachineWithChromium(Driver driver) {
+    assertThat(changes(new Overrides(LabSettings.asInstalled(driver), IDLE, T, true))).isEmpty();
+  }
+
+  @Test
+  void withoutChromiumTheBrowserIsNamed() {
+    assertThat(changes(new Overrides(DEMO, IDLE, T, false)))
+        .containsExactly("client-portal.browser.engine: htmlunit (installed: chromium)");
+  }
+
+  @Test
+  void aBusyMachineStretchesTheTimeLimits() {
+    assertThat(changes(new Overrides(DEMO, new Pace(2), T.multipliedBy(2), true)))
+        .containsExactlyInAnyOrder(
+            "coordination.session-timeout: 12s (installed: 6s)",
+            "timings.start-timeout: 60s (installed: the default)",
+            "timings.login-timeout: 180s (installed: the default)",
+            "timings.verify-timeout: 120s (installed: the default)",
+            "client-portal.page-timeout: 30s (installed: the default)");
+  }
+
+  @Test
+  void theShortcutsOfTheOtherLabsAreDifferences() {
+    LabSettings runbooks = LabSettings.firstLeads(LabSettings.SecondFactor.NONE);
+
+    assertThat(changes(new Overrides(runbooks, IDLE, T, true)))
+        .contains(
+            "client-portal.pre-submit-delay: 0ms (installed: the default)",
+            "second-factor.kind: none (installed: totp)",
+            "second-factor.secret-file: not set (installed: /run/live-totp)");
+  }
+
+  private static ImmutableList<String> changes(Overrides overrides) {
+    YamlTree used = YamlTree.parse(INSTALLED);
+    overrides.apply(used);
+    return Differences.ofDaemon(YamlTree.parse(INSTALLED), used).all().stream()
+        .map(Object::toString)
+        .collect(ImmutableList.toImmutableList());
+  }
+}
