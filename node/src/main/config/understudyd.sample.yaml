@@ -74,125 +74,136 @@ log:
 # One section for each IBKR username; the name is the same on every node.
 gateways:
   live:
-    driver: client-portal           # required; client-portal, ib-gateway or web-api
-    mode: live                      # required; live or paper
+    # The keys of this gateway are generated.
+
+    # How the nodes log in: with one of IBKR's programs, or with keys for its Web API. Values:
+    # client-portal, ib-gateway, web-api.
+    driver: client-portal  # required
+
+    # Whether the user name trades live or on paper. Values: live, paper.
+    mode: live  # required
+
+    # The IBKR user name.
     username-file: /etc/understudy/secrets/live-username  # required
+
+    # Its password. Only with driver client-portal or ib-gateway.
     password-file: /etc/understudy/secrets/live-password  # required
 
+    # The second factor of a login. Only with driver client-portal or ib-gateway. A single word here
+    # is its kind.
     second-factor:
-      kind: totp                    # required; totp, push, operator or none
-      secret-file: /etc/understudy/secrets/live-totp  # required with totp, and only there
-      push-timeout: 2m              # with push: how long a notification may wait for a tap
-      code-timeout: 2m              # with operator: how long a login waits for the code
+      # A computed code, a tap on the phone, a code that an operator types, or none. Values: totp,
+      # push, operator, none.
+      kind: totp  # required
+      # The shared secret of the codes. Only with kind totp.
+      secret-file: /etc/understudy/secrets/live-totp  # required
+      # How long a login of kind push waits for the tap. Values: 100ms to 10m.
+      push-timeout: 2m
+      # How long a login of kind operator waits for the code. Values: 100ms to 10m.
+      code-timeout: 2m
 
-    competing-session: retake       # retake (once) or yield, when another session logs in
+    # When somebody else logs in with the user name, take the session back once, or yield. Values:
+    # retake, yield.
+    competing-session: retake
 
-    warm-standby: true              # the program runs, logged out, while this node is standby
+    # Whether the gateway program runs, logged out, on a standby.
+    warm-standby: true
 
-    relay:
-      listen: 10.77.0.1:4001        # required; trading clients connect here
-      connections-max: 64
-
-    timings:
-      start-timeout: 30s            # until the gateway program answers on its port
-      login-timeout: 90s            # with push or operator: their timeout and 60s
-      verify-timeout: 60s           # until the gateway says that the session is established
-      logout-timeout: 5s            # of a planned hand-over, until the port is closed
-      fence-timeout: 1400ms         # to end the gateway by local means, at most (and by default)
-                                    # lease.self-fence-lead less 100ms to shut the relay
-      kill-grace: 500ms             # SIGTERM to SIGKILL; default a third of the lead, at most 2.5s
-      probe-interval: 1s
-
-    login-budget:                   # for the whole cluster
-      failures-max: 3               # failed submissions in a row, then: understudy unlock
-      backoff: 30s                  # after the first failure; doubles
-      clock-skew-max: 10s           # against IBKR's clock
-
-    hold-down:
-      cedes-max-per-hour: 3
-
-    # When IBKR works on its Web API: the last login of the budget is kept for the end, and the
-    # alerts keep quiet. The regions follow what IBKR says of the Web API; add windows of your own
-    # below.
-    #   north-america  00:55-01:10 New York, each night
-    #   europe         00:55-01:10 Zurich, each night
-    #   asia-pacific   00:55-01:10 Hong Kong, each night
-    #   all three      Sat 18:00-24:00 New York
-    maintenance-region: none
-    maintenance: []
-    # maintenance:
-    #   - days: [Sun, Mon, Tue, Wed, Thu, Fri]
-    #     from: "00:15"
-    #     to: "01:45"
-    #     zone: America/New_York
-
-    # Practised failovers: understudy drill.
-    drill:
-      rto: 2m                       # within which orders must pass again, or the drill has failed
-      timeout: 15m                  # a drill that is not over by then has failed; 2m to 2h
-      market-hours: []              # no drill begins then, or may last into it
-      # market-hours:
-      #   - days: [Mon, Tue, Wed, Thu, Fri]
-      #     from: "09:30"
-      #     to: "16:00"
-      #     zone: America/New_York
-
+    # IBKR's Client Portal Gateway. Only with driver client-portal.
     client-portal:
-      program: /opt/clientportal.gw # required; the directory of IBKR's program
-      java: /usr/bin/java           # default: the java that runs the daemon
+      # The directory into which you unpacked IBKR's program.
+      program: /opt/clientportal.gw  # required
+      # The Java that runs the program. Default: the daemon's.
+      java: /usr/bin/java
+      # Options for that Java. In a cluster, a larger -Xmx also raises the node's memory limit.
       java-options: [-Xmx128m]
+      # The port on this machine to which the relay leads. Values: 1 to 65535.
       listen-port: 5000
-      # What the program shows to trading programs, in PEM form; also valid for localhost and 127.0.0.1. Without both keys the node makes a
-      # certificate that nobody else can verify.
+      # The certificate that trading programs are shown. It must also be valid for localhost and
+      # 127.0.0.1. Default: one that nobody else can verify.
       # certificate: /etc/understudy/tls/relay.crt
+      # The key of that certificate.
       # key: /etc/understudy/tls/relay.key
+      # The address of IBKR, or of a simulated broker.
       upstream: https://api.ibkr.com
+      # The browser that fills in the login page. A single word here is its engine.
       browser:
-        engine: htmlunit            # IBKR's real page needs chromium
+        # Chromium's program.
         binary: /usr/bin/chromium
+        # The program through which the daemon controls Chromium.
         driver: /usr/bin/chromedriver
-        keep-ready: auto            # a standby's chromium waits on the login page: auto (where memory allows), always or never
-      auth-delay: 3s                # IBKR's program waits so long after a login before it opens the brokerage session; 3s is its own default
-      pre-submit-delay: 5s          # IBKR's page refuses a right password when asked too early; longer after each refusal, by 10s at most
+        # HtmlUnit needs no package, but cannot use IBKR's real page. Values: chromium, htmlunit.
+        # Default: chromium if binary and driver are installed, otherwise htmlunit.
+        engine: chromium
+        # Whether a standby's Chromium waits on the login page. With auto it does where memory
+        # allows. Values: auto, always, never.
+        keep-ready: auto
+      # How long the program waits after a login before it opens the brokerage session. Values:
+      # 100ms to 30s.
+      auth-delay: 3s
+      # The pause before the login is submitted. IBKR refuses a correct password that comes too
+      # early. Refusals lengthen it by up to 10s. Values: 0s to 30s.
+      pre-submit-delay: 5s
+      # The time for the login page to show its form. Values: 100ms to 10m.
       page-timeout: 15s
-      call-timeout: 5s              # what the gateway answers by itself
-      upstream-timeout: 10s         # what it passes to IBKR
-      orders-pause: 5s              # an empty list of open orders counts after six of these: IBKR loads it at first
-      # Orders are read once a minute, for metrics. IBKR allows that once in 5 s to all programs together, and shuts the address out for
-      # ten minutes otherwise. auto: as long as no trading program is connected; true: also then, where none of them reads that list; false.
+      # The time for a call that the program answers by itself. Values: 100ms to 10m.
+      call-timeout: 5s
+      # The time for a call to IBKR. Values: 100ms to 10m.
+      upstream-timeout: 10s
+      # An empty list of open orders counts only after six such pauses, because IBKR may still be
+      # loading it. Values: 0s to 10s.
+      orders-pause: 5s
+      # Whether orders are read for metrics; with auto, only while no trading program is connected.
+      # Use true only if no trading program reads that list. Values: auto, true, false.
       count-orders: auto
-      # Where things are on the login page: CSS, tried in this order, visible elements only.
+      # Where things are on the login page. The CSS selectors are tried in order, and only visible
+      # elements count.
       selectors:
+        # The field for the user name.
         username: ["#xyz-field-username", "input[name='username']", "input[name='user_name']"]
+        # The field for the password.
         password: ["#xyz-field-password", "input[name='password']"]
+        # The button of the first page, where user name and password are on two pages.
         username-submit: [".xyzblock-username-submit button"]
+        # The button that submits the login.
         submit:
           - "form.xyzform-username button[type='submit']"
           - "form.xyzform-submit button"
           - ".btn.btn-lg.xyz-button-login"
           - ".xyz-button-login"
+        # The text of a refusal.
         error:
           - "div.xyzblock-error .xyz-errormessage"
           - ".xyz-errormessage"
           - "[role='alert']"
           - ".is-invalid ~ .invalid-feedback"
           - ".alert.alert-danger.margin-top-10"
+        # IBKR's announcements, such as planned maintenance; never an error.
         notice: ["div.gstat *"]
+        # The text that says that the login succeeded.
         success: [pre, body]
+        # What is clicked to change between live and paper.
         paper-label: ["label[for='toggle1']", ".toggle-wrapper.xyz-paperswitch .toggle-label"]
+        # The hidden box that says whether paper is chosen.
         paper-checkbox: ["#toggle1", "input[name='paperSwitch']"]
+        # The field for a code from the Mobile Authenticator App or an SMS, and for no other code.
         code:
           - "#xyz-field-silver-response"
           - "input[name='silver-response']"
           - "input[placeholder='Mobile Authenticator App Code']"
+        # The button that submits the code.
         code-submit:
           - "form.xyzform-silver button[type='submit']"
           - "div.xyzblock-silver button[type='submit']"
+        # The list of second factors.
         device-chooser:
           - "div.xyzblock-multiplesf select.xyz-multipleselect"
           - "select.xyz-multipleselect"
+        # The button that confirms the second factor, where choosing it is not enough.
         device-submit: ["div.xyzblock-multiplesf button"]
+        # The block that waits for a tap on the phone.
         notification: ["div.xyzblock-notification", ".login-step-notification"]
+        # The blocks of second factors that cannot be automated.
         unsupported-factor:
           - "div.xyzblock-bronze"
           - "div.xyzblock-gold"
@@ -200,56 +211,176 @@ gateways:
           - "div.xyzblock-fido"
           - "div.xyzblock-qrcode"
           - "div.xyzblock-otpselector"
+        # The link that skips an advertisement.
         promotion-skip: [".ibkey-promo-skip"]
+        # The button that closes the question about cookies.
         cookie-refuse:
           - "#gdpr-reject-all-banner"
           - "#gdpr-reject-all"
           - "#btn_accept_cookies-banner"
           - "#btn_accept_cookies"
 
-    # With driver ib-gateway, in place of client-portal. start-timeout is 90s and logout-timeout 10s by default.
+    # IBKR's desktop program IB Gateway. Only with driver ib-gateway.
     # ib-gateway:
-    #   program: /opt/ibgateway       # required; where IBKR's offline installer has put it
-    #   java: /usr/lib/jvm/java-17-openjdk-amd64/bin/java  # default: the one that was installed with it; 8 or later
+    #   # The directory in which you installed IB Gateway, or the one above its only version.
+    #   # Required.
+    #   program: /opt/ibgateway
+    #   # The Java that runs the program, version 8 to 25. Default: the one installed with it.
+    #   java: /usr/lib/jvm/java-17-openjdk-amd64/bin/java
+    #   # Options for that Java. In a cluster, a larger -Xmx also raises the node's memory limit.
     #   java-options: [-Xmx768m]
-    #   listen-port: 4001             # default: 4001 with mode live, 4002 with paper
-    #   account: U1234567             # must be among those of the login; default: any of the right mode
-    #   device: Mobile Authenticator app  # which second factor to choose where the program offers several
-    #   read-only: false              # whether the program's API refuses orders
-    #   restart-time: "23:45"         # of the daily restart, in the node's time zone
+    #   # The port on this machine to which the relay leads. Values: 1 to 65535. Default: 4001 with
+    #   # mode live, 4002 with paper.
+    #   listen-port: 4001
+    #   # Whether the program's API refuses orders.
+    #   read-only: false
+    #   # When the program restarts each day, in the node's time zone.
+    #   restart-time: "23:45"
+    #   # An account that must belong to the login. Default: any of the right mode.
+    #   account: U1234567
+    #   # The second factor to choose where the program offers several. Default: IB Key with push,
+    #   # otherwise Mobile Authenticator.
+    #   device: Mobile Authenticator app
+    #   # The X server for the program's windows.
     #   display: /usr/bin/Xvfb
-    #   node-addresses: {a: 198.51.100.1, b: 198.51.100.2}  # from where IBKR sees the nodes, to tell them from strangers
-    #   clock: https://api.ibkr.com   # whose time a login with totp needs; asked once before each
+    #   # The address or host name from which IBKR sees each node, to tell the nodes from strangers.
+    #   node-addresses: {a: 198.51.100.1, b: 198.51.100.2}
+    #   # The web server that is asked for the time before a login with totp.
+    #   clock: https://api.ibkr.com
 
-    # With driver web-api, in place of client-portal; without password-file and second-factor.
+    # IBKR's Web API, which needs no gateway program. Only with driver web-api.
     # web-api:
-    #   keys: /etc/understudy/secrets/live-keys  # required; a directory: understudy webapi keys DIR
+    #   # The directory of understudy webapi keys, or the file of understudy webapi pack. Required.
+    #   keys: /etc/understudy/secrets/live-keys
+    #   # The port on this machine to which the relay leads. Values: 1 to 65535.
     #   listen-port: 5000
+    #   # The address of IBKR, or of a simulated broker.
     #   upstream: https://api.ibkr.com
-    #   certificate: /etc/understudy/tls/relay.crt  # what trading programs are shown; default: the node's
+    #   # Whether a signature covers the query of an address, as RFC 5849 says. Try false if IBKR
+    #   # refuses calls for positions with 401.
+    #   sign-query: true
+    #   # The certificate that trading programs are shown. It must also be valid for localhost and
+    #   # 127.0.0.1. Default: the node's.
+    #   certificate: /etc/understudy/tls/relay.crt
+    #   # The key of that certificate.
     #   key: /etc/understudy/tls/relay.key
-    #   client-token-file: /etc/understudy/secrets/live-client-token  # that trading programs must show
-    #   sign-query: true              # as RFC 5849 says; false if IBKR refuses addresses with a query
-    #   public-address: 198.51.100.1  # from which IBKR sees this machine; required with OAuth 2.0, and only there
-    #   local-address: 198.51.100.1   # from which IBKR is called; default: the usual one
+    #   # A token that trading programs must show.
+    #   client-token-file: /etc/understudy/secrets/live-client-token
+    #   # The address from which IBKR sees the node. Only OAuth 2.0 needs it. Default: in a cluster,
+    #   # the IP address of the host's endpoint.
+    #   public-address: 198.51.100.1
+    #   # The node's own address from which it calls IBKR. Default: chosen by the system.
+    #   local-address: 198.51.100.1
+    #   # The time for a call to IBKR. Values: 100ms to 10m.
     #   upstream-timeout: 10s
+    #   # An empty list of open orders counts only after six such pauses, because IBKR may still be
+    #   # loading it. Values: 0s to 10s.
     #   orders-pause: 5s
+    #   # Whether orders are read for metrics; with auto, only while no trading program is
+    #   # connected. With false, a takeover does not read them either. Values: auto, true, false.
     #   count-orders: auto
 
-    # What the trading engine expects to hold, compared after every login.
-    # Check a file with: understudyd positions verify FILE
+    # Where trading programs connect.
+    relay:
+      # The address for trading programs.
+      listen: 10.77.0.1:4001  # required
+      # How many connections a relay accepts at a time. Values: 1 to 1000.
+      connections-max: 64
+
+    # How long each step may take.
+    timings:
+      # The time for the gateway program to start and answer. Values: 100ms to 10m. Default: 30s,
+      # with ib-gateway 90s.
+      start-timeout: 30s
+      # The time for a whole login, with its second factor. Values: 100ms to 10m. Default: 90s, or
+      # 60s more than the wait for a tap or a typed code.
+      login-timeout: 90s
+      # The time after a login for the gateway to confirm its session. Values: 100ms to 10m.
+      verify-timeout: 60s
+      # The time for a planned logout, until the program's port is closed. Values: 100ms to 10m.
+      # Default: 5s, with ib-gateway 10s.
+      logout-timeout: 5s
+      # The time to end the gateway by local means. It cannot be longer than its default. Values:
+      # 50ms to 30s. Default: the self-fence lead (a quarter of the session timeout) less 100ms.
+      fence-timeout: 1400ms
+      # The time from SIGTERM to SIGKILL. At most half of fence-timeout and of logout-timeout.
+      # Values: 50ms to 30s. Default: a third of the self-fence lead, at most 2500ms.
+      kill-grace: 500ms
+      # How often the daemon checks the gateway. Values: 100ms to 1m.
+      probe-interval: 1s
+
+    # How often the whole cluster may try to log in.
+    login-budget:
+      # After this many failed logins in a row, the cluster waits for understudy unlock. Values: 1
+      # to 5.
+      failures-max: 3
+      # The pause after the first failed login. It doubles with each further one. Values: 1s to 1h.
+      backoff: 30s
+      # A node submits no one-time code while its clock differs more from IBKR's. Values: 1s to 25s.
+      clock-skew-max: 10s
+
+    # Limits changes of the leader.
+    hold-down:
+      # How often a leader that cannot log in may hand over to a ready standby. Values: 0 to 60.
+      cedes-max-per-hour: 3
+
+    # Selects the times at which IBKR maintains its Web API. Alerts then keep quiet, and the
+    # budget's last login is kept for the end. Values: none, north-america, europe, asia-pacific.
+    maintenance-region: none
+
+    # Maintenance windows in addition to those of the region.
+    maintenance: []
+    # maintenance:
+    #   - days: [Sun, Mon]
+    #     from: "00:15"
+    #     to: "01:45"
+    #     zone: America/New_York
+
+    # Failover drills, see understudy drill.
+    drill:
+      # Orders must pass again within this time, or the drill fails. Values: 1s to 2h.
+      rto: 2m
+      # A drill that is not over by then fails. Values: 2m to 2h.
+      timeout: 15m
+      # No drill begins in these windows, or if it could last into one.
+      market-hours: []
+      # market-hours:
+      #   - days: [Mon, Tue, Wed, Thu, Fri]
+      #     from: "09:30"
+      #     to: "16:00"
+      #     zone: America/New_York
+
+    # What the trading engine expects to hold. It is compared after every login.
     positions:
-      source: none                  # none, json-file, csv-file or postgresql
-      # path: positions.json        # required with json-file and csv-file
-      # url: jdbc:postgresql://10.77.0.1:5432/trading  # required with postgresql
-      # user-file: /etc/understudy/secrets/positions-user          # required with postgresql
-      # password-file: /etc/understudy/secrets/positions-password  # required with postgresql
+      # Where the expected positions come from. Values: none, json-file, csv-file, postgresql.
+      source: none
+      # The file on the nodes. Check it with understudyd positions verify. Only with source
+      # json-file or csv-file. Required.
+      # path: /var/lib/understudy/positions/live.json
+      # The database as jdbc:postgresql://HOST:PORT/DATABASE, without credentials. Only with source
+      # postgresql. Required.
+      # url: jdbc:postgresql://10.77.0.20:5432/trading
+      # The database user. Only with source postgresql. Required.
+      # user-file: /etc/understudy/secrets/positions-user
+      # Its password. Only with source postgresql. Required.
+      # password-file: /etc/understudy/secrets/positions-password
+      # The query that selects the four columns. Only with source postgresql. Required.
       # query: select account, instrument, instrument_class, quantity from positions
-      # columns:                    # with csv-file and postgresql
+      # Which column holds what. Only with source csv-file or postgresql.
+      # columns:
+      #   # The column with the account.
       #   account: account
-      #   instrument: instrument    # IBKR's conid
+      #   # The column with IBKR's conid.
+      #   instrument: instrument
+      #   # The column with STK, OPT and so on.
       #   instrument-class: instrument_class
+      #   # The column with the signed quantity.
       #   quantity: quantity
+      # The time for the source to answer. Values: 100ms to 1m.
       timeout: 5s
-      tolerance:                    # by instrument class, e.g. CASH: 0.01
+      # How far a holding may differ, by instrument class, such as {CASH: 0.01}. The name default
+      # stands for all other classes.
+      tolerance:
         default: 0
+
+    # End of the generated keys.

@@ -26,7 +26,7 @@ final class PictureCommand implements Callable<Integer> {
   @Option(
       names = "--state",
       paramLabel = "DIRECTORY",
-      description = "The daemon's state-directory, default ${DEFAULT-VALUE}.")
+      description = "The daemon's state directory, default ${DEFAULT-VALUE}.")
   private Path state = Path.of("/var/lib/understudy");
 
   @Parameters(index = "0", paramLabel = "GATEWAY")

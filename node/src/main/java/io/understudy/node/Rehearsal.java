@@ -1,6 +1,6 @@
 package io.understudy.node;
 
-import io.understudy.node.config.ClientPortalConfig;
+import io.understudy.node.config.GatewayPrograms;
 import io.understudy.node.config.TlsFiles;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.BrowserRehearsal;
@@ -120,7 +120,7 @@ final class Rehearsal {
   private String config(TlsFiles tls, String servers) throws IOException {
     Path program = folder.resolve("program");
     Files.createDirectories(program.resolve("dist"));
-    Files.createFile(program.resolve(ClientPortalConfig.PROGRAM_JAR));
+    Files.createFile(program.resolve(GatewayPrograms.PORTAL_JAR));
     return """
     cluster: rehearsal
     node: rehearsal

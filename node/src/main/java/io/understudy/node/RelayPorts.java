@@ -6,6 +6,7 @@ import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.NodeConfig;
 import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -23,7 +24,8 @@ final class RelayPorts {
    */
   static ImmutableList<UnusableInput> taken(NodeConfig config, Predicate<GatewayId> own) {
     return config.gateways().values().stream()
-        .filter(gateway -> !own.test(gateway.id()) && isTaken(gateway.relay().listen()))
+        .filter(
+            gateway -> !own.test(gateway.id()) && isTaken(gateway.get(GatewayKeys.RELAY_LISTEN)))
         // It may have opened since.
         .filter(gateway -> !own.test(gateway.id()))
         .map(RelayPorts::problem)
@@ -33,8 +35,11 @@ final class RelayPorts {
   private static UnusableInput problem(GatewayConfig gateway) {
     return new UnusableInput(
         gateway.id(),
-        "the relay's port %s is in use by another program: end that program or choose another gateways.%s.relay.listen"
-            .formatted(gateway.relay().listen(), gateway.id()));
+        "the relay's port %s is in use by another program: end that program or choose another gateways.%s.%s"
+            .formatted(
+                gateway.get(GatewayKeys.RELAY_LISTEN),
+                gateway.id(),
+                gateway.dialect().name(GatewayKeys.RELAY_LISTEN)));
   }
 
   /** An address that this host does not have yet, because its tunnel is down, is not taken. */

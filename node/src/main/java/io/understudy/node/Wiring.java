@@ -15,7 +15,6 @@ import io.understudy.node.config.PrivateDirectory;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.config.SecretFile;
 import io.understudy.node.config.TlsFiles;
-import io.understudy.node.config.WebApiConfig;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.model.GatewayId;
@@ -56,6 +55,8 @@ import io.understudy.node.tls.FileWatch;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
 import io.understudy.node.tls.Watched;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -140,8 +141,10 @@ final class Wiring {
       NodeConfig config, InstantSource clock) throws DriverException {
     ImmutableMap.Builder<GatewayId, Reloaded<TlsMaterial>> byGateway = ImmutableMap.builder();
     for (GatewayConfig gateway : config.gateways().values()) {
-      if (gateway.program() instanceof WebApiConfig webApi && webApi.certificate().isPresent()) {
-        ProgramCertificate own = webApi.certificate().get();
+      Optional<ProgramCertificate> certificate =
+          gateway.certificate(GatewayKeys.WEB_CERTIFICATE, GatewayKeys.WEB_KEY);
+      if (certificate.isPresent()) {
+        ProgramCertificate own = certificate.get();
         TlsFiles files = new TlsFiles(own.certificate(), own.key(), config.api().tls().authority());
         byGateway.put(gateway.id(), files.reloaded("relay-" + gateway.id(), clock));
       }
@@ -180,7 +183,7 @@ final class Wiring {
 
   /** Where trading clients reach this node: at its own address where a relay listens at all. */
   private static HostAndPort relayAddress(GatewayConfig gateway, NodeConfig config) {
-    HostAndPort listen = gateway.relay().listen();
+    HostAndPort listen = gateway.get(GatewayKeys.RELAY_LISTEN);
     boolean everywhere =
         InetAddresses.isInetAddress(listen.getHost())
             && InetAddresses.forString(listen.getHost()).isAnyLocalAddress();
@@ -227,7 +230,8 @@ final class Wiring {
   /** How long a clean stop may take: the slowest gateway's logout, then its fence. */
   Duration stopTimeout() {
     return config.gateways().values().stream()
-        .map(gateway -> gateway.timings().logout().plus(gateway.timings().fence()))
+        .map(gateway ->
+            gateway.get(GatewayKeys.LOGOUT_TIMEOUT).plus(gateway.get(GatewayKeys.FENCE_TIMEOUT)))
         .max(Duration::compareTo)
         .orElse(Duration.ZERO)
         .plus(STOP_SLACK);
@@ -255,7 +259,7 @@ final class Wiring {
    */
   private ImmutableMap<GatewayId, HostAndPort> relayAddresses() {
     return config.gateways().values().stream()
-        .filter(gateway -> gateway.driver() != GatewayConfig.Driver.IB_GATEWAY)
+        .filter(gateway -> gateway.driver() != Driver.IB_GATEWAY)
         .collect(
             ImmutableMap.toImmutableMap(
                 GatewayConfig::id, gateway -> relayAddress(gateway, config)));
@@ -379,12 +383,13 @@ final class Wiring {
       TradingRelay relay =
           made.relay(
               gateway.id(),
-              gateway.relay().listen(),
-              HostAndPort.fromParts("127.0.0.1", gateway.program().listenPort()),
-              gateway.relay().connectionsMax(),
+              gateway.get(GatewayKeys.RELAY_LISTEN),
+              HostAndPort.fromParts("127.0.0.1", gateway.programPort()),
+              gateway.get(GatewayKeys.RELAY_CONNECTIONS_MAX),
               () -> gatewayDrivers.heldBack(gateway),
               gatewayDrivers.tap(gateway),
-              gateway.driver() == GatewayConfig.Driver.WEB_API);
+              gateway.driver() == Driver.WEB_API,
+              gateway.dialect());
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }
@@ -395,19 +400,18 @@ final class Wiring {
   private CellDrivers cell(GatewayConfig gateway, TradingRelay relay, LeaseGuard guard) {
     Optional<CodeSource> codes =
         gateway
-            .secondFactor()
-            .secretFile()
+            .findPath(GatewayKeys.TOTP_SECRET_FILE)
             .map(file -> new TotpCodeSource(() -> SecretFile.readText(file)));
     return new CellDrivers(
         gateway.id(),
         gatewayDrivers.driver(gateway, relay, guard, relayTls.getOrDefault(gateway.id(), apiTls)),
-        gateway.secondFactor().kind(),
+        gateway.secondFactor(),
         codes,
         positions(gateway.positions()),
         gateway.positions().tolerances(),
         relay,
-        gateway.timings().logout(),
-        gateway.timings().fence(),
+        gateway.get(GatewayKeys.LOGOUT_TIMEOUT),
+        gateway.get(GatewayKeys.FENCE_TIMEOUT),
         faults(config),
         new ConfiguredSecrets(gateway, TotpVerify::remark));
   }

@@ -17,7 +17,7 @@ public record LocalNode(Optional<String> address) {
   public Answer<String> get(String path) {
     if (address.isEmpty()) {
       return Answer.unknown(
-          Answer.Cause.ABSENT, "no node with http.listen is configured on this host");
+          Answer.Cause.ABSENT, "no node on this host is configured to serve HTTP");
     }
     String url = "http://" + address.orElseThrow() + path;
     try {

@@ -81,7 +81,7 @@ final class ClusterCheckVerb implements Callable<Integer> {
                 gateway.relayPort(),
                 gateway.programPort(),
                 Format.printConstant(gateway.secondFactor()),
-                gateway.positions().source()));
+                Format.printConstant(gateway.positionsSource())));
     tables.print();
   }
 
@@ -125,7 +125,7 @@ final class ClusterCheckVerb implements Callable<Integer> {
                   .putFields("relay-port", number(gateway.relayPort()))
                   .putFields("program-port", number(gateway.programPort()))
                   .putFields("second-factor", text(Format.printConstant(gateway.secondFactor())))
-                  .putFields("positions", text(gateway.positions().source()))));
+                  .putFields("positions", text(Format.printConstant(gateway.positionsSource())))));
     }
     Struct.Builder operators = Struct.newBuilder();
     for (Operator operator : cluster.operators().values()) {

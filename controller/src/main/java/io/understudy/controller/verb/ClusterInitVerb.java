@@ -5,13 +5,15 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
-import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.bundle.cluster.Subnet;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -207,8 +209,8 @@ final class ClusterInitVerb implements Callable<Integer> {
   }
 
   private GatewayDraft gateway(boolean ask) {
-    Gateway.Driver logsIn = parsed("--driver", driver, Format.oneOf(Gateway.Driver.class));
-    if (logsIn == Gateway.Driver.WEB_API && secondFactor != null) {
+    Driver logsIn = parsed("--driver", driver, Format.oneOf(Driver.class));
+    if (logsIn == Driver.WEB_API && secondFactor != null) {
       throw Failure.usage("--second-factor: the driver web-api has none; leave it out.");
     }
     return GatewayDraft.of(
@@ -220,16 +222,16 @@ final class ClusterInitVerb implements Callable<Integer> {
             GATEWAY_DEFAULT,
             ClusterDraft.GATEWAY_NAME),
         logsIn,
-        value("--mode", mode, ask, "live or paper", "live", Format.oneOf(Gateway.Mode.class)),
-        logsIn == Gateway.Driver.WEB_API
-            ? Gateway.SecondFactor.NONE
+        value("--mode", mode, ask, "live or paper", "live", Format.oneOf(Mode.class)),
+        logsIn == Driver.WEB_API
+            ? SecondFactor.NONE
             : value(
                 "--second-factor",
                 secondFactor,
                 ask,
                 "Second factor: totp, push, operator or none",
                 "totp",
-                Format.oneOf(Gateway.SecondFactor.class)));
+                Format.oneOf(SecondFactor.class)));
   }
 
   private ImmutableList<PublicHost> witnesses(ImmutableList<PublicHost> others, boolean ask) {

@@ -9,6 +9,8 @@ import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.controller.Golden;
 import io.understudy.controller.Harness;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.Mode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -195,7 +197,7 @@ final class ClusterVerbTest {
         .containsExactly(tuple("engine", "10.77.0.20"), tuple("backup", "10.77.0.21"));
     assertThat(cluster.gateways().values())
         .extracting(Gateway::driver)
-        .containsExactly(Gateway.Driver.IB_GATEWAY);
+        .containsExactly(Driver.IB_GATEWAY);
   }
 
   @Test
@@ -227,7 +229,7 @@ final class ClusterVerbTest {
     assertThat(cluster.gateways()).containsOnlyKeys("paper");
     assertThat(cluster.gateways().values())
         .extracting(Gateway::mode, Gateway::relayPort)
-        .containsExactly(tuple(Gateway.Mode.PAPER, 4002));
+        .containsExactly(tuple(Mode.PAPER, 4002));
     assertThat(cluster.tunnel().subnet()).hasToString("10.99.0.0/24");
   }
 

@@ -3,6 +3,9 @@ package io.understudy.node.config;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginSecrets;
 import io.understudy.settings.Format;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Key;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -15,23 +18,21 @@ public record ConfiguredSecrets(GatewayConfig gateway, TotpCheck totp) implement
   @Override
   public void check() throws DriverException {
     try {
-      check(gateway.usernameFile(), SecretKind.USERNAME);
-      if (gateway.passwordFile().isPresent()) {
-        check(gateway.passwordFile().get(), SecretKind.PASSWORD);
+      check(GatewayKeys.USERNAME_FILE, SecretKind.USERNAME);
+      check(GatewayKeys.PASSWORD_FILE, SecretKind.PASSWORD);
+      if (gateway.driver() == Driver.WEB_API) {
+        ConsumerKeyFiles.checked(gateway.path(GatewayKeys.WEB_KEYS));
       }
-      if (gateway.program() instanceof WebApiConfig webApi) {
-        ConsumerKeyFiles.checked(webApi.keys());
-      }
-      Optional<Path> secret = gateway.secondFactor().secretFile();
-      if (secret.isPresent()) {
-        check(secret.get(), SecretKind.TOTP);
-      }
+      check(GatewayKeys.TOTP_SECRET_FILE, SecretKind.TOTP);
     } catch (Format.Rejected e) {
       throw DriverException.permanentError(e.sentence());
     }
   }
 
-  private void check(Path file, SecretKind kind) throws Format.Rejected {
-    var _ = SecretFile.checked(file, text -> kind.remark(text, totp));
+  private void check(Key<String> key, SecretKind kind) throws Format.Rejected {
+    Optional<Path> file = gateway.findPath(key);
+    if (file.isPresent()) {
+      var _ = SecretFile.checked(file.get(), text -> kind.remark(text, totp));
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.understudy.node.config;
 
 import io.understudy.settings.Format;
+import io.understudy.settings.gateway.FileKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -22,7 +23,29 @@ record FileFormats(Path base, Instant now, TotpCheck totp, List<String> remarks)
     void run(Path file) throws Format.Rejected;
   }
 
-  Format<Path> secret(SecretKind kind) {
+  /** For the keys of a gateway; the text is the absolute path. */
+  Format<String> of(FileKind kind) {
+    Format<Path> path =
+        switch (kind) {
+          case DIRECTORY -> directory();
+          case PROGRAM -> executable();
+          case FILE -> file();
+          case USERNAME -> secret(SecretKind.USERNAME);
+          case PASSWORD -> secret(SecretKind.PASSWORD);
+          case TOTP_SECRET -> secret(SecretKind.TOTP);
+          case SECRET_LINE -> secret(SecretKind.LINE);
+          case WEB_API_KEYS -> consumerKeys();
+          case CERTIFICATE -> certificate();
+          case PRIVATE_KEY -> privateKey();
+        };
+    return new Format<>(
+        path.expected(),
+        NOWHERE.toString(),
+        text -> path.parser().parse(text).toString(),
+        text -> text);
+  }
+
+  private Format<Path> secret(SecretKind kind) {
     return checked(
         "a secret file",
         file ->
@@ -47,7 +70,7 @@ record FileFormats(Path base, Instant now, TotpCheck totp, List<String> remarks)
     return checked("a file with revoked serial numbers", RevokedFile::read);
   }
 
-  Format<Path> consumerKeys() {
+  private Format<Path> consumerKeys() {
     return checked("a directory or file with the keys of the Web API", ConsumerKeyFiles::checked);
   }
 
@@ -55,12 +78,12 @@ record FileFormats(Path base, Instant now, TotpCheck totp, List<String> remarks)
     return described("a directory", PrivateDirectory::problem);
   }
 
-  Format<Path> directory() {
+  private Format<Path> directory() {
     return described(
         "a directory", path -> unless(Files.isDirectory(path), path + ": no such directory"));
   }
 
-  Format<Path> executable() {
+  private Format<Path> executable() {
     return described(
         "a program", path -> unless(Files.isExecutable(path), path + ": no such program"));
   }

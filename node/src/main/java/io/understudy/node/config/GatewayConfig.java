@@ -1,160 +1,115 @@
 package io.understudy.node.config;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.net.HostAndPort;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.CellSettings.CompetingPolicy;
 import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.MaintenanceWindow;
+import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.GatewayValues;
+import io.understudy.settings.gateway.Key;
+import io.understudy.settings.gateway.SecondFactor;
+import io.understudy.settings.gateway.Window;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * One gateway: a username, how it logs in, and who may trade through it.
+ * One gateway: the values of its {@link GatewayKeys}, and their form for the core.
  *
- * @param passwordFile empty where keys take its place
- * @param competingSession what to do when another session logs in with the same username
- * @param warmStandby whether the gateway program runs, logged out, on a standby
- * @param maintenance IBKR's windows and the operator's own
- * @param drill how drills are run; whether this node has the means for each is not said here
+ * @param dialect the file that the operator edits, whose spelling messages use
  */
 @Immutable
-@SuppressWarnings("Immutable") // Path is immutable in the JDK's default file system.
-public record GatewayConfig(
-    GatewayId id,
-    Driver driver,
-    Mode mode,
-    Path usernameFile,
-    Optional<Path> passwordFile,
-    SecondFactorConfig secondFactor,
-    CompetingPolicy competingSession,
-    boolean warmStandby,
-    Relay relay,
-    Timings timings,
-    LoginBudget loginBudget,
-    HoldDown holdDown,
-    ImmutableList<MaintenanceWindow> maintenance,
-    DrillSettings drill,
-    ProgramConfig program,
-    PositionsConfig positions) {
+public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect) {
+  /** The value of a key that this gateway uses, and that is required or has a default. */
+  public <T> T get(Key<T> key) {
+    return values.get(key);
+  }
+
+  public <T> Optional<T> find(Key<T> key) {
+    return values.find(key);
+  }
+
+  public Path path(Key<String> key) {
+    return Path.of(get(key));
+  }
+
+  public Optional<Path> findPath(Key<String> key) {
+    return find(key).map(Path::of);
+  }
+
+  public Driver driver() {
+    return get(GatewayKeys.DRIVER);
+  }
+
+  /** The port of the program's API on this machine, to which the relay leads. */
+  public int programPort() {
+    return get(GatewayKeys.listenPort(driver()));
+  }
+
+  /** The pair of files that these keys name, if they are set. */
+  public Optional<ProgramCertificate> certificate(Key<String> certificate, Key<String> key) {
+    return findPath(certificate).map(file -> new ProgramCertificate(file, path(key)));
+  }
+
+  public SecondFactorKind secondFactor() {
+    return switch (find(GatewayKeys.SECOND_FACTOR).orElse(SecondFactor.NONE)) {
+      case TOTP -> SecondFactorKind.TOTP;
+      case PUSH -> SecondFactorKind.PUSH;
+      case OPERATOR -> SecondFactorKind.OPERATOR;
+      case NONE -> SecondFactorKind.NONE;
+    };
+  }
+
+  public PositionsConfig positions() {
+    return PositionsConfig.of(this);
+  }
+
+  /** How drills are run. It does not say whether this node has the means for each. */
+  public DrillSettings drill() {
+    return new DrillSettings(
+        get(GatewayKeys.DRILL_RTO),
+        get(GatewayKeys.DRILL_TIMEOUT),
+        windows(GatewayKeys.MARKET_HOURS),
+        /* crashSupervised= */ false,
+        /* partitionPossible= */ false);
+  }
 
   /** What the core must know of it. */
   public CellSettings cellSettings() {
     return new CellSettings(
         id,
-        secondFactor.kind(),
-        competingSession,
-        warmStandby,
-        timings.verify(),
-        timings.probeInterval(),
-        loginBudget,
-        holdDown.cedesMaxPerHour(),
-        maintenance,
-        drill);
+        secondFactor(),
+        switch (get(GatewayKeys.COMPETING_SESSION)) {
+          case RETAKE -> CompetingPolicy.RETAKE;
+          case YIELD -> CompetingPolicy.YIELD;
+        },
+        get(GatewayKeys.WARM_STANDBY),
+        get(GatewayKeys.VERIFY_TIMEOUT),
+        get(GatewayKeys.PROBE_INTERVAL),
+        new LoginBudget(
+            get(GatewayKeys.FAILURES_MAX),
+            get(GatewayKeys.BACKOFF),
+            get(GatewayKeys.CLOCK_SKEW_MAX)),
+        get(GatewayKeys.CEDES_MAX_PER_HOUR),
+        ImmutableList.<MaintenanceWindow>builder()
+            .addAll(MaintenanceTimes.of(get(GatewayKeys.MAINTENANCE_REGION)))
+            .addAll(windows(GatewayKeys.MAINTENANCE))
+            .build(),
+        drill());
   }
 
-  /** With that driver only. */
-  public ClientPortalConfig clientPortal() {
-    return (ClientPortalConfig) program;
-  }
-
-  /** With that driver only. */
-  public IbGatewayConfig ibGateway() {
-    return (IbGatewayConfig) program;
-  }
-
-  /** With that driver only. */
-  public WebApiConfig webApi() {
-    return (WebApiConfig) program;
-  }
-
-  /** With a driver that types a password. */
-  public Path demandPasswordFile() {
-    return passwordFile.orElseThrow();
-  }
-
-  /** Which program logs in. */
-  public enum Driver {
-    CLIENT_PORTAL,
-    IB_GATEWAY,
-    WEB_API
-  }
-
-  /** Which of IBKR's two worlds the username belongs to. */
-  public enum Mode {
-    LIVE,
-    PAPER
-  }
-
-  /** Where trading clients connect to. */
-  @Immutable
-  public record Relay(HostAndPort listen, int connectionsMax) {
-    public static final int CONNECTIONS_MAX_DEFAULT = 64;
-  }
-
-  /**
-   * How long each step may take.
-   *
-   * @param start from the start of the program until it answers on its port
-   * @param login from opening the login page to its last answer, second factor included
-   * @param verify from there until the gateway's own status says that the session is established
-   * @param logout of a planned hand-over, until the port is closed
-   * @param fence one try to make the gateway harmless by local means; with the relay's closing it
-   *     fits into {@code lease.self-fence-lead}
-   * @param killGrace between SIGTERM and SIGKILL, within the former and within {@code logout}
-   * @param probeInterval between two looks at the gateway
-   */
-  @Immutable
-  public record Timings(
-      Duration start,
-      Duration login,
-      Duration verify,
-      Duration logout,
-      Duration fence,
-      Duration killGrace,
-      Duration probeInterval) {
-    /** What closing a relay may take of {@code lease.self-fence-lead}. */
-    public static final Duration RELAY_SHUT_MAX = Duration.ofMillis(100);
-
-    private static final Duration LOGOUT = Duration.ofSeconds(5);
-
-    /** The defaults; those within self-fencing share its lead time. */
-    public static Timings within(Duration selfFenceLead) {
-      Duration killGrace =
-          Collections.min(List.of(selfFenceLead.dividedBy(3), LOGOUT.dividedBy(2)));
-      return new Timings(
-          Duration.ofSeconds(30),
-          Duration.ofSeconds(90),
-          Duration.ofSeconds(60),
-          LOGOUT,
-          selfFenceLead.minus(RELAY_SHUT_MAX),
-          killGrace,
-          Duration.ofSeconds(1));
-    }
-
-    /** The same for a program that needs more time to start and to end its session. */
-    public static Timings ofDesktopProgram(Duration selfFenceLead) {
-      Timings others = within(selfFenceLead);
-      return new Timings(
-          Duration.ofSeconds(90),
-          others.login,
-          others.verify,
-          Duration.ofSeconds(10),
-          others.fence,
-          others.killGrace,
-          others.probeInterval);
-    }
-  }
-
-  /** How often a leader whose gateway cannot log in may hand over to a ready standby. */
-  @Immutable
-  public record HoldDown(int cedesMaxPerHour) {
-    public static final HoldDown DEFAULT = new HoldDown(3);
+  private ImmutableList<MaintenanceWindow> windows(Key<ImmutableList<Window>> key) {
+    return get(key).stream()
+        .map(each ->
+            new MaintenanceWindow(
+                ImmutableSet.copyOf(each.days()), each.from(), each.to(), each.zone()))
+        .collect(ImmutableList.toImmutableList());
   }
 }

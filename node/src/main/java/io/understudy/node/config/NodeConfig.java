@@ -7,7 +7,6 @@ import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.settings.ConfigException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -60,26 +59,8 @@ public record NodeConfig(
   public ImmutableMap<GatewayId, String> missingPrograms() {
     ImmutableMap.Builder<GatewayId, String> missing = ImmutableMap.builder();
     gateways.forEach((id, gateway) ->
-        missing(id, gateway.program()).ifPresent(sentence -> missing.put(id, sentence)));
+        GatewayPrograms.missing(gateway).ifPresent(sentence -> missing.put(id, sentence)));
     return missing.buildOrThrow();
-  }
-
-  private static Optional<String> missing(GatewayId gateway, ProgramConfig config) {
-    return switch (config) {
-      case ClientPortalConfig portal ->
-          Files.isRegularFile(portal.program().resolve(ClientPortalConfig.PROGRAM_JAR))
-              ? Optional.empty()
-              : Optional.of(
-                  "gateways.%s.client-portal.program: %s holds no gateway program (expected: the directory with %s)"
-                      .formatted(gateway, portal.program(), ClientPortalConfig.PROGRAM_JAR));
-      case IbGatewayConfig desktop ->
-          IbGatewayConfig.versions(desktop.program()).isEmpty()
-              ? Optional.of(
-                  "gateways.%s.ib-gateway.program: %s holds no IB Gateway (expected: the directory with jars)"
-                      .formatted(gateway, desktop.program()))
-              : Optional.empty();
-      case WebApiConfig _ -> Optional.empty();
-    };
   }
 
   /**

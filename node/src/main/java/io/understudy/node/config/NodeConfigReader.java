@@ -12,6 +12,7 @@ import io.understudy.settings.Document;
 import io.understudy.settings.Format;
 import io.understudy.settings.Section;
 import io.understudy.settings.SettingsFile;
+import io.understudy.settings.gateway.Dialect;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -27,23 +28,26 @@ final class NodeConfigReader {
 
   private final Document document;
   private final FileFormats files;
+  private final Dialect dialect;
   private final Listeners listeners = new Listeners();
 
-  private NodeConfigReader(Document document, FileFormats files) {
+  private NodeConfigReader(Document document, FileFormats files, Dialect dialect) {
+    this.dialect = dialect;
     this.document = document;
     this.files = files;
   }
 
   static NodeConfig load(Path file, TotpCheck totp, Clock clock) throws ConfigException {
     Path absolute = file.toAbsolutePath().normalize();
-    Document document =
-        new Document(SettingsFile.text(absolute, "name the configuration file of this node"));
+    String text = SettingsFile.text(absolute, "name the configuration file of this node");
+    Document document = new Document(text);
     Path base = Optional.ofNullable(absolute.getParent()).orElse(absolute);
     FileFormats files = new FileFormats(base, clock.instant(), totp, new ArrayList<>());
     if (!document.readable()) {
       throw new ConfigException(absolute.toString(), document.problems());
     }
-    NodeConfig config = new NodeConfigReader(document, files).bind(document.root());
+    NodeConfig config =
+        new NodeConfigReader(document, files, Dialect.behind(text)).bind(document.root());
     ImmutableList<Problem> problems = document.problems();
     if (!problems.isEmpty()) {
       throw new ConfigException(absolute.toString(), problems);
@@ -180,7 +184,7 @@ final class NodeConfigReader {
         .named()
         .forEach((name, gateway) -> {
           GatewayId id = gatewayId(section, name, gateways.size());
-          gateways.put(id, reader.read(id, gateway));
+          gateways.put(id, new GatewayConfig(id, reader.read(gateway), dialect));
         });
     if (gateways.isEmpty() && root.sound("gateways")) {
       root.missing("gateways", "at least one gateway");

@@ -1,9 +1,17 @@
 package io.understudy.node.config;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.positions.Tolerances;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Key;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * What the trading engine expects to hold, and how exactly the broker must agree.
@@ -12,7 +20,30 @@ import java.time.Duration;
  */
 @Immutable
 public record PositionsConfig(Source source, Duration timeout, Tolerances tolerances) {
-  public static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(5);
+  static PositionsConfig of(GatewayConfig gateway) {
+    Map<String, BigDecimal> byClass = new LinkedHashMap<>(gateway.get(GatewayKeys.TOLERANCE));
+    BigDecimal otherwise = Objects.requireNonNull(byClass.remove(GatewayKeys.OTHER_CLASSES));
+    return new PositionsConfig(
+        source(gateway),
+        gateway.get(GatewayKeys.POSITIONS_TIMEOUT),
+        new Tolerances(ImmutableMap.copyOf(byClass), otherwise));
+  }
+
+  private static Source source(GatewayConfig gateway) {
+    return switch (gateway.get(GatewayKeys.POSITIONS_SOURCE)) {
+      case NONE -> new Unchecked();
+      case JSON_FILE -> new JsonFile(gateway.path(GatewayKeys.POSITIONS_PATH));
+      case CSV_FILE ->
+          new CsvFile(gateway.path(GatewayKeys.POSITIONS_PATH), Columns.of(gateway::get));
+      case POSTGRESQL ->
+          new Postgresql(
+              gateway.get(GatewayKeys.POSITIONS_URL),
+              gateway.path(GatewayKeys.POSITIONS_USER_FILE),
+              gateway.path(GatewayKeys.POSITIONS_PASSWORD_FILE),
+              gateway.get(GatewayKeys.POSITIONS_QUERY),
+              Columns.of(gateway::get));
+    };
+  }
 
   /** Where the expectation comes from. */
   @Immutable
@@ -47,7 +78,14 @@ public record PositionsConfig(Source source, Duration timeout, Tolerances tolera
   @Immutable
   public record Columns(
       String account, String instrument, String instrumentClass, String quantity) {
-    public static final Columns DEFAULT =
-        new Columns("account", "instrument", "instrument_class", "quantity");
+    public static final Columns DEFAULT = of(Key::standard);
+
+    private static Columns of(Function<Key<String>, String> value) {
+      return new Columns(
+          value.apply(GatewayKeys.COLUMN_ACCOUNT),
+          value.apply(GatewayKeys.COLUMN_INSTRUMENT),
+          value.apply(GatewayKeys.COLUMN_INSTRUMENT_CLASS),
+          value.apply(GatewayKeys.COLUMN_QUANTITY));
+    }
   }
 }

@@ -38,7 +38,7 @@ public final class Undertaker {
       Ends what a dead understudyd left running, then closes its coordination session, so that the
       standby takes over at once. systemd runs it as ExecStopPost.
 
-        --state DIRECTORY   the dead daemon's state-directory
+        --state DIRECTORY   the dead daemon's state directory
         --cgroup FOLDER     kill everything in this control group but the undertaker itself;
                             under systemd the service's own is found without this
 

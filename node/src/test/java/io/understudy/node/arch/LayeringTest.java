@@ -36,6 +36,7 @@ class LayeringTest {
   private static final String ROOT = "io.understudy.node";
   private static final String PROTO = "io.understudy.v1..";
   private static final String SETTINGS = "io.understudy.settings..";
+  private static final String GATEWAY_KEYS = "io.understudy.settings.gateway";
   private static final String OAUTH = "io.understudy.oauth..";
 
   /** Everything of ours that a package may use besides itself; names are relative to the root. */
@@ -66,7 +67,7 @@ class LayeringTest {
 
   /** What every {@code driver.<technology>} may use: never another driver. */
   private static final ImmutableList<String> DRIVER_MAY_USE =
-      ImmutableList.of("core..", "spi", "config", "tls", "wire", "program");
+      ImmutableList.of("core..", "spi", "config", "tls", "wire", "program", GATEWAY_KEYS);
 
   /** What single drivers may use besides. */
   private static final ImmutableSetMultimap<String, String> DRIVER_MAY_ALSO_USE =

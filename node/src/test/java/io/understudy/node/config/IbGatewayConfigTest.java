@@ -3,6 +3,7 @@ package io.understudy.node.config;
 import static io.understudy.node.config.ConfigFixture.MINIMAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.settings.gateway.GatewayKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,10 +33,10 @@ final class IbGatewayConfigTest {
   @Test
   void hasThePortOfItsModeAndTimeToStartAndToClose() throws Exception {
     GatewayConfig live = fixture.load(IB_GATEWAY).gateways().values().iterator().next();
-    assertThat(live.ibGateway().listenPort()).isEqualTo(4001);
-    assertThat(live.ibGateway().java()).isEmpty();
-    assertThat(live.timings().start()).isEqualTo(Duration.ofSeconds(90));
-    assertThat(live.timings().logout()).isEqualTo(Duration.ofSeconds(10));
+    assertThat(live.programPort()).isEqualTo(4001);
+    assertThat(live.find(GatewayKeys.IB_JAVA)).isEmpty();
+    assertThat(live.get(GatewayKeys.START_TIMEOUT)).isEqualTo(Duration.ofSeconds(90));
+    assertThat(live.get(GatewayKeys.LOGOUT_TIMEOUT)).isEqualTo(Duration.ofSeconds(10));
 
     GatewayConfig paper =
         fixture
@@ -44,7 +45,7 @@ final class IbGatewayConfigTest {
             .values()
             .iterator()
             .next();
-    assertThat(paper.program().listenPort()).isEqualTo(4002);
+    assertThat(paper.programPort()).isEqualTo(4002);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.understudy.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.settings.gateway.MaintenanceRegion;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** 2026-11-20 is a Friday. */
 final class MaintenanceRegionTest {
   private static boolean rests(MaintenanceRegion region, String local, String zone) {
-    return region.windows().stream()
+    return MaintenanceTimes.of(region).stream()
         .anyMatch(w -> w.contains(LocalDateTime.parse(local).atZone(ZoneId.of(zone)).toInstant()));
   }
 

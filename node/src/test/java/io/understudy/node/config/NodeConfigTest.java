@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings.CompetingPolicy;
+import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.ClientPortalSettings;
 import io.understudy.node.driver.totp.TotpVerify;
 import io.understudy.settings.ConfigException;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.PageElement;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -47,6 +52,9 @@ final class NodeConfigTest {
     NodeConfig config = fixture.load(MINIMAL);
 
     assertThat(config.cluster()).isEqualTo("main");
+    assertThat(config.gateways().values())
+        .extracting(GatewayConfig::dialect)
+        .containsOnly(Dialect.DAEMON);
     assertThat(config.stateDirectory()).isEqualTo(directory.resolve("state"));
     assertThat(config.coordination().sessionTimeout()).isEqualTo(Duration.ofSeconds(6));
     assertThat(config.coordination().tls()).isEmpty();
@@ -55,12 +63,14 @@ final class NodeConfigTest {
     assertThat(config.http().listen()).isEmpty();
     GatewayConfig live = config.gateways().values().iterator().next();
     assertThat(config.gateways()).containsOnlyKeys(new GatewayId("live"));
-    assertThat(live.secondFactor().kind()).isEqualTo(SecondFactorKind.TOTP);
-    assertThat(live.secondFactor().secretFile()).contains(directory.resolve("live-totp"));
-    assertThat(live.timings().fence()).isEqualTo(Duration.ofMillis(1400));
-    assertThat(live.clientPortal().selectors(PageElement.SUCCESS)).containsExactly("pre", "body");
+    assertThat(live.secondFactor()).isEqualTo(SecondFactorKind.TOTP);
+    assertThat(live.findPath(GatewayKeys.TOTP_SECRET_FILE))
+        .contains(directory.resolve("live-totp"));
+    assertThat(live.get(GatewayKeys.FENCE_TIMEOUT)).isEqualTo(Duration.ofMillis(1400));
+    assertThat(ClientPortalSettings.of(live, directory).selectors(PageElement.SUCCESS))
+        .containsExactly("pre", "body");
     assertThat(live.positions().source()).isEqualTo(new PositionsConfig.Unchecked());
-    assertThat(live.maintenance()).isEmpty();
+    assertThat(live.cellSettings().maintenance()).isEmpty();
   }
 
   @Test
@@ -77,6 +87,41 @@ final class NodeConfigTest {
   }
 
   @Test
+  void theBrowserIsChromiumWhereBothItsProgramsAreInstalled() throws Exception {
+    String yaml = MINIMAL + "      browser: {binary: chromium, driver: chromedriver}\n";
+    Path program = Path.of(System.getProperty("java.home"), "bin/java");
+    String engine = "gateways.live.client-portal.browser.engine";
+
+    Files.createSymbolicLink(directory.resolve("chromium"), program);
+    assertThat(fixture.load(yaml).effective()).containsEntry(engine, "htmlunit");
+    assertThat(fixture.problemsOf(yaml.replace("{binary", "{engine: chromium, binary")))
+        .containsExactly(
+            "gateways.live.client-portal.browser.driver (line 24): "
+                + directory.resolve("chromedriver")
+                + ": no such program");
+
+    Files.createSymbolicLink(directory.resolve("chromedriver"), program);
+    assertThat(fixture.load(yaml).effective()).containsEntry(engine, "chromium");
+    assertThat(fixture.load(MINIMAL + "      browser: htmlunit\n").effective())
+        .containsEntry(engine, "htmlunit");
+  }
+
+  @Test
+  void theCoreHasTheDefaultsOfTheKeys() throws Exception {
+    GatewayConfig live = fixture.load(MINIMAL).gateways().values().iterator().next();
+
+    assertThat(live.cellSettings().loginBudget()).isEqualTo(LoginBudget.DEFAULT);
+    assertThat(live.drill()).isEqualTo(DrillSettings.DEFAULT);
+  }
+
+  @Test
+  void aCertificateNeedsItsKey() {
+    assertThat(fixture.problemsOf(MINIMAL + "      certificate: node.crt\n"))
+        .containsExactly(
+            "gateways.live.client-portal.key (line 22): missing (expected: certificate and key, or neither)");
+  }
+
+  @Test
   void aDirectoryWithoutTheGatewayProgramIsTold() throws Exception {
     NodeConfig config = fixture.load(MINIMAL);
     assertThat(config.missingPrograms().values())
@@ -84,10 +129,10 @@ final class NodeConfigTest {
             "gateways.live.client-portal.program: "
                 + directory.resolve("gateway")
                 + " holds no gateway program (expected: the directory with "
-                + ClientPortalConfig.PROGRAM_JAR
+                + GatewayPrograms.PORTAL_JAR
                 + ")");
 
-    Path jar = directory.resolve("gateway").resolve(ClientPortalConfig.PROGRAM_JAR);
+    Path jar = directory.resolve("gateway").resolve(GatewayPrograms.PORTAL_JAR);
     Files.createDirectories(jar.getParent());
     Files.createFile(jar);
     assertThat(config.missingPrograms()).isEmpty();
@@ -145,11 +190,19 @@ final class NodeConfigTest {
             source -> assertThat(source.columns().quantity()).isEqualTo("d"));
     assertThat(live.positions().tolerances().of("CASH")).isEqualTo(new BigDecimal("0.01"));
     assertThat(live.positions().tolerances().of("STK")).isEqualTo(BigDecimal.ONE);
-    assertThat(live.competingSession()).isEqualTo(CompetingPolicy.YIELD);
-    assertThat(live.maintenance()).hasSize(3);
-    assertThat(live.maintenance().getLast().contains(Instant.parse("2026-11-22T01:59:00Z")))
+    assertThat(live.cellSettings().competing()).isEqualTo(CompetingPolicy.YIELD);
+    assertThat(live.cellSettings().maintenance()).hasSize(3);
+    assertThat(
+            live.cellSettings()
+                .maintenance()
+                .getLast()
+                .contains(Instant.parse("2026-11-22T01:59:00Z")))
         .isTrue();
-    assertThat(live.maintenance().getLast().contains(Instant.parse("2026-11-22T02:00:00Z")))
+    assertThat(
+            live.cellSettings()
+                .maintenance()
+                .getLast()
+                .contains(Instant.parse("2026-11-22T02:00:00Z")))
         .isFalse();
     assertThat(live.drill().rto()).isEqualTo(Duration.ofSeconds(45));
     assertThat(live.drill().timeout()).isEqualTo(Duration.ofMinutes(5));
@@ -321,7 +374,8 @@ final class NodeConfigTest {
     String push =
         MINIMAL.replace("kind: totp", "kind: push").replace("      secret-file: live-totp\n", "");
 
-    assertThat(fixture.load(push).gateways().values().iterator().next().timings().login())
+    assertThat(
+            fixture.load(push).gateways().values().iterator().next().get(GatewayKeys.LOGIN_TIMEOUT))
         .isEqualTo(Duration.ofMinutes(3));
     assertThat(fixture.problemsOf(push + "    timings: {login-timeout: 100s}\n"))
         .containsExactly(
@@ -397,7 +451,12 @@ final class NodeConfigTest {
     NodeConfig sample = fixture.load(sampleInFixture());
 
     Set<String> ofTheMachine =
-        Set.of("coordination.connect", "api.listen", "api.advertise", "gateways.live.relay.listen");
+        Set.of(
+            "gateways.live.client-portal.browser.engine",
+            "coordination.connect",
+            "api.listen",
+            "api.advertise",
+            "gateways.live.relay.listen");
     minimal
         .effective()
         .forEach((key, value) -> {
@@ -418,7 +477,7 @@ final class NodeConfigTest {
     String pinned =
         fixture.load(MINIMAL).describe().stream()
             .filter(line -> !line.contains(directory.toString()) && !line.contains(".selectors."))
-            .filter(line -> !line.contains("client-portal.java="))
+            .filter(line -> !line.contains("client-portal.java=") && !line.contains(".engine="))
             .reduce("", (text, line) -> text + line + "\n");
     assertThat(pinned)
         .isEqualTo(
@@ -453,7 +512,6 @@ final class NodeConfigTest {
             gateways.live.client-portal.certificate=(none)
             gateways.live.client-portal.key=(none)
             gateways.live.client-portal.upstream=https://api.ibkr.com
-            gateways.live.client-portal.browser.engine=htmlunit
             gateways.live.client-portal.browser.binary=/usr/bin/chromium
             gateways.live.client-portal.browser.driver=/usr/bin/chromedriver
             gateways.live.client-portal.browser.keep-ready=auto
@@ -500,6 +558,7 @@ final class NodeConfigTest {
     Files.createDirectories(directory.resolve("etc/understudy/secrets"));
     fixture.secrets("etc/understudy/secrets/");
     return Files.readString(SAMPLE)
+        .replace("engine: chromium", "engine: htmlunit")
         .replace("/etc/", directory + "/etc/")
         .replace("/opt/", directory + "/opt/")
         .replace("/var/lib/", directory + "/")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.oauth.KeyFile;
 import io.understudy.oauth.PackedKeys;
+import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.simulator.InstallWebApiKeys;
 import java.io.IOException;
 import java.net.URI;
@@ -39,10 +40,10 @@ final class WebApiConfigTest {
   void needsKeysInPlaceOfPasswordAndSecondFactor() throws Exception {
     GatewayConfig live = fixture.load(WEB_API).gateways().values().iterator().next();
 
-    assertThat(live.webApi().keys()).isEqualTo(directory.resolve("keys"));
-    assertThat(live.webApi().upstream()).isEqualTo(URI.create("https://api.ibkr.com"));
-    assertThat(live.passwordFile()).isEmpty();
-    assertThat(live.secondFactor().kind()).isEqualTo(SecondFactorKind.NONE);
+    assertThat(live.path(GatewayKeys.WEB_KEYS)).isEqualTo(directory.resolve("keys"));
+    assertThat(live.get(GatewayKeys.WEB_UPSTREAM)).isEqualTo(URI.create("https://api.ibkr.com"));
+    assertThat(live.find(GatewayKeys.PASSWORD_FILE)).isEmpty();
+    assertThat(live.secondFactor()).isEqualTo(SecondFactorKind.NONE);
     assertThat(fixture.load(WEB_API).missingPrograms()).isEmpty();
   }
 
@@ -67,7 +68,7 @@ final class WebApiConfigTest {
             .values()
             .asList()
             .getFirst();
-    assertThat(ConsumerKeyFiles.read(live.webApi().keys()).name()).isEqualTo("TESTCONS");
+    assertThat(ConsumerKeyFiles.read(live.path(GatewayKeys.WEB_KEYS)).name()).isEqualTo("TESTCONS");
 
     Files.writeString(packed, "let-me-in\n");
     assertThat(fixture.problemsOf(WEB_API.replace("keys: keys", "keys: live-keys")))

@@ -123,6 +123,7 @@ public final class RealDaemon implements AutoCloseable {
         client-portal:
           program: %s
           listen-port: %d
+          browser: {engine: htmlunit}
           upstream: "http://127.0.0.1:9"
     """
         .formatted(

@@ -26,6 +26,9 @@ public final class Section {
   private final boolean standIn;
   private final Set<String> known = new LinkedHashSet<>();
 
+  /** The key whose value the file has in place of this section; empty if there is none. */
+  private String shortKey = "";
+
   /**
    * @param line of the key that opens the section; empty for the root, and for a section that is
    *     not in the file
@@ -39,12 +42,23 @@ public final class Section {
     this.standIn = standIn;
   }
 
+  /** The key from the root, as the file spells it. */
   public String path(String key) {
+    return !shortKey.isEmpty() && key.equals(shortKey) ? path : fullPath(key);
+  }
+
+  private String fullPath(String key) {
     return path.isEmpty() ? key : path + "." + key;
   }
 
   public boolean has(String key) {
     return mapping.entries().containsKey(key);
+  }
+
+  /** Whether the key is in the file, with keys below it. */
+  public boolean hasSection(String key) {
+    Entry entry = mapping.entries().get(key);
+    return entry != null && entry.value() instanceof Mapping;
   }
 
   public <T> T required(String key, Format<T> format) {
@@ -58,7 +72,7 @@ public final class Section {
   public <T> T optional(String key, Format<T> format, T standard) {
     Optional<T> value = read(key, format);
     if (value.isEmpty()) {
-      document.effective(path(key), format.print(standard));
+      document.effective(fullPath(key), format.print(standard));
     }
     return value.orElse(standard);
   }
@@ -66,7 +80,7 @@ public final class Section {
   public <T> Optional<T> optional(String key, Format<T> format) {
     Optional<T> value = read(key, format);
     if (value.isEmpty()) {
-      document.effective(path(key), "(none)");
+      document.effective(fullPath(key), "(none)");
     }
     return value;
   }
@@ -75,7 +89,7 @@ public final class Section {
   public <T> ImmutableList<T> list(String key, Format<T> format, ImmutableList<T> standard) {
     Optional<Entry> entry = entry(key);
     ImmutableList<T> values = entry.map(e -> items(key, e.value(), format)).orElse(standard);
-    document.effective(path(key), values.stream().map(format::print).toList().toString());
+    document.effective(fullPath(key), values.stream().map(format::print).toList().toString());
     return values;
   }
 
@@ -84,7 +98,7 @@ public final class Section {
     ImmutableList<YamlNode> items =
         entry(key).map(entry -> sequence(key, entry.value()).items()).orElseGet(ImmutableList::of);
     if (items.isEmpty()) {
-      document.effective(path(key), "[]");
+      document.effective(fullPath(key), "[]");
     }
     ImmutableList.Builder<Section> sections = ImmutableList.builder();
     for (int i = 0; i < items.size(); i++) {
@@ -100,12 +114,30 @@ public final class Section {
         .orElseGet(() -> document.section(path(key), OptionalInt.empty(), Mapping.EMPTY, standIn));
   }
 
+  /**
+   * A section that has a short form: {@code browser: chromium} for {@code browser: {engine:
+   * chromium}}.
+   */
+  public Section section(String key, String mainKey) {
+    if (hasSection(key)) {
+      return section(key);
+    }
+    Mapping only =
+        entry(key)
+            .filter(entry -> !(entry.value() instanceof Scalar scalar && scalar.empty()))
+            .map(entry -> new Mapping(entry.line(), ImmutableMap.of(mainKey, entry)))
+            .orElse(Mapping.EMPTY);
+    Section section = document.section(path(key), lineOf(key), only, standIn);
+    section.shortKey = mainKey;
+    return section;
+  }
+
   /** A section that may be left out as a whole. */
   public Optional<Section> optionalSection(String key) {
     Optional<Section> section =
         entry(key).map(entry -> child(path(key), entry.line(), entry.value()));
     if (section.isEmpty()) {
-      document.effective(path(key), "(none)");
+      document.effective(fullPath(key), "(none)");
     }
     return section;
   }
@@ -126,7 +158,7 @@ public final class Section {
 
   /** The keys that were read so far, as paths from the root. */
   Stream<String> keys() {
-    return known.stream().map(this::path);
+    return known.stream().map(this::fullPath);
   }
 
   /** Reports the keys that were never read. */
@@ -189,7 +221,7 @@ public final class Section {
     return entry(key)
         .flatMap(entry -> scalar(path(key), entry.value(), format))
         .map(value -> {
-          document.effective(path(key), format.print(value));
+          document.effective(fullPath(key), format.print(value));
           return value;
         });
   }

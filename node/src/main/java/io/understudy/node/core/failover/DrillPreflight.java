@@ -353,8 +353,8 @@ final class DrillPreflight {
                   "PARTITION_NOT_POSSIBLE",
                   cell.settings.drill().partitionPossible(),
                   "this node can be cut off from the tunnel for a while",
-                  "this node cannot be cut off from the tunnel: configure tunnel-socket, and"
-                      + " install its systemd unit"));
+                  "this node cannot be cut off from the tunnel: "
+                      + "configure tunnel-socket in understudyd.yaml, and install its systemd unit"));
       case SWITCHOVER, GATEWAY_CRASH, LOGIN_ONLY -> Optional.empty();
     };
   }

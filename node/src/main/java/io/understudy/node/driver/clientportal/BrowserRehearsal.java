@@ -3,7 +3,7 @@ package io.understudy.node.driver.clientportal;
 import com.google.common.collect.ImmutableList;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.understudy.node.config.PageElement;
+import io.understudy.settings.gateway.PageElement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

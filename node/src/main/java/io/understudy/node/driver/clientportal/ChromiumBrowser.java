@@ -3,7 +3,7 @@ package io.understudy.node.driver.clientportal;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Var;
-import io.understudy.node.config.ClientPortalConfig.Browser;
+import io.understudy.node.config.Browser;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;

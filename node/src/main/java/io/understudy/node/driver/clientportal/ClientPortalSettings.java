@@ -2,17 +2,20 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.config.ClientPortalConfig;
-import io.understudy.node.config.ClientPortalConfig.Browser;
-import io.understudy.node.config.ClientPortalConfig.CountOrders;
+import com.google.common.collect.Maps;
+import io.understudy.node.config.Browser;
 import io.understudy.node.config.GatewayConfig;
-import io.understudy.node.config.GatewayConfig.Mode;
-import io.understudy.node.config.PageElement;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.config.SecretFile;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.SecretSource;
+import io.understudy.settings.gateway.CountOrders;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.PageElement;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,6 +32,7 @@ import java.util.Optional;
  * @param clockSkewMax no login with one-time codes is tried when IBKR's clock differs more
  * @param countOrders whether a look at the account reads the orders too
  * @param selectors replaces the known selectors of an element of the login page
+ * @param dialect the file that the operator edits, whose spelling messages use
  */
 public record ClientPortalSettings(
     GatewayId gateway,
@@ -45,7 +49,8 @@ public record ClientPortalSettings(
     Browser browser,
     CountOrders countOrders,
     ImmutableMap<PageElement, ImmutableList<String>> selectors,
-    Timings timings) {
+    Timings timings,
+    Dialect dialect) {
 
   public ClientPortalSettings {
     if (port < 1 || port > 65_535) {
@@ -55,26 +60,34 @@ public record ClientPortalSettings(
 
   /** From the configuration; both secret files are read at each login. */
   public static ClientPortalSettings of(GatewayConfig gateway, Path stateDirectory) {
-    ClientPortalConfig config = gateway.clientPortal();
+    URI upstream = gateway.get(GatewayKeys.PORTAL_UPSTREAM);
     return new ClientPortalSettings(
         gateway.id(),
         stateDirectory,
-        new Program(config.program(), config.java(), config.javaOptions()),
-        config.listenPort(),
-        config.certificate(),
+        new Program(
+            gateway.path(GatewayKeys.PORTAL_PROGRAM),
+            gateway.path(GatewayKeys.PORTAL_JAVA),
+            gateway.get(GatewayKeys.PORTAL_JAVA_OPTIONS)),
+        gateway.programPort(),
+        gateway.certificate(GatewayKeys.PORTAL_CERTIFICATE, GatewayKeys.PORTAL_KEY),
         new Upstream(
-            config.upstream().toString(),
-            "https".equals(config.upstream().getScheme()),
-            config.authDelay()),
-        gateway.mode(),
-        gateway.secondFactor().kind(),
-        gateway.loginBudget().clockSkewMax(),
-        () -> SecretFile.readUsername(gateway.usernameFile()),
-        () -> SecretFile.read(gateway.demandPasswordFile()),
-        config.browser(),
-        config.countOrders(),
-        config.selectors(),
-        Timings.of(gateway));
+            upstream.toString(),
+            "https".equals(upstream.getScheme()),
+            gateway.get(GatewayKeys.PORTAL_AUTH_DELAY)),
+        gateway.get(GatewayKeys.MODE),
+        gateway.secondFactor(),
+        gateway.get(GatewayKeys.CLOCK_SKEW_MAX),
+        () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE)),
+        () -> SecretFile.read(gateway.path(GatewayKeys.PASSWORD_FILE)),
+        new Browser(
+            gateway.get(GatewayKeys.BROWSER_ENGINE),
+            gateway.path(GatewayKeys.BROWSER_BINARY),
+            gateway.path(GatewayKeys.BROWSER_DRIVER),
+            gateway.get(GatewayKeys.BROWSER_KEEP_READY)),
+        gateway.get(GatewayKeys.PORTAL_COUNT_ORDERS),
+        ImmutableMap.copyOf(Maps.transformValues(GatewayKeys.SELECTORS, gateway::get)),
+        Timings.of(gateway),
+        gateway.dialect());
   }
 
   /** Where an element is looked for: CSS, tried in this order; the first visible one counts. */
@@ -136,23 +149,22 @@ public record ClientPortalSettings(
 
     /** From the configuration; the other values follow the gateway's reference. */
     static Timings of(GatewayConfig gateway) {
-      ClientPortalConfig config = gateway.clientPortal();
       return new Timings(
-          gateway.timings().start(),
-          config.callTimeout(),
-          config.upstreamTimeout(),
+          gateway.get(GatewayKeys.START_TIMEOUT),
+          gateway.get(GatewayKeys.PORTAL_CALL_TIMEOUT),
+          gateway.get(GatewayKeys.PORTAL_UPSTREAM_TIMEOUT),
           Duration.ofSeconds(30),
           Duration.ofMinutes(3),
-          config.ordersPause(),
+          gateway.get(GatewayKeys.PORTAL_ORDERS_PAUSE),
           Duration.ofSeconds(3),
-          gateway.timings().killGrace(),
+          gateway.get(GatewayKeys.KILL_GRACE),
           Duration.ofSeconds(15),
-          config.pageTimeout(),
-          config.preSubmitDelay(),
+          gateway.get(GatewayKeys.PORTAL_PAGE_TIMEOUT),
+          gateway.get(GatewayKeys.PORTAL_PRE_SUBMIT_DELAY),
           Duration.ofSeconds(30),
-          gateway.secondFactor().codeTimeout(),
-          gateway.secondFactor().pushTimeout(),
-          gateway.timings().login());
+          gateway.get(GatewayKeys.CODE_TIMEOUT),
+          gateway.get(GatewayKeys.PUSH_TIMEOUT),
+          gateway.get(GatewayKeys.LOGIN_TIMEOUT));
     }
   }
 }

@@ -1,11 +1,11 @@
 package io.understudy.node.driver.clientportal;
 
-import io.understudy.node.config.GatewayConfig.Mode;
-import io.understudy.node.config.PageElement;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.driver.clientportal.LoginPage.Press;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.PageElement;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -8,6 +8,7 @@ import io.understudy.node.program.Cuts;
 import io.understudy.node.program.LocalPort;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -206,8 +207,8 @@ final class GatewayHost {
             + settings.port()
             + " of gateway '"
             + settings.gateway()
-            + "' is in use by another program: end that program or choose another"
-            + " client-portal.listen-port");
+            + "' is in use by another program: end that program or choose another "
+            + settings.dialect().name(GatewayKeys.PORTAL_PORT));
   }
 
   private void demandClosedPort(Running ended, Countdown deadline) throws DriverException {

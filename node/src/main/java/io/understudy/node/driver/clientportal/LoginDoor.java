@@ -1,6 +1,5 @@
 package io.understudy.node.driver.clientportal;
 
-import io.understudy.node.config.PageElement;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -10,6 +9,7 @@ import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
+import io.understudy.settings.gateway.PageElement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

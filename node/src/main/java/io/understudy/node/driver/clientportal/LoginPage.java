@@ -2,7 +2,7 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.PageElement;
+import io.understudy.settings.gateway.PageElement;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

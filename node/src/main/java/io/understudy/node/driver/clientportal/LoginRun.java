@@ -277,7 +277,7 @@ final class LoginRun {
             + ", and second factor '"
             + settings.secondFactor().name().toLowerCase(Locale.ROOT)
             + "' is configured: enrol the Mobile Authenticator App alone, or correct"
-            + " second-factor.kind");
+            + " second-factor");
   }
 
   LoginResult noAnswer() {

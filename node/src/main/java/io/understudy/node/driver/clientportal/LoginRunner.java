@@ -1,6 +1,5 @@
 package io.understudy.node.driver.clientportal;
 
-import io.understudy.node.config.ClientPortalConfig.Engine;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.driver.clientportal.GatewayHost.Running;
 import io.understudy.node.driver.rest.BrokerClock;
@@ -8,6 +7,7 @@ import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.Secret;
+import io.understudy.settings.gateway.Engine;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Longs;
-import io.understudy.node.config.ClientPortalConfig.KeepReady;
+import io.understudy.settings.gateway.KeepReady;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.understudy.node.driver.clientportal;
 
-import io.understudy.node.config.ClientPortalConfig.Engine;
-import io.understudy.node.config.ClientPortalConfig.KeepReady;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.driver.clientportal.GatewayHost.Running;
 import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.Engine;
+import io.understudy.settings.gateway.KeepReady;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

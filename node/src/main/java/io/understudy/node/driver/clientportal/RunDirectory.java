@@ -1,6 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
-import io.understudy.node.config.ClientPortalConfig;
+import io.understudy.node.config.GatewayPrograms;
 import io.understudy.node.program.PrivateFiles;
 import io.understudy.node.spi.DriverException;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.nio.file.Path;
  * </pre>
  */
 final class RunDirectory {
-  static final String PROGRAM_JAR = ClientPortalConfig.PROGRAM_JAR;
+  static final String PROGRAM_JAR = GatewayPrograms.PORTAL_JAR;
 
   /** WARN and above only, to the console: at DEBUG the program logs cookies and keys. */
   private static final String LOGBACK =

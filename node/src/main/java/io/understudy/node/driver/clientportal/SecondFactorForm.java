@@ -2,7 +2,6 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.PageElement;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -13,6 +12,7 @@ import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Lasting;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import io.understudy.node.spi.Secret;
+import io.understudy.settings.gateway.PageElement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

@@ -72,7 +72,8 @@ public final class SelfInflicted implements FaultInjector {
   public void partition(Duration lasting) throws DriverException {
     if (cut.isEmpty()) {
       throw DriverException.permanentError(
-          "This node has no means to be cut off from the tunnel: configure tunnel-socket");
+          "This node has no means to be cut off from the tunnel: "
+              + "configure tunnel-socket in understudyd.yaml");
     }
     try {
       cut.orElseThrow().begin(lasting);

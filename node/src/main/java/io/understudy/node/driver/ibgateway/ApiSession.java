@@ -1,9 +1,9 @@
 package io.understudy.node.driver.ibgateway;
 
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.Mode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

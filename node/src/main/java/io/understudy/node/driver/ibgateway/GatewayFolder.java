@@ -159,7 +159,7 @@ final class GatewayFolder {
               + pictures()
               + " is too long for a socket (at most "
               + SOCKET_PATH_MAX
-              + " characters): choose a shorter state-directory");
+              + " characters): choose a shorter state-directory in understudyd.yaml");
     }
     try {
       PrivateFiles.directory(base);

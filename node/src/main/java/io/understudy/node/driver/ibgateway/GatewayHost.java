@@ -7,6 +7,7 @@ import io.understudy.node.program.Cuts;
 import io.understudy.node.program.LocalPort;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,8 +96,8 @@ final class GatewayHost {
               + settings.port()
               + " of gateway '"
               + settings.gateway()
-              + "' is in use by another program: end that program or choose another"
-              + " ib-gateway.listen-port");
+              + "' is in use by another program: end that program or choose another "
+              + settings.dialect().name(GatewayKeys.IB_PORT));
     }
     InstalledGateway installed =
         InstalledGateway.find(settings.program().directory(), settings.program().java());

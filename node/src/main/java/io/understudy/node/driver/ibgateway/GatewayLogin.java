@@ -1,8 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.GatewayConfig.Mode;
-import io.understudy.node.config.IbGatewayConfig;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -15,6 +13,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import io.understudy.node.spi.Secret;
+import io.understudy.settings.gateway.Mode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -547,7 +546,7 @@ final class GatewayLogin {
   }
 
   private void setPort() {
-    boolean isStandard = settings.port() == IbGatewayConfig.standardPort(settings.mode());
+    boolean isStandard = settings.port() == settings.mode().ibGatewayPort();
     // The main window is there before the login has ended, and gets its title at the end.
     boolean isLoggedIn =
         program.agent().find(Shown.Kind.CONNECTING).isEmpty()

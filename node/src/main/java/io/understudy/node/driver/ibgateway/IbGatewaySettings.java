@@ -3,13 +3,14 @@ package io.understudy.node.driver.ibgateway;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.node.config.GatewayConfig;
-import io.understudy.node.config.GatewayConfig.Mode;
-import io.understudy.node.config.IbGatewayConfig;
 import io.understudy.node.config.SecretFile;
-import io.understudy.node.core.failover.CellSettings.CompetingPolicy;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.SecretSource;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SessionPolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.Optional;
  * @param retakes whether a session that another login took is taken back, once
  * @param nodeAddresses by node, the address or host name from which IBKR sees it; may be empty
  * @param clock how this machine's clock is compared before a login; empty if it is not
+ * @param dialect the file that the operator edits, whose spelling messages use
  */
 public record IbGatewaySettings(
     GatewayId gateway,
@@ -48,43 +50,45 @@ public record IbGatewaySettings(
     SecretSource username,
     SecretSource password,
     Optional<Clock> clock,
-    Timings timings) {
+    Timings timings,
+    Dialect dialect) {
 
   /** As configured; both secret files are read at each login. */
   public static IbGatewaySettings of(GatewayConfig gateway, Path stateDirectory) {
-    IbGatewayConfig config = gateway.ibGateway();
     return new IbGatewaySettings(
         gateway.id(),
         stateDirectory,
         new Program(
-            config.program(),
-            config.java(),
-            config.javaOptions(),
-            config.display(),
+            gateway.path(GatewayKeys.IB_PROGRAM),
+            gateway.findPath(GatewayKeys.IB_JAVA),
+            gateway.get(GatewayKeys.IB_JAVA_OPTIONS),
+            gateway.path(GatewayKeys.IB_DISPLAY),
             Optional.empty()),
-        config.listenPort(),
-        gateway.mode(),
-        config.readOnly(),
-        config.restartTime(),
-        config.account(),
-        gateway.secondFactor().kind(),
-        config.device(),
-        gateway.competingSession() == CompetingPolicy.RETAKE,
-        config.nodeAddresses(),
-        () -> SecretFile.readUsername(gateway.usernameFile()),
-        () -> SecretFile.read(gateway.demandPasswordFile()),
-        Optional.of(new Clock(config.clock(), gateway.loginBudget().clockSkewMax())),
+        gateway.programPort(),
+        gateway.get(GatewayKeys.MODE),
+        gateway.get(GatewayKeys.IB_READ_ONLY),
+        gateway.get(GatewayKeys.IB_RESTART_TIME),
+        gateway.find(GatewayKeys.IB_ACCOUNT),
+        gateway.secondFactor(),
+        gateway.find(GatewayKeys.IB_DEVICE),
+        gateway.get(GatewayKeys.COMPETING_SESSION) == SessionPolicy.RETAKE,
+        gateway.get(GatewayKeys.IB_NODE_ADDRESSES),
+        () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE)),
+        () -> SecretFile.read(gateway.path(GatewayKeys.PASSWORD_FILE)),
+        Optional.of(
+            new Clock(gateway.get(GatewayKeys.IB_CLOCK), gateway.get(GatewayKeys.CLOCK_SKEW_MAX))),
         new Timings(
-            gateway.timings().start(),
+            gateway.get(GatewayKeys.START_TIMEOUT),
             Duration.ofSeconds(5),
-            gateway.timings().fence(),
-            gateway.timings().killGrace(),
+            gateway.get(GatewayKeys.FENCE_TIMEOUT),
+            gateway.get(GatewayKeys.KILL_GRACE),
             Duration.ofSeconds(15),
             Duration.ofSeconds(45),
             Duration.ofSeconds(4),
-            gateway.secondFactor().codeTimeout(),
-            gateway.secondFactor().pushTimeout(),
-            gateway.timings().login()));
+            gateway.get(GatewayKeys.CODE_TIMEOUT),
+            gateway.get(GatewayKeys.PUSH_TIMEOUT),
+            gateway.get(GatewayKeys.LOGIN_TIMEOUT)),
+        gateway.dialect());
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.understudy.node.driver.ibgateway;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.IbGatewayConfig;
+import io.understudy.node.config.GatewayPrograms;
 import io.understudy.node.spi.DriverException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ record InstalledGateway(
   }
 
   private static Path version(Path configured) throws DriverException {
-    ImmutableList<Path> versions = IbGatewayConfig.versions(configured);
+    ImmutableList<Path> versions = GatewayPrograms.ibGatewayVersions(configured);
     if (versions.size() == 1) {
       return versions.getFirst();
     }

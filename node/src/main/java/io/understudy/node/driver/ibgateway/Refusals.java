@@ -62,7 +62,7 @@ final class Refusals {
             + ", and second factor '"
             + secondFactor.name().toLowerCase(Locale.ROOT)
             + "' is configured: enrol the Mobile Authenticator App alone, or correct"
-            + " second-factor.kind");
+            + " second-factor");
   }
 
   /** "Please wait 4 minutes & 47 seconds before attempting to re-login again." */

@@ -52,7 +52,9 @@ record SqlErrors(String url, Duration timeout) {
       return permanent("the query wants to write (expected: it only reads)");
     }
     return switch (state.length() < 2 ? "" : state.substring(0, 2)) {
-      case "28" -> permanent("user or password refused (check user-file and password-file)");
+      case "28" ->
+          permanent(
+              "user or password refused (check the secret files with the database user and its password)");
       case "3D" -> permanent("no such database (check positions.url)");
       case "42" -> permanent("the query was refused: " + said(root));
       case "", "08", "53", "57" ->

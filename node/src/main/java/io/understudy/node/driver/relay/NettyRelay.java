@@ -22,6 +22,8 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.TradingRelay;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -75,6 +77,7 @@ final class NettyRelay implements TradingRelay {
   private final Supplier<Duration> heldBack;
   private final RelayTap tap;
   private final boolean explains;
+  private final Dialect dialect;
   private final SingleThreadEventLoop loop;
 
   private final AtomicLong shuts = new AtomicLong();
@@ -100,6 +103,7 @@ final class NettyRelay implements TradingRelay {
       Supplier<Duration> heldBack,
       RelayTap tap,
       boolean explains,
+      Dialect dialect,
       SingleThreadEventLoop loop) {
     this.gateway = gateway;
     this.listen = listen;
@@ -109,6 +113,7 @@ final class NettyRelay implements TradingRelay {
     this.heldBack = heldBack;
     this.tap = tap;
     this.explains = explains;
+    this.dialect = dialect;
     this.loop = loop;
   }
 
@@ -532,11 +537,11 @@ final class NettyRelay implements TradingRelay {
             });
   }
 
-  private static InetSocketAddress resolved(HostAndPort address) throws DriverException {
+  private InetSocketAddress resolved(HostAndPort address) throws DriverException {
     InetSocketAddress socketAddress = new InetSocketAddress(address.getHost(), address.getPort());
     if (socketAddress.isUnresolved()) {
       throw DriverException.transientError(
-          "Relay: host " + address.getHost() + " is unknown (check relay.listen)");
+          "Relay: host " + address.getHost() + " is unknown (check " + addressSetting() + ")");
     }
     return socketAddress;
   }
@@ -558,22 +563,34 @@ final class NettyRelay implements TradingRelay {
             + route.node()
             + " announces its relay at '"
             + Sentence.cut(route.relay(), ADDRESS_SHOWN_MAX)
-            + "', which is no address that this node knows (check relay.listen there)");
+            + "', which is no address that this node knows (check "
+            + addressSetting()
+            + " there)");
   }
 
   private String bindSentence(@Nullable Throwable cause) {
+    String portKey = dialect.name(GatewayKeys.RELAY_LISTEN);
     String where = "Relay of gateway " + gateway + ": port " + listen.getPort();
     String message = cause == null ? "" : String.valueOf(cause.getMessage());
     if (cause instanceof BindException && message.contains("in use")) {
-      return where + " is in use by another program (stop it, or change relay.listen)";
+      return where + " is in use by another program (stop it, or change " + portKey + ")";
     }
     if (cause instanceof BindException && message.contains("assign")) {
       return where
           + ": "
           + listen.getHost()
-          + " is not an address of this machine (check relay.listen)";
+          + " is not an address of this machine (check "
+          + addressSetting()
+          + ")";
     }
-    return where + " on " + listen.getHost() + " cannot be opened (check relay.listen)";
+    return where + " on " + listen.getHost() + " cannot be opened (check " + portKey + ")";
+  }
+
+  /** In a cluster, a relay listens on its host's address in the tunnel. */
+  private String addressSetting() {
+    return dialect == Dialect.CLUSTER
+        ? "the tunnel and hosts.NAME.address"
+        : dialect.name(GatewayKeys.RELAY_LISTEN);
   }
 
   private void await(Future<?> done) {

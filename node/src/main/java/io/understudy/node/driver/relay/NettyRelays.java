@@ -8,6 +8,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.TradingRelay;
+import io.understudy.settings.gateway.Dialect;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -35,6 +36,7 @@ public final class NettyRelays implements AutoCloseable {
    * @param explains whether the target itself tells clients that this node does not serve; the
    *     relay leads there, too, while no node is known to serve, and such a connection begins with
    *     an empty header of the PROXY protocol, version 2
+   * @param dialect the file that the operator edits, whose spelling messages use
    */
   public TradingRelay relay(
       GatewayId gateway,
@@ -43,8 +45,10 @@ public final class NettyRelays implements AutoCloseable {
       int connectionsMax,
       Supplier<Duration> heldBack,
       RelayTap tap,
-      boolean explains) {
-    return relay(gateway, listen, target, Limits.of(connectionsMax), heldBack, tap, explains);
+      boolean explains,
+      Dialect dialect) {
+    return relay(
+        gateway, listen, target, Limits.of(connectionsMax), heldBack, tap, explains, dialect);
   }
 
   NettyRelay relay(
@@ -54,7 +58,8 @@ public final class NettyRelays implements AutoCloseable {
       Limits limits,
       Supplier<Duration> heldBack,
       RelayTap tap,
-      boolean explains) {
+      boolean explains,
+      Dialect dialect) {
     return new NettyRelay(
         gateway,
         listen,
@@ -64,6 +69,7 @@ public final class NettyRelays implements AutoCloseable {
         heldBack,
         tap,
         explains,
+        dialect,
         (SingleThreadEventLoop) group.next());
   }
 

@@ -2,8 +2,8 @@ package io.understudy.node.driver.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.Mode;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;

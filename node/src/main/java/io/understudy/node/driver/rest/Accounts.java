@@ -2,14 +2,14 @@ package io.understudy.node.driver.rest;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.config.ClientPortalConfig.CountOrders;
-import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.CountOrders;
+import io.understudy.settings.gateway.Mode;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

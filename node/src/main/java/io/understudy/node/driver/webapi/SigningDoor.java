@@ -21,6 +21,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -108,7 +109,9 @@ final class SigningDoor implements AutoCloseable {
       throw DriverException.permanentError(
           "Port "
               + settings.port()
-              + " is in use by another program (stop it, or change web-api.listen-port)",
+              + " is in use by another program (stop it, or change "
+              + settings.dialect().name(GatewayKeys.WEB_PORT)
+              + ")",
           bound.cause());
     }
     Channel listener = bound.channel();

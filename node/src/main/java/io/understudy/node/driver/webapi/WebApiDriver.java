@@ -1,7 +1,6 @@
 package io.understudy.node.driver.webapi;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.ClientPortalConfig.CountOrders;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -29,6 +28,7 @@ import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.settings.gateway.CountOrders;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;

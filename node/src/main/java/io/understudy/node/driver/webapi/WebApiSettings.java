@@ -1,15 +1,16 @@
 package io.understudy.node.driver.webapi;
 
-import io.understudy.node.config.ClientPortalConfig.CountOrders;
 import io.understudy.node.config.ConsumerKeyFiles;
 import io.understudy.node.config.GatewayConfig;
-import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.config.SecretFile;
-import io.understudy.node.config.WebApiConfig;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.SecretSource;
 import io.understudy.oauth.AccessKeys;
+import io.understudy.settings.gateway.CountOrders;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Mode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param publicAddress from which IBKR sees this machine; only OAuth 2.0 needs it
  * @param localAddress from which IBKR is called; empty for the usual one
  * @param countOrders whether a look at the account reads the orders, too
+ * @param dialect the file that the operator edits, whose spelling messages use
  */
 public record WebApiSettings(
     GatewayId gateway,
@@ -40,7 +42,8 @@ public record WebApiSettings(
     Optional<String> localAddress,
     Mode mode,
     CountOrders countOrders,
-    Timings timings) {
+    Timings timings,
+    Dialect dialect) {
 
   /** Reads the keys as they are now. */
   @FunctionalInterface
@@ -64,20 +67,25 @@ public record WebApiSettings(
 
   /** From the configuration. */
   public static WebApiSettings of(GatewayConfig gateway) {
-    WebApiConfig config = gateway.webApi();
-    Path keys = config.keys();
+    Path keys = gateway.path(GatewayKeys.WEB_KEYS);
     return new WebApiSettings(
         gateway.id(),
         () -> ConsumerKeyFiles.read(keys),
-        config.listenPort(),
-        config.upstream(),
-        config.signQuery(),
-        config.clientToken().map(file -> () -> SecretFile.read(file)),
-        () -> SecretFile.readUsername(gateway.usernameFile()),
-        config.publicAddress(),
-        config.localAddress(),
-        gateway.mode(),
-        config.countOrders(),
-        new Timings(config.upstreamTimeout(), Duration.ofSeconds(15), config.ordersPause()));
+        gateway.programPort(),
+        gateway.get(GatewayKeys.WEB_UPSTREAM),
+        gateway.get(GatewayKeys.WEB_SIGN_QUERY),
+        gateway
+            .findPath(GatewayKeys.WEB_CLIENT_TOKEN_FILE)
+            .map(file -> () -> SecretFile.read(file)),
+        () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE)),
+        gateway.find(GatewayKeys.WEB_PUBLIC_ADDRESS),
+        gateway.find(GatewayKeys.WEB_LOCAL_ADDRESS),
+        gateway.get(GatewayKeys.MODE),
+        gateway.get(GatewayKeys.WEB_COUNT_ORDERS),
+        new Timings(
+            gateway.get(GatewayKeys.WEB_UPSTREAM_TIMEOUT),
+            Duration.ofSeconds(15),
+            gateway.get(GatewayKeys.WEB_ORDERS_PAUSE)),
+        gateway.dialect());
   }
 }

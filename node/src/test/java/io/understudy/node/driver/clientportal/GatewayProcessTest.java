@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.ClientPortalConfig;
+import io.understudy.node.config.GatewayPrograms;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -13,6 +13,7 @@ import io.understudy.node.driver.clientportal.ClientPortalSettings.Program;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.Dialect;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The gateway program as our child, without any login. */
 @Timeout(120)
@@ -176,18 +179,21 @@ final class GatewayProcessTest {
     }
   }
 
-  @Test
-  void busyPortIsNamedWithItsRemedyAndNothingIsStarted() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"DAEMON, client-portal.listen-port", "CLUSTER, program-port"})
+  void busyPortIsNamedWithItsRemedyAndNothingIsStarted(Dialect file, String key) throws Exception {
     try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
         ServerSocket other = new ServerSocket(0);
-        ClientPortalDriver driver = ibkr.driver(change -> change.port(other.getLocalPort()))) {
+        ClientPortalDriver driver =
+            ibkr.driver(change -> change.port(other.getLocalPort()).dialect(file))) {
       assertThatThrownBy(driver::start)
           .isInstanceOf(DriverException.class)
           .hasMessage(
               "Port "
                   + other.getLocalPort()
                   + " of gateway 'live' is in use by another program: end that program or choose"
-                  + " another client-portal.listen-port");
+                  + " another "
+                  + key);
       assertThat(driver.probe().process()).isEqualTo(ProcessState.STOPPED);
       driver.fence(FENCE);
     }
@@ -195,7 +201,7 @@ final class GatewayProcessTest {
 
   @Test
   void aFileIsCheckedForTheProgramThatIsStarted() {
-    assertThat(ClientPortalConfig.PROGRAM_JAR).isEqualTo(RunDirectory.PROGRAM_JAR);
+    assertThat(GatewayPrograms.PORTAL_JAR).isEqualTo(RunDirectory.PROGRAM_JAR);
   }
 
   @Test

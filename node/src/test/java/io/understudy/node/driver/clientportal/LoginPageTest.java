@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.understudy.node.config.ClientPortalConfig.Browser;
-import io.understudy.node.config.ClientPortalConfig.Engine;
-import io.understudy.node.config.ClientPortalConfig.KeepReady;
-import io.understudy.node.config.GatewayConfig.Mode;
-import io.understudy.node.config.PageElement;
+import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -19,6 +15,10 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.testing.IndependentTest;
+import io.understudy.settings.gateway.Engine;
+import io.understudy.settings.gateway.KeepReady;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.PageElement;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -207,7 +207,7 @@ final class LoginPageTest {
     LoginResult result = world.login(change -> change, new PlayedConversation(WRONG_CODE));
 
     assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.FACTOR_UNSUPPORTED);
-    assertThat(result.detail()).contains("IB Key").contains("second-factor.kind");
+    assertThat(result.detail()).contains("IB Key").contains("correct second-factor");
   }
 
   @ParameterizedTest

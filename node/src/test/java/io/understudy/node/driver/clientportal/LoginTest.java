@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.node.config.ClientPortalConfig;
-import io.understudy.node.config.ClientPortalConfig.Browser;
+import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
@@ -14,6 +13,7 @@ import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.PlayedConversation;
+import io.understudy.settings.gateway.Engine;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,7 +157,7 @@ final class LoginTest {
   }
 
   static void assumeInstalled(Browser browser) {
-    if (browser.engine() == ClientPortalConfig.Engine.CHROMIUM) {
+    if (browser.engine() == Engine.CHROMIUM) {
       assumeTrue(
           Files.isExecutable(browser.binary()) && Files.isExecutable(browser.driver()),
           "not run: Debian's packages chromium and chromium-driver are not installed");

@@ -5,15 +5,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.ClientPortalConfig.Browser;
-import io.understudy.node.config.ClientPortalConfig.Engine;
-import io.understudy.node.config.ClientPortalConfig.KeepReady;
+import io.understudy.node.config.Browser;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Program;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Upstream;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
+import io.understudy.settings.gateway.Engine;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.KeepReady;
 import io.understudy.simulator.InstallGateway;
 import io.understudy.simulator.broker.Broker;
 import io.understudy.simulator.ports.FreePorts;
@@ -45,10 +46,14 @@ final class PlayedIbkr implements AutoCloseable {
   private static final byte[] SECRET = "12345678901234567890".getBytes(StandardCharsets.US_ASCII);
   private static final String SECRET_TEXT = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-  static final Browser HTMLUNIT = Browser.DEFAULT;
-  static final Browser CHROMIUM =
+  static final Browser HTMLUNIT =
       new Browser(
-          Engine.CHROMIUM, Browser.DEFAULT.binary(), Browser.DEFAULT.driver(), KeepReady.NEVER);
+          Engine.HTMLUNIT,
+          Path.of(GatewayKeys.BROWSER_BINARY.standard()),
+          Path.of(GatewayKeys.BROWSER_DRIVER.standard()),
+          KeepReady.AUTO);
+  static final Browser CHROMIUM =
+      new Browser(Engine.CHROMIUM, HTMLUNIT.binary(), HTMLUNIT.driver(), KeepReady.NEVER);
 
   /**
    * Shorter than in production, and long enough that the program's own calls before and after it do

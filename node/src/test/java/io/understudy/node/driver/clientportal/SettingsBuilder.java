@@ -2,10 +2,7 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.config.ClientPortalConfig.Browser;
-import io.understudy.node.config.ClientPortalConfig.CountOrders;
-import io.understudy.node.config.GatewayConfig.Mode;
-import io.understudy.node.config.PageElement;
+import io.understudy.node.config.Browser;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
@@ -14,13 +11,17 @@ import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Upstream;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.SecretSource;
+import io.understudy.settings.gateway.CountOrders;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.PageElement;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings of a test's driver. Unless the test says otherwise, they are those of a usual node
- * (HtmlUnit, live, TOTP) without artificial waiting.
+ * The settings of a test's driver. Unless the test says otherwise, they are those of a node with
+ * HtmlUnit, live and TOTP, without artificial waiting.
  */
 final class SettingsBuilder {
   private final Path stateDirectory;
@@ -38,6 +39,7 @@ final class SettingsBuilder {
   private Browser browser = PlayedIbkr.HTMLUNIT;
   private ImmutableMap<PageElement, ImmutableList<String>> selectors = ImmutableMap.of();
   private Timings timings = PlayedIbkr.quick();
+  private Dialect dialect = Dialect.DAEMON;
 
   SettingsBuilder(Path stateDirectory, Upstream upstream, Program program, int port) {
     this.stateDirectory = stateDirectory;
@@ -62,7 +64,13 @@ final class SettingsBuilder {
         browser,
         CountOrders.AUTO,
         selectors,
-        timings);
+        timings,
+        dialect);
+  }
+
+  SettingsBuilder dialect(Dialect value) {
+    dialect = value;
+    return this;
   }
 
   SettingsBuilder program(Program value) {

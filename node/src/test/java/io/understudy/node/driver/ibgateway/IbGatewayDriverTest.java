@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.config.GatewayConfig.Mode;
-import io.understudy.node.config.IbGatewayConfig;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -26,6 +24,7 @@ import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.testing.IndependentTest;
+import io.understudy.settings.gateway.Mode;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -353,7 +352,7 @@ class IbGatewayDriverTest {
 
   @Test
   void setsThePortInTheProgramsOwnSettings() throws Exception {
-    int standard = IbGatewayConfig.standardPort(Mode.LIVE);
+    int standard = Mode.LIVE.ibGatewayPort();
     assumeTrue(LocalPort.isFree(standard), "port " + standard + " is in use on this machine");
     played = PlayedDesktop.installUnset(directory);
     LoginResult result = start().login(PERMIT, new Codes(0));

@@ -5,10 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.Secret;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.Mode;
 import io.understudy.simulator.InstallIbGateway;
 import io.understudy.simulator.broker.Broker;
 import io.understudy.simulator.ports.FreePorts;
@@ -158,7 +159,8 @@ final class PlayedDesktop implements AutoCloseable {
             Duration.ofHours(1),
             Duration.ofSeconds(30),
             Duration.ofSeconds(30),
-            Duration.ofSeconds(90)));
+            Duration.ofSeconds(90)),
+        Dialect.DAEMON);
   }
 
   /** Packed from the classes of its module, as the build does it. */

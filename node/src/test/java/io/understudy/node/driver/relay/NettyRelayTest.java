@@ -10,6 +10,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 final class NettyRelayTest {
@@ -69,6 +72,7 @@ final class NettyRelayTest {
   private FakeGateway gateway;
   private HostAndPort listen;
   private NettyRelay relay;
+  private Dialect dialect = Dialect.DAEMON;
 
   @BeforeEach
   void relayBeforeAGateway() throws IOException {
@@ -384,8 +388,11 @@ final class NettyRelayTest {
     assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
   }
 
-  @Test
-  void aBusyPortIsNamedAndTriedAgainLater() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"DAEMON, relay.listen", "CLUSTER, relay-port"})
+  void aBusyPortIsNamedAndTriedAgainLater(Dialect file, String key) throws Exception {
+    dialect = file;
+    relay = relay(CHECK_SOON);
     try (ServerSocket _ =
         new ServerSocket(listen.getPort(), 1, InetAddress.getByName(listen.getHost()))) {
       assertThatThrownBy(() -> relay.open(SEVEN))
@@ -395,7 +402,9 @@ final class NettyRelayTest {
           .hasMessage(
               "Relay of gateway live: port "
                   + listen.getPort()
-                  + " is in use by another program (stop it, or change relay.listen)");
+                  + " is in use by another program (stop it, or change "
+                  + key
+                  + ")");
     }
 
     relay.open(SEVEN);
@@ -479,7 +488,8 @@ final class NettyRelayTest {
           return wait;
         },
         tap,
-        /* explains= */ false);
+        /* explains= */ false,
+        dialect);
   }
 
   private InetSocketAddress socketAddress() {

@@ -12,6 +12,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -258,7 +259,8 @@ final class PassingOnTest {
         new Limits(CONNECTIONS_MAX, Duration.ofMillis(20), Duration.ofMinutes(1), firstWordMax),
         () -> Duration.ZERO,
         tap,
-        explains);
+        explains,
+        Dialect.DAEMON);
   }
 
   @Test

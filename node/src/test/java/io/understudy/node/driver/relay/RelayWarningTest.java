@@ -12,6 +12,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,7 +70,8 @@ final class RelayWarningTest {
             new Limits(1, Duration.ofMillis(20), Duration.ofSeconds(1), Duration.ofSeconds(1)),
             () -> Duration.ZERO,
             RelayTap.NONE,
-            /* explains= */ false);
+            /* explains= */ false,
+            Dialect.DAEMON);
     relay.open(SEVEN);
     end.run();
     await("the relay has shut by itself").until(() -> !accepts(port));

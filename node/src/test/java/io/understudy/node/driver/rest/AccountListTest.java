@@ -3,8 +3,8 @@ package io.understudy.node.driver.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.spi.DriverException;
+import io.understudy.settings.gateway.Mode;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

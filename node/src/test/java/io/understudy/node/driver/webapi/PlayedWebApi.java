@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.understudy.node.config.ClientPortalConfig.CountOrders;
 import io.understudy.node.config.ConsumerKeyFiles;
-import io.understudy.node.config.GatewayConfig.Mode;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
@@ -19,6 +17,9 @@ import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
 import io.understudy.oauth.AccessKeys;
+import io.understudy.settings.gateway.CountOrders;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.Mode;
 import io.understudy.simulator.InstallWebApiKeys;
 import io.understudy.simulator.broker.Broker;
 import io.understudy.simulator.ports.FreePorts;
@@ -120,7 +121,8 @@ final class PlayedWebApi implements AutoCloseable {
         Optional.empty(),
         Mode.LIVE,
         CountOrders.AUTO,
-        new Timings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(1)));
+        new Timings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(1)),
+        Dialect.DAEMON);
   }
 
   WebApiDriver driver() {

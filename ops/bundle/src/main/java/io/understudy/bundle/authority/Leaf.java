@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.bundle.cluster.ClusterFile;
-import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Operator;
+import io.understudy.settings.gateway.Driver;
 import java.util.Locale;
 
 /**
@@ -42,7 +42,7 @@ record Leaf(
       leaves.add(of(cluster, Kind.CLIENT, node, "nodes", "coordination"));
     }
     if (cluster.gateways().values().stream()
-        .anyMatch(gateway -> gateway.driver() == Gateway.Driver.CLIENT_PORTAL)) {
+        .anyMatch(gateway -> gateway.driver() == Driver.CLIENT_PORTAL)) {
       for (Host node : cluster.nodes()) {
         leaves.add(
             new Leaf(Kind.RELAY, node.id(), node.id(), "relay", cluster.name(), relays(cluster)));

@@ -43,7 +43,7 @@ public record ClusterFile(
   /** What is allowed but may not work on the nodes, one sentence each. */
   public ImmutableList<String> warnings() {
     return gateways.values().stream()
-        .flatMap(gateway -> HiddenPaths.warnings(gateway).stream())
+        .flatMap(gateway -> GatewayWarnings.of(gateway, nodes().size()).stream())
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -65,7 +65,7 @@ public record ClusterFile(
 
   /** T of the nodes. */
   public Duration sessionTimeout() {
-    return voters().size() == 1 ? timings.sessionTimeoutAlone() : timings.sessionTimeout();
+    return timings.sessionTimeout(voters().size());
   }
 
   /**

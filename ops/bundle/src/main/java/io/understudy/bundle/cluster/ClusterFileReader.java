@@ -9,6 +9,7 @@ import io.understudy.settings.Document;
 import io.understudy.settings.Format;
 import io.understudy.settings.Section;
 import io.understudy.settings.SettingsFile;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,8 +21,6 @@ import java.util.Optional;
  * their own; what concerns several of them is checked here and in {@link PortPlan}.
  */
 final class ClusterFileReader {
-  private static final int PORT_MIN = 1024;
-  private static final int PORT_MAX = 65535;
   private static final Format<Duration> KEEPALIVE =
       Format.DURATION.within(
           "whole seconds from 10s to 2m: with low equal values both ends can keep starting"
@@ -44,11 +43,7 @@ final class ClusterFileReader {
           Subnet::toString);
 
   /** A port for one of our programs, which run without root privileges. */
-  static final Format<Integer> PORT =
-      Format.integer(PORT_MIN, PORT_MAX)
-          .within(
-              "a port from 1024 to 65535, which needs no root privileges",
-              port -> port >= PORT_MIN);
+  static final Format<Integer> PORT = GatewayKeys.UNPRIVILEGED_PORT;
 
   private static final String AUTHORITY = "authority";
 
@@ -86,7 +81,7 @@ final class ClusterFileReader {
     ImmutableMap<String, Host> installed = hosts.read();
     Ports listening = ports(root.section("ports"));
     Timings timings = timings(root.section("timings"));
-    ImmutableMap<String, Gateway> gateways = gateways(root);
+    ImmutableMap<String, Gateway> gateways = gateways(root, installed, timings);
     ImmutableMap<String, Operator> operators = operators(root, installed, hosts);
     return new ClusterFile(
         name,
@@ -187,9 +182,18 @@ final class ClusterFileReader {
         unattended, operator, section.optional("probes", Format.TRUTH, Drills.DEFAULT.probes()));
   }
 
-  private ImmutableMap<String, Gateway> gateways(Section root) {
+  private ImmutableMap<String, Gateway> gateways(
+      Section root, ImmutableMap<String, Host> hosts, Timings timings) {
     Section section = root.section("gateways");
-    GatewayReader reader = new GatewayReader(ports);
+    GatewayReader reader =
+        new GatewayReader(
+            ports,
+            hosts.values().stream()
+                .filter(host -> host.role().node())
+                .map(Host::id)
+                .collect(ImmutableList.toImmutableList()),
+            timings.sessionTimeout(
+                hosts.values().stream().filter(host -> host.role().votes()).count()));
     Map<String, Gateway> gateways = new LinkedHashMap<>();
     section
         .named()

@@ -2,6 +2,13 @@ package io.understudy.bundle.cluster;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.settings.gateway.Engine;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.GatewayValues;
+import io.understudy.settings.gateway.Key;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What the driver of a gateway needs on every node. Units, packages, {@code install.sh} and the
@@ -30,12 +37,11 @@ public record DriverNeeds(
   private static final int CHROMIUM_MEMORY = 600;
 
   private static final String DOWNLOADS = "https://download2.interactivebrokers.com/";
-  private static final ImmutableList<Program> CHROMIUM =
-      ImmutableList.of(
-          new Program("/usr/bin/chromium", "chromium"),
-          new Program("/usr/bin/chromedriver", "chromium-driver"));
+  private static final Pattern HEAP = Pattern.compile("-Xmx([0-9]{1,13})([kKmMgG]?)");
+  private static final long MIB = 1 << 20;
 
-  public static final Program DISPLAY = new Program("/usr/bin/Xvfb", "xvfb");
+  /** MiB; a larger heap is a mistake, and would overflow the sums. */
+  private static final long HEAP_MAX = 1 << 20;
 
   /** Its package depends on the X libraries and the font that Java needs to show windows. */
   private static final Program WINDOWS = new Program("/usr/bin/xdpyinfo", "x11-utils");
@@ -46,17 +52,66 @@ public record DriverNeeds(
   private static final DriverNeeds WEB_API =
       new DriverNeeds("", ImmutableList.of(), "", ImmutableList.of(), 96, 0, 32);
 
-  /** A program of Debian's, and the package that has it. */
+  /**
+   * A program on the nodes.
+   *
+   * @param debianPackage that has it; empty for one that the operator installs
+   */
   @Immutable
   public record Program(String path, String debianPackage) {}
 
   public static DriverNeeds of(Gateway gateway) {
-    return switch (gateway.program()) {
-      case Gateway.ClientPortal portal ->
-          clientPortal(portal.program(), portal.browser().equals("chromium"));
-      case Gateway.IbGateway ibGateway -> ibGateway(ibGateway.program());
-      case Gateway.WebApi _ -> WEB_API;
+    GatewayValues values = gateway.values();
+    return switch (gateway.driver()) {
+      case CLIENT_PORTAL ->
+          clientPortal(
+                  values.get(GatewayKeys.PORTAL_PROGRAM),
+                  values.get(GatewayKeys.BROWSER_ENGINE) == Engine.CHROMIUM,
+                  values::get)
+              .withJava(values, GatewayKeys.PORTAL_JAVA, GatewayKeys.PORTAL_JAVA_OPTIONS);
+      case IB_GATEWAY ->
+          ibGateway(
+                  values.get(GatewayKeys.IB_PROGRAM),
+                  program(GatewayKeys.IB_DISPLAY, values::get, "xvfb"))
+              .withJava(values, GatewayKeys.IB_JAVA, GatewayKeys.IB_JAVA_OPTIONS);
+      case WEB_API -> WEB_API;
     };
+  }
+
+  /** Debian's package has the program only at the key's default path. */
+  private static Program program(
+      Key<String> key, Function<Key<String>, String> paths, String debianPackage) {
+    String path = paths.apply(key);
+    return new Program(path, path.equals(key.standard()) ? debianPackage : "");
+  }
+
+  /** With the operator's own Java, and memory for a heap that is larger than the default. */
+  private DriverNeeds withJava(
+      GatewayValues values, Key<String> java, Key<ImmutableList<String>> options) {
+    ImmutableList.Builder<Program> all = ImmutableList.<Program>builder().addAll(programs);
+    values.chosen(java).ifPresent(path -> all.add(new Program(path, "")));
+    int more = Math.max(0, heap(values.get(options)) - heap(options.standard()));
+    return new DriverNeeds(
+        directory, parts, source, all.build(), memoryMax + more, loginMemory, tasksMax);
+  }
+
+  /** MiB of the last -Xmx, which is the one that Java uses; 0 if there is none. */
+  private static int heap(ImmutableList<String> options) {
+    for (String option : options.reverse()) {
+      Matcher size = HEAP.matcher(option);
+      if (size.matches()) {
+        long count = Long.parseLong(size.group(1));
+        long mib =
+            switch (size.group(2)) {
+              case "g", "G" -> count * 1024;
+              case "m", "M" -> count;
+              case "k", "K" -> count / 1024;
+              default -> count / MIB;
+            };
+        return (int) Math.min(mib, HEAP_MAX);
+      }
+    }
+    return 0;
   }
 
   public boolean hasProgram() {
@@ -64,7 +119,7 @@ public record DriverNeeds(
   }
 
   /** IB Gateway, which has windows and therefore needs a display. */
-  private static DriverNeeds ibGateway(String directory) {
+  private static DriverNeeds ibGateway(String directory, Program display) {
     return new DriverNeeds(
         directory,
         ImmutableList.of("jars"),
@@ -78,7 +133,7 @@ public record DriverNeeds(
             + "/ibgateway "
             + directory
             + "/ibgateway.disabled",
-        ImmutableList.of(DISPLAY, WINDOWS),
+        ImmutableList.of(display, WINDOWS),
         1536,
         0,
         512);
@@ -88,8 +143,10 @@ public record DriverNeeds(
    * The Client Portal Gateway.
    *
    * @param chromium whether that fills in the login page, and not the browser within the daemon
+   * @param paths of Chromium's programs
    */
-  public static DriverNeeds clientPortal(String directory, boolean chromium) {
+  public static DriverNeeds clientPortal(
+      String directory, boolean chromium, Function<Key<String>, String> paths) {
     return new DriverNeeds(
         directory,
         ImmutableList.of(
@@ -97,7 +154,11 @@ public record DriverNeeds(
             "build/lib/runtime",
             "root/conf.yaml"),
         "download " + DOWNLOADS + "portal/clientportal.gw.zip and unpack it to " + directory,
-        chromium ? CHROMIUM : ImmutableList.of(),
+        chromium
+            ? ImmutableList.of(
+                program(GatewayKeys.BROWSER_BINARY, paths, "chromium"),
+                program(GatewayKeys.BROWSER_DRIVER, paths, "chromium-driver"))
+            : ImmutableList.of(),
         PORTAL_MEMORY + CHROMIUM_MEMORY,
         chromium ? CHROMIUM_MEMORY : 0,
         512);

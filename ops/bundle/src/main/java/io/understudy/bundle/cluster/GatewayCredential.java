@@ -1,6 +1,11 @@
 package io.understudy.bundle.cluster;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Key;
+import io.understudy.settings.gateway.PositionsSource;
+import io.understudy.settings.gateway.SecondFactor;
 import java.util.Locale;
 
 /**
@@ -8,35 +13,46 @@ import java.util.Locale;
  * that only root can read, and systemd passes it to the daemon at its start.
  */
 public enum GatewayCredential {
-  USERNAME,
-  PASSWORD,
-  TOTP,
+  USERNAME(GatewayKeys.USERNAME_FILE),
+  PASSWORD(GatewayKeys.PASSWORD_FILE),
+  TOTP(GatewayKeys.TOTP_SECRET_FILE),
   /** Keys of IBKR's Web API, all in one file. */
-  KEYS,
+  KEYS(GatewayKeys.WEB_KEYS),
   /** What trading programs show to the relay. */
-  CLIENT_TOKEN,
-  POSITIONS_USER,
-  POSITIONS_PASSWORD;
+  CLIENT_TOKEN(GatewayKeys.WEB_CLIENT_TOKEN_FILE),
+  POSITIONS_USER(GatewayKeys.POSITIONS_USER_FILE),
+  POSITIONS_PASSWORD(GatewayKeys.POSITIONS_PASSWORD_FILE);
 
   private static final String STORED = "/etc/understudy/credentials/";
   private static final String HANDED_OVER = "/run/credentials/understudyd.service/";
+
+  private final Key<String> key;
+
+  GatewayCredential(Key<String> key) {
+    this.key = key;
+  }
+
+  /** The daemon's key that names its file. */
+  public Key<String> key() {
+    return key;
+  }
 
   /** Those that the gateway needs. */
   public static ImmutableList<GatewayCredential> of(Gateway gateway) {
     ImmutableList.Builder<GatewayCredential> needed = ImmutableList.builder();
     needed.add(USERNAME);
-    if (gateway.program() instanceof Gateway.WebApi webApi) {
+    if (gateway.driver() == Driver.WEB_API) {
       needed.add(KEYS);
-      if (webApi.clientToken()) {
+      if (gateway.values().get(GatewayKeys.WEB_CLIENT_TOKEN)) {
         needed.add(CLIENT_TOKEN);
       }
     } else {
       needed.add(PASSWORD);
     }
-    if (gateway.secondFactor() == Gateway.SecondFactor.TOTP) {
+    if (gateway.secondFactor() == SecondFactor.TOTP) {
       needed.add(TOTP);
     }
-    if (gateway.positions().source().equals("postgresql")) {
+    if (gateway.positionsSource() == PositionsSource.POSTGRESQL) {
       needed.add(POSITIONS_USER, POSITIONS_PASSWORD);
     }
     return needed.build();

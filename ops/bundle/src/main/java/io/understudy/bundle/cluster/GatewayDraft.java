@@ -2,6 +2,11 @@ package io.understudy.bundle.cluster;
 
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.Format;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
+import io.understudy.settings.gateway.SessionPolicy;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,28 +23,26 @@ import java.util.Optional;
 @Immutable
 public record GatewayDraft(
     String name,
-    Gateway.Driver driver,
-    Gateway.Mode mode,
+    Driver driver,
+    Mode mode,
     int relayPort,
     int programPort,
-    Gateway.SecondFactor secondFactor,
-    Optional<Gateway.SessionPolicy> competingSession,
+    SecondFactor secondFactor,
+    Optional<SessionPolicy> competingSession,
     Optional<String> device,
     boolean readOnly,
     Optional<LocalTime> restartTime) {
   private static final int RELAY_LIVE = 4001;
   private static final int RELAY_PAPER = 4002;
-  private static final int PROGRAM_PORT_DEFAULT = 5000;
 
   /** With the usual ports. */
-  public static GatewayDraft of(
-      String name, Gateway.Driver driver, Gateway.Mode mode, Gateway.SecondFactor secondFactor) {
+  public static GatewayDraft of(String name, Driver driver, Mode mode, SecondFactor secondFactor) {
     return new GatewayDraft(
         name,
         driver,
         mode,
-        mode == Gateway.Mode.PAPER ? RELAY_PAPER : RELAY_LIVE,
-        PROGRAM_PORT_DEFAULT,
+        mode == Mode.PAPER ? RELAY_PAPER : RELAY_LIVE,
+        GatewayKeys.PROGRAM_PORT.standard(),
         secondFactor,
         Optional.empty(),
         Optional.empty(),
@@ -58,10 +61,10 @@ public record GatewayDraft(
             relay-port: %d
         """
             .formatted(name, Format.printConstant(driver), Format.printConstant(mode), relayPort));
-    if (driver != Gateway.Driver.WEB_API) {
+    if (driver != Driver.WEB_API) {
       text.append("    second-factor: %s\n".formatted(Format.printConstant(secondFactor)));
     }
-    if (programPort != PROGRAM_PORT_DEFAULT) {
+    if (programPort != GatewayKeys.PROGRAM_PORT.standard()) {
       text.append("    program-port: %d\n".formatted(programPort));
     }
     competingSession.ifPresent(policy ->

@@ -1,6 +1,7 @@
 package io.understudy.bundle.cluster;
 
 import io.understudy.settings.Section;
+import io.understudy.settings.gateway.GatewayKeys;
 
 /** Keys that would put a secret into a file that is shared and archived. */
 final class Secrets {
@@ -11,10 +12,7 @@ final class Secrets {
     for (String key : keys) {
       if (section.has(key)) {
         section.tolerate(key);
-        section.reject(
-            key,
-            "does not belong in this file, which holds no secrets (remove it; install.sh asks for"
-                + " it on the nodes)");
+        section.reject(key, GatewayKeys.NO_SECRETS);
       }
     }
   }

@@ -21,6 +21,16 @@ public record Timings(Duration sessionTimeout, Duration tick, Duration sessionTi
   public static final Duration TICK_MAX = Duration.ofMillis(500);
   public static final Timings DEFAULT = new Timings(Duration.ofSeconds(6), Duration.ofMillis(500));
 
+  /** The time that a node with this T has to stop its gateways before its lease ends. */
+  public static Duration selfFenceLead(Duration sessionTimeout) {
+    return sessionTimeout.dividedBy(4);
+  }
+
+  /** T of the nodes in a cluster with so many voters. */
+  Duration sessionTimeout(long voters) {
+    return voters == 1 ? sessionTimeoutAlone : sessionTimeout;
+  }
+
   /** The same T for a cluster of any size. */
   public Timings(Duration sessionTimeout, Duration tick) {
     this(sessionTimeout, tick, sessionTimeout);

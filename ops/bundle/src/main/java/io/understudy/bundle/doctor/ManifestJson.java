@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.DriverNeeds;
 import io.understudy.bundle.doctor.HostManifest.GatewayProgram;
+import io.understudy.settings.gateway.Key;
 import java.io.IOException;
 import java.util.List;
 
@@ -80,7 +81,8 @@ public final class ManifestJson {
   private static void complete(JsonNode gateway) {
     if (gateway instanceof ObjectNode earlier && earlier.has("browsers")) {
       boolean chromium = !earlier.remove("browsers").isEmpty();
-      DriverNeeds needs = DriverNeeds.clientPortal(earlier.path("directory").asText(), chromium);
+      DriverNeeds needs =
+          DriverNeeds.clientPortal(earlier.path("directory").asText(), chromium, Key::standard);
       GatewayProgram program = GatewayProgram.of(earlier.path("gateway").asText(), needs);
       earlier.setAll(MAPPER.<ObjectNode>valueToTree(program));
     }

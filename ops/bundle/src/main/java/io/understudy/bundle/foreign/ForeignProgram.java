@@ -4,7 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
-import io.understudy.bundle.cluster.Gateway;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.Mode;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,12 +22,12 @@ import java.util.stream.Stream;
  */
 record ForeignProgram(
     String name,
-    Gateway.Driver driver,
+    Driver driver,
     ImmutableList<String> user,
     ImmutableList<String> password,
     ImmutableList<String> totp,
     ImmutableList<String> mode,
-    ImmutableMap<String, ImmutableSet<Gateway.Mode>> modes,
+    ImmutableMap<String, ImmutableSet<Mode>> modes,
     boolean paper,
     ImmutableList<String> secondUser,
     ImmutableList<String> secondPassword,
@@ -37,14 +38,14 @@ record ForeignProgram(
     int livePort,
     int paperPort) {
   private static final ImmutableList<String> NONE = ImmutableList.of();
-  private static final ImmutableSet<Gateway.Mode> LIVE = ImmutableSet.of(Gateway.Mode.LIVE);
-  private static final ImmutableSet<Gateway.Mode> PAPER = ImmutableSet.of(Gateway.Mode.PAPER);
+  private static final ImmutableSet<Mode> LIVE = ImmutableSet.of(Mode.LIVE);
+  private static final ImmutableSet<Mode> PAPER = ImmutableSet.of(Mode.PAPER);
 
   static final ImmutableList<ForeignProgram> ALL =
       ImmutableList.of(
           new ForeignProgram(
               "ib-gateway-docker",
-              Gateway.Driver.IB_GATEWAY,
+              Driver.IB_GATEWAY,
               ImmutableList.of("TWS_USERID", "IBC_USERID"),
               ImmutableList.of("TWS_PASSWORD", "IBC_PASSWORD"),
               NONE,
@@ -55,7 +56,7 @@ record ForeignProgram(
                   "paper",
                   PAPER,
                   "both",
-                  ImmutableSet.of(Gateway.Mode.LIVE, Gateway.Mode.PAPER),
+                  ImmutableSet.of(Mode.LIVE, Mode.PAPER),
                   "",
                   PAPER),
               /* paper= */ true,
@@ -69,7 +70,7 @@ record ForeignProgram(
               4004),
           new ForeignProgram(
               "IBGA",
-              Gateway.Driver.IB_GATEWAY,
+              Driver.IB_GATEWAY,
               ImmutableList.of("IB_USERNAME"),
               ImmutableList.of("IB_PASSWORD"),
               ImmutableList.of("TOTP_KEY"),
@@ -86,12 +87,12 @@ record ForeignProgram(
               4000),
           new ForeignProgram(
               "IBeam",
-              Gateway.Driver.CLIENT_PORTAL,
+              Driver.CLIENT_PORTAL,
               ImmutableList.of("IBEAM_ACCOUNT"),
               ImmutableList.of("IBEAM_PASSWORD"),
               ImmutableList.of("IBEAM_PYOTP_SECRET"),
               ImmutableList.of("IBEAM_USE_PAPER_ACCOUNT"),
-              ImmutableMap.<String, ImmutableSet<Gateway.Mode>>builder()
+              ImmutableMap.<String, ImmutableSet<Mode>>builder()
                   .putAll(
                       Maps.asMap(ImmutableSet.of("true", "yes", "on", "1", "t", "y"), _ -> PAPER))
                   .putAll(
@@ -108,7 +109,7 @@ record ForeignProgram(
               5000),
           new ForeignProgram(
               "IBC",
-              Gateway.Driver.IB_GATEWAY,
+              Driver.IB_GATEWAY,
               ImmutableList.of("IbLoginId"),
               ImmutableList.of("IbPassword"),
               NONE,

@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
-import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.ConfigException.Problem;
 import io.understudy.settings.SettingsFile;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
+import io.understudy.settings.gateway.SessionPolicy;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
@@ -104,10 +106,10 @@ public record Import(
     }
 
     Import result() throws ConfigException {
-      ImmutableSet<Gateway.Mode> modes = modes();
+      ImmutableSet<Mode> modes = modes();
       ImmutableList.Builder<GatewayDraft> gateways = ImmutableList.builder();
       int programPort = PROGRAM_PORT;
-      for (Gateway.Mode mode : modes) {
+      for (Mode mode : modes) {
         boolean second = programPort != PROGRAM_PORT;
         gateways.add(
             gateway(
@@ -132,15 +134,15 @@ public record Import(
     }
 
     /** A wrong guess would trade with real money, so only words that the program knows count. */
-    private ImmutableSet<Gateway.Mode> modes() throws ConfigException {
+    private ImmutableSet<Mode> modes() throws ConfigException {
       Optional<String> name =
           name(program.mode())
               .or(() -> program.mode().stream().filter(settings.values()::containsKey).findFirst());
       if (name.isEmpty()) {
-        return ImmutableSet.of(program.paper() ? Gateway.Mode.PAPER : Gateway.Mode.LIVE);
+        return ImmutableSet.of(program.paper() ? Mode.PAPER : Mode.LIVE);
       }
       String word = settings.values().getOrDefault(name.get(), "").strip().toLowerCase(Locale.ROOT);
-      ImmutableSet<Gateway.Mode> modes = program.modes().get(word);
+      ImmutableSet<Mode> modes = program.modes().get(word);
       if (modes == null) {
         throw problem(
             files,
@@ -155,10 +157,7 @@ public record Import(
     }
 
     private GatewayDraft gateway(
-        Gateway.Mode mode,
-        ImmutableList<String> user,
-        ImmutableList<String> password,
-        int programPort) {
+        Mode mode, ImmutableList<String> user, ImmutableList<String> password, int programPort) {
       String name = mode.name().toLowerCase(Locale.ROOT);
       secret(name + "-username", user);
       secret(name + "-password", password);
@@ -174,7 +173,7 @@ public record Import(
           mode,
           relayPort(mode),
           programPort,
-          key ? Gateway.SecondFactor.TOTP : withoutKey(device),
+          key ? SecondFactor.TOTP : withoutKey(device),
           competingSession(),
           device,
           readOnly(),
@@ -217,15 +216,15 @@ public record Import(
     }
 
     /** Every device but IB Key shows a code, which only an operator can read. */
-    private static Gateway.SecondFactor withoutKey(Optional<String> device) {
+    private static SecondFactor withoutKey(Optional<String> device) {
       return device.isEmpty() || device.get().toLowerCase(Locale.ROOT).startsWith("ib key")
-          ? Gateway.SecondFactor.PUSH
-          : Gateway.SecondFactor.OPERATOR;
+          ? SecondFactor.PUSH
+          : SecondFactor.OPERATOR;
     }
 
     /** The port that trading programs know, if a node can have it. */
-    private int relayPort(Gateway.Mode mode) {
-      boolean live = mode == Gateway.Mode.LIVE;
+    private int relayPort(Mode mode) {
+      boolean live = mode == Mode.LIVE;
       int usual = live ? RELAY_LIVE : RELAY_PAPER;
       int inside = live ? program.livePort() : program.paperPort();
       int published = settings.ports().getOrDefault(inside, usual);
@@ -243,10 +242,10 @@ public record Import(
       return port;
     }
 
-    private Optional<Gateway.SessionPolicy> competingSession() {
+    private Optional<SessionPolicy> competingSession() {
       String action = first(program.existingSession()).orElse("primary").toLowerCase(Locale.ROOT);
       if (action.equals("secondary")) {
-        return Optional.of(Gateway.SessionPolicy.YIELD);
+        return Optional.of(SessionPolicy.YIELD);
       }
       if (!action.startsWith("primary")) {
         name(program.existingSession())

@@ -8,8 +8,10 @@ import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.cluster.Subnet;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,12 +29,14 @@ final class ComposeFile {
   static final String NAME = "compose.yaml";
 
   /** In every file of ours. */
-  static final String MARK = "# Rendered from cluster.yaml: edit that file, not this one.\n";
+  static final String MARK = "# " + Dialect.RENDERED + "\n";
 
   private static final String RIGHTS = "CHOWN, DAC_OVERRIDE, KILL, SETGID, SETUID";
 
   /** Added to what the first process allows the daemon and the undertaker. */
   private static final Duration STOP_MARGIN = Duration.ofSeconds(5);
+
+  private static final Pattern IN_THE_IMAGE = Pattern.compile("/(?:usr|bin|opt/understudy)/.*");
 
   /** A container has its own of these. */
   private static final ImmutableSet<String> OWN_FOLDERS =
@@ -250,17 +254,35 @@ final class ComposeFile {
   /**
    * What the node reads of its machine. A mount of the positions file alone would miss a rename.
    */
-  private static Stream<String> folders(Gateway gateway) {
-    String positions = Objects.requireNonNullElse(gateway.positions().settings().get("path"), "/");
+  static Stream<String> folders(Gateway gateway) {
+    DriverNeeds needs = DriverNeeds.of(gateway);
     return Stream.of(
-            DriverNeeds.of(gateway).directory(), positions.substring(0, positions.lastIndexOf('/')))
+            Stream.of(needs.directory()),
+            needs.programs().stream()
+                .map(DriverNeeds.Program::path)
+                .filter(path ->
+                    !IN_THE_IMAGE.matcher(path).matches()
+                        && !path.startsWith(needs.directory() + "/"))
+                .map(ComposeFile::installation),
+            gateway.values().find(GatewayKeys.POSITIONS_PATH).map(ComposeFile::parent).stream())
+        .flatMap(folders -> folders)
         .filter(folder -> !folder.isEmpty() && !OWN_FOLDERS.contains(folder));
+  }
+
+  /** The folder of a program with its libraries, unless that is one like /opt, which is shared. */
+  private static String installation(String program) {
+    String folder = parent(program).replaceFirst("/bin$", "");
+    return parent(folder).isEmpty() ? program : folder;
+  }
+
+  private static String parent(String path) {
+    return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
 
   /** The daemon's limit, the undertaker's, and a margin. */
   private Duration stop() {
     Duration timeout = cluster.sessionTimeout();
-    return NodeUnit.stop(timeout).plus(timeout).plus(STOP_MARGIN);
+    return NodeUnit.stop(cluster).plus(timeout).plus(STOP_MARGIN);
   }
 
   private void commandLine(Operator operator, String bundle, String network) {

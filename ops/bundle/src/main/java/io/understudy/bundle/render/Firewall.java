@@ -7,6 +7,7 @@ import io.understudy.bundle.cluster.Alerts.MonitoringPorts;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Ports;
+import io.understudy.settings.gateway.Driver;
 
 /**
  * The connections that a host accepts through the tunnel: port, purpose and sources. Apart from
@@ -115,7 +116,7 @@ final class Firewall {
       all.add(ports.api(), ports.http(), ports.page());
       for (Gateway gateway : place.cluster().gateways().values()) {
         all.add(gateway.relayPort());
-        if (gateway.program() instanceof Gateway.IbGateway) {
+        if (gateway.driver() == Driver.IB_GATEWAY) {
           all.addAll(IB_GATEWAY_PORTS);
         }
       }

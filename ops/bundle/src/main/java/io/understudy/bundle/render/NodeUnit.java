@@ -1,10 +1,14 @@
 package io.understudy.bundle.render;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.DriverNeeds;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayCredential;
+import io.understudy.bundle.cluster.Timings;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.time.Duration;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -135,7 +139,7 @@ final class NodeUnit {
     """
             .formatted(
                 NodeYaml.CONFIG,
-                Place.printed(stop(place.cluster().sessionTimeout())),
+                Place.printed(stop(place.cluster())),
                 Place.printed(watchdog(place.cluster().sessionTimeout())))
         + afterwards(place);
   }
@@ -154,16 +158,20 @@ final class NodeUnit {
   private static String afterwards(Place place) {
     boolean closes =
         place.cluster().gateways().values().stream()
-            .anyMatch(gateway -> gateway.driver() == Gateway.Driver.IB_GATEWAY);
+            .anyMatch(gateway -> gateway.driver() == Driver.IB_GATEWAY);
     return (closes ? LETTING_CLOSE : KILLING_ALL).formatted(NodeYaml.STATE);
   }
 
   /**
-   * Slightly more than the daemon's own limit, which is 13 s and the lead of self-fencing, T/4. The
-   * watchdog does not run during a stop, so this ends a daemon that freezes while it stops.
+   * Slightly more than the daemon's own limit: the longest logout, the lead of self-fencing, and 3
+   * s. The watchdog does not run during a stop, so this ends a daemon that freezes while it stops.
    */
-  static Duration stop(Duration sessionTimeout) {
-    return Duration.ofSeconds(15).plus(sessionTimeout.dividedBy(4));
+  static Duration stop(ClusterFile cluster) {
+    return cluster.gateways().values().stream()
+        .map(gateway -> gateway.values().get(GatewayKeys.LOGOUT_TIMEOUT))
+        .reduce(Duration.ofSeconds(10), Comparators::max)
+        .plusSeconds(5)
+        .plus(Timings.selfFenceLead(cluster.sessionTimeout()));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.understudy.bundle.authority.TunnelKeys;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
+import io.understudy.settings.gateway.Dialect;
 import java.time.Duration;
 import java.util.function.Predicate;
 
@@ -23,8 +24,7 @@ record Place(ClusterFile cluster, Material material, Host host) {
 
   /** The first line of each file that can hold a comment. */
   String header() {
-    return "# Host %s of cluster %s. Rendered from cluster.yaml: edit that file, not this one.\n"
-        .formatted(host.id(), cluster.name());
+    return "# Host %s of cluster %s. %s\n".formatted(host.id(), cluster.name(), Dialect.RENDERED);
   }
 
   /** This host's certificate among those. */

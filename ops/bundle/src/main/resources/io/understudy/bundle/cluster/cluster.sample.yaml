@@ -64,65 +64,287 @@ drills:
 # One section for each IBKR username; every node serves all of them.
 gateways:
   live:
-    driver: client-portal           # or ib-gateway or web-api: how the nodes log in
-    mode: live                      # required; live or paper
-    relay-port: 4001                # required; where trading clients connect, on the tunnel address
-    program-port: 5000              # where IBKR's program listens, on loopback
-    second-factor: totp             # required but for web-api; totp, push, operator or none
-    competing-session: retake       # retake (once) or yield, when another login takes the session
+    # The keys of this gateway are generated.
 
-    # When IBKR maintains its Web API: the last login of the budget is kept for the end, and no
-    # alert fires. The regions are north-america, europe and asia-pacific; your own windows are
-    # added to them.
+    # How the nodes log in: with one of IBKR's programs, or with keys for its Web API. Values:
+    # client-portal, ib-gateway, web-api.
+    driver: client-portal
+
+    # Whether the user name trades live or on paper. Values: live, paper.
+    mode: live  # required
+
+    # The port for trading programs, on the tunnel address of each node. Values: 1024 to 65535.
+    relay-port: 4001  # required
+
+    # The port of the gateway program on each node. Each gateway needs its own. Values: 1024 to
+    # 65535.
+    program-port: 5000
+
+    # The second factor of a login. Only with driver client-portal or ib-gateway. A single word here
+    # is its kind.
+    second-factor:
+      # A computed code, a tap on the phone, a code that an operator types, or none. Values: totp,
+      # push, operator, none.
+      kind: totp  # required
+      # How long a login of kind push waits for the tap. Values: 100ms to 10m.
+      push-timeout: 2m
+      # How long a login of kind operator waits for the code. Values: 100ms to 10m.
+      code-timeout: 2m
+
+    # When somebody else logs in with the user name, take the session back once, or yield. Values:
+    # retake, yield.
+    competing-session: retake
+
+    # Whether the gateway program runs, logged out, on a standby.
+    warm-standby: true
+
+    # IBKR's Client Portal Gateway. Only with driver client-portal.
+    client-portal:
+      # The directory into which you unpacked IBKR's program.
+      program: /opt/clientportal.gw
+      # The Java that runs the program. Default: the daemon's.
+      # java: /usr/bin/java
+      # Options for that Java. In a cluster, a larger -Xmx also raises the node's memory limit.
+      java-options: [-Xmx128m]
+      # The address of IBKR, or of a simulated broker.
+      upstream: https://api.ibkr.com
+      # The browser that fills in the login page. A single word here is its engine.
+      browser:
+        # Chromium's program.
+        binary: /usr/bin/chromium
+        # The program through which the daemon controls Chromium.
+        driver: /usr/bin/chromedriver
+        # HtmlUnit needs no package, but cannot use IBKR's real page. Values: chromium, htmlunit.
+        engine: chromium
+        # Whether a standby's Chromium waits on the login page. With auto it does where memory
+        # allows. Values: auto, always, never.
+        keep-ready: auto
+      # How long the program waits after a login before it opens the brokerage session. Values:
+      # 100ms to 30s.
+      auth-delay: 3s
+      # The pause before the login is submitted. IBKR refuses a correct password that comes too
+      # early. Refusals lengthen it by up to 10s. Values: 0s to 30s.
+      pre-submit-delay: 5s
+      # The time for the login page to show its form. Values: 100ms to 10m.
+      page-timeout: 15s
+      # The time for a call that the program answers by itself. Values: 100ms to 10m.
+      call-timeout: 5s
+      # The time for a call to IBKR. Values: 100ms to 10m.
+      upstream-timeout: 10s
+      # An empty list of open orders counts only after six such pauses, because IBKR may still be
+      # loading it. Values: 0s to 10s.
+      orders-pause: 5s
+      # Whether orders are read for metrics; with auto, only while no trading program is connected.
+      # Use true only if no trading program reads that list. Values: auto, true, false.
+      count-orders: auto
+      # Where things are on the login page. The CSS selectors are tried in order, and only visible
+      # elements count.
+      selectors:
+        # The field for the user name.
+        username: ["#xyz-field-username", "input[name='username']", "input[name='user_name']"]
+        # The field for the password.
+        password: ["#xyz-field-password", "input[name='password']"]
+        # The button of the first page, where user name and password are on two pages.
+        username-submit: [".xyzblock-username-submit button"]
+        # The button that submits the login.
+        submit:
+          - "form.xyzform-username button[type='submit']"
+          - "form.xyzform-submit button"
+          - ".btn.btn-lg.xyz-button-login"
+          - ".xyz-button-login"
+        # The text of a refusal.
+        error:
+          - "div.xyzblock-error .xyz-errormessage"
+          - ".xyz-errormessage"
+          - "[role='alert']"
+          - ".is-invalid ~ .invalid-feedback"
+          - ".alert.alert-danger.margin-top-10"
+        # IBKR's announcements, such as planned maintenance; never an error.
+        notice: ["div.gstat *"]
+        # The text that says that the login succeeded.
+        success: [pre, body]
+        # What is clicked to change between live and paper.
+        paper-label: ["label[for='toggle1']", ".toggle-wrapper.xyz-paperswitch .toggle-label"]
+        # The hidden box that says whether paper is chosen.
+        paper-checkbox: ["#toggle1", "input[name='paperSwitch']"]
+        # The field for a code from the Mobile Authenticator App or an SMS, and for no other code.
+        code:
+          - "#xyz-field-silver-response"
+          - "input[name='silver-response']"
+          - "input[placeholder='Mobile Authenticator App Code']"
+        # The button that submits the code.
+        code-submit:
+          - "form.xyzform-silver button[type='submit']"
+          - "div.xyzblock-silver button[type='submit']"
+        # The list of second factors.
+        device-chooser:
+          - "div.xyzblock-multiplesf select.xyz-multipleselect"
+          - "select.xyz-multipleselect"
+        # The button that confirms the second factor, where choosing it is not enough.
+        device-submit: ["div.xyzblock-multiplesf button"]
+        # The block that waits for a tap on the phone.
+        notification: ["div.xyzblock-notification", ".login-step-notification"]
+        # The blocks of second factors that cannot be automated.
+        unsupported-factor:
+          - "div.xyzblock-bronze"
+          - "div.xyzblock-gold"
+          - "div.xyzblock-temp"
+          - "div.xyzblock-fido"
+          - "div.xyzblock-qrcode"
+          - "div.xyzblock-otpselector"
+        # The link that skips an advertisement.
+        promotion-skip: [".ibkey-promo-skip"]
+        # The button that closes the question about cookies.
+        cookie-refuse:
+          - "#gdpr-reject-all-banner"
+          - "#gdpr-reject-all"
+          - "#btn_accept_cookies-banner"
+          - "#btn_accept_cookies"
+
+    # IBKR's desktop program IB Gateway. Only with driver ib-gateway.
+    # ib-gateway:
+    #   # The directory in which you installed IB Gateway, or the one above its only version.
+    #   program: /opt/ibgateway
+    #   # The Java that runs the program, version 8 to 25. Default: the one installed with it.
+    #   java: /usr/lib/jvm/java-17-openjdk-amd64/bin/java
+    #   # Options for that Java. In a cluster, a larger -Xmx also raises the node's memory limit.
+    #   java-options: [-Xmx768m]
+    #   # Whether the program's API refuses orders.
+    #   read-only: false
+    #   # When the program restarts each day, in the node's time zone.
+    #   restart-time: "23:45"
+    #   # An account that must belong to the login. Default: any of the right mode.
+    #   account: U1234567
+    #   # The second factor to choose where the program offers several. Default: IB Key with push,
+    #   # otherwise Mobile Authenticator.
+    #   device: Mobile Authenticator app
+    #   # The X server for the program's windows.
+    #   display: /usr/bin/Xvfb
+    #   # The web server that is asked for the time before a login with totp.
+    #   clock: https://api.ibkr.com
+
+    # IBKR's Web API, which needs no gateway program. Only with driver web-api.
+    # web-api:
+    #   # The address of IBKR, or of a simulated broker.
+    #   upstream: https://api.ibkr.com
+    #   # Whether a signature covers the query of an address, as RFC 5849 says. Try false if IBKR
+    #   # refuses calls for positions with 401.
+    #   sign-query: true
+    #   # Whether trading programs must show a token, which install.sh asks for.
+    #   client-token: false
+    #   # The address from which IBKR sees the node. Only OAuth 2.0 needs it. Write {NODE: VALUE} to
+    #   # give each node its own. Default: in a cluster, the IP address of the host's endpoint.
+    #   public-address: 198.51.100.1
+    #   # The node's own address from which it calls IBKR. Write {NODE: VALUE} to give each node its
+    #   # own. Default: chosen by the system.
+    #   local-address: 198.51.100.1
+    #   # The time for a call to IBKR. Values: 100ms to 10m.
+    #   upstream-timeout: 10s
+    #   # An empty list of open orders counts only after six such pauses, because IBKR may still be
+    #   # loading it. Values: 0s to 10s.
+    #   orders-pause: 5s
+    #   # Whether orders are read for metrics; with auto, only while no trading program is
+    #   # connected. With false, a takeover does not read them either. Values: auto, true, false.
+    #   count-orders: auto
+
+    # Where trading programs connect.
+    relay:
+      # How many connections a relay accepts at a time. Values: 1 to 1000.
+      connections-max: 64
+
+    # How long each step may take.
+    timings:
+      # The time for the gateway program to start and answer. Values: 100ms to 10m. Default: 30s,
+      # with ib-gateway 90s.
+      # start-timeout: 30s
+      # The time for a whole login, with its second factor. Values: 100ms to 10m. Default: 90s, or
+      # 60s more than the wait for a tap or a typed code.
+      # login-timeout: 90s
+      # The time after a login for the gateway to confirm its session. Values: 100ms to 10m.
+      verify-timeout: 60s
+      # The time for a planned logout, until the program's port is closed. Values: 100ms to 10m.
+      # Default: 5s, with ib-gateway 10s.
+      # logout-timeout: 5s
+      # The time to end the gateway by local means. It cannot be longer than its default. Values:
+      # 50ms to 30s. Default: the self-fence lead (a quarter of the session timeout) less 100ms.
+      # fence-timeout: 1400ms
+      # The time from SIGTERM to SIGKILL. At most half of fence-timeout and of logout-timeout.
+      # Values: 50ms to 30s. Default: a third of the self-fence lead, at most 2500ms.
+      # kill-grace: 500ms
+      # How often the daemon checks the gateway. Values: 100ms to 1m.
+      probe-interval: 1s
+
+    # How often the whole cluster may try to log in.
+    login-budget:
+      # After this many failed logins in a row, the cluster waits for understudy unlock. Values: 1
+      # to 5.
+      failures-max: 3
+      # The pause after the first failed login. It doubles with each further one. Values: 1s to 1h.
+      backoff: 30s
+      # A node submits no one-time code while its clock differs more from IBKR's. Values: 1s to 25s.
+      clock-skew-max: 10s
+
+    # Limits changes of the leader.
+    hold-down:
+      # How often a leader that cannot log in may hand over to a ready standby. Values: 0 to 60.
+      cedes-max-per-hour: 3
+
+    # Selects the times at which IBKR maintains its Web API. Alerts then keep quiet, and the
+    # budget's last login is kept for the end. Values: none, north-america, europe, asia-pacific.
     maintenance-region: none
+
+    # Maintenance windows in addition to those of the region.
     maintenance: []
     # maintenance:
-    #   - days: [Sun, Mon, Tue, Wed, Thu, Fri]
+    #   - days: [Sun, Mon]
     #     from: "00:15"
     #     to: "01:45"
     #     zone: America/New_York
 
-    # Failover drills: see understudy drill.
+    # Failover drills, see understudy drill.
     drill:
-      rto: 2m                       # within which orders must pass again, or the drill has failed
-      timeout: 15m                  # a drill that is not over by then has failed; 2m to 2h
-      market-hours: []              # no drill begins then, or would reach into it
+      # Orders must pass again within this time, or the drill fails. Values: 1s to 2h.
+      rto: 2m
+      # A drill that is not over by then fails. Values: 2m to 2h.
+      timeout: 15m
+      # No drill begins in these windows, or if it could last into one.
+      market-hours: []
       # market-hours:
       #   - days: [Mon, Tue, Wed, Thu, Fri]
       #     from: "09:30"
       #     to: "16:00"
       #     zone: America/New_York
 
-    # What the trading engine expects to hold, compared after every login. Try a file: understudyd
-    # positions verify FILE
+    # What the trading engine expects to hold. It is compared after every login.
     positions:
-      source: none                  # none, json-file, csv-file or postgresql
-      # path: /var/lib/understudy/positions/live.json  # required with json-file and csv-file
-      # url: jdbc:postgresql://10.77.0.20:5432/trading  # required with postgresql
-      # query: select account, instrument, instrument_class, quantity from positions  # the same
-      # columns: {account: account, instrument: instrument, instrument-class: instrument_class, quantity: quantity}
-      # tolerance: {CASH: 0.01}     # how far a holding may differ, by instrument class or default
+      # Where the expected positions come from. Values: none, json-file, csv-file, postgresql.
+      source: none
+      # The file on the nodes. Check it with understudyd positions verify. Only with source
+      # json-file or csv-file. Required.
+      # path: /var/lib/understudy/positions/live.json
+      # The database as jdbc:postgresql://HOST:PORT/DATABASE, without credentials. Only with source
+      # postgresql. Required.
+      # url: jdbc:postgresql://10.77.0.20:5432/trading
+      # The query that selects the four columns. Only with source postgresql. Required.
+      # query: select account, instrument, instrument_class, quantity from positions
+      # Which column holds what. Only with source csv-file or postgresql.
+      # columns:
+      #   # The column with the account.
+      #   account: account
+      #   # The column with IBKR's conid.
+      #   instrument: instrument
+      #   # The column with STK, OPT and so on.
+      #   instrument-class: instrument_class
+      #   # The column with the signed quantity.
+      #   quantity: quantity
+      # The time for the source to answer. Values: 100ms to 1m.
+      timeout: 5s
+      # How far a holding may differ, by instrument class, such as {CASH: 0.01}. The name default
+      # stands for all other classes.
+      tolerance:
+        default: 0
 
-    client-portal:
-      program: /opt/clientportal.gw # where IBKR's program was unpacked to
-      # upstream: https://localhost:8443  # instead of IBKR, e.g. a simulated one
-      browser: chromium             # chromium, or htmlunit, which does not work with IBKR's real page
-      # pre-submit-delay: 5s        # 0s to 30s; how long to wait before the login is submitted
-
-    # With driver ib-gateway, instead of client-portal.
-    # ib-gateway:
-    #   program: /opt/ibgateway     # where IBKR's offline installer has put it
-    #   java: /usr/lib/jvm/java-17-openjdk-amd64/bin/java  # default: the one that was installed with it
-    #   device: Mobile Authenticator app  # the second factor to choose where the program offers several
-    #   read-only: false            # whether the program's API refuses orders
-    #   restart-time: "23:45"       # of the daily restart, in the node's time zone
-    #   clock: https://api.ibkr.com # a web server that tells the time
-
-    # With driver web-api, instead of client-portal; without second-factor.
-    # web-api:
-    #   sign-query: true            # false if IBKR refuses calls with a query
-    #   count-orders: true          # false: no metrics of orders, and a takeover waits for no list of them
-    #   client-token: false         # true: trading programs must show a token
+    # End of the generated keys.
 
 # Who has a certificate.
 operators:

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterFile;
-import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayDraft;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ final class RelayCertificateTest {
 
   @Test
   void eachNodeHasOneThatIsValidForTheRelaysOfAll() throws Exception {
-    ClusterFile cluster = cluster(Gateway.Driver.CLIENT_PORTAL, "beta=198.51.100.2");
+    ClusterFile cluster = cluster(Driver.CLIENT_PORTAL, "beta=198.51.100.2");
     try (Authority authority = Authority.create(temporary.resolve("a"), "main", CLOCK)) {
       Material material = authority.material(cluster);
 
@@ -48,11 +50,11 @@ final class RelayCertificateTest {
   @Test
   void aFurtherNodeIsAddedToAllOfThemWithoutARotation() throws Exception {
     try (Authority authority = Authority.create(temporary.resolve("a"), "main", CLOCK)) {
-      var _ = authority.material(cluster(Gateway.Driver.CLIENT_PORTAL, "beta=198.51.100.2"));
+      var _ = authority.material(cluster(Driver.CLIENT_PORTAL, "beta=198.51.100.2"));
 
       Material grown =
           authority.material(
-              cluster(Gateway.Driver.CLIENT_PORTAL, "beta=198.51.100.2", "delta=198.51.100.4"),
+              cluster(Driver.CLIENT_PORTAL, "beta=198.51.100.2", "delta=198.51.100.4"),
               VoterChange.ALLOWED);
 
       assertThat(names(certificate(grown, "alpha"))).contains("delta", "10.77.0.3");
@@ -62,12 +64,12 @@ final class RelayCertificateTest {
   @Test
   void ibGatewayNeedsNone() {
     try (Authority authority = Authority.create(temporary.resolve("a"), "main", CLOCK)) {
-      ClusterFile cluster = cluster(Gateway.Driver.IB_GATEWAY, "beta=198.51.100.2");
+      ClusterFile cluster = cluster(Driver.IB_GATEWAY, "beta=198.51.100.2");
       assertThat(authority.material(cluster).relays()).isEmpty();
     }
   }
 
-  private static ClusterFile cluster(Gateway.Driver driver, String... standbys) {
+  private static ClusterFile cluster(Driver driver, String... standbys) {
     try {
       ImmutableList.Builder<ClusterDraft.PublicHost> hosts = ImmutableList.builder();
       for (String standby : standbys) {
@@ -86,8 +88,7 @@ final class RelayCertificateTest {
               "desk",
               ImmutableList.of("anna"),
               ImmutableList.of(),
-              ImmutableList.of(
-                  GatewayDraft.of("live", driver, Gateway.Mode.LIVE, Gateway.SecondFactor.TOTP)))
+              ImmutableList.of(GatewayDraft.of("live", driver, Mode.LIVE, SecondFactor.TOTP)))
           .check("cluster.yaml");
     } catch (Exception e) {
       throw new AssertionError(e);

@@ -8,12 +8,15 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Document;
-import java.math.BigDecimal;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.Engine;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.MaintenanceRegion;
+import io.understudy.settings.gateway.PositionsSource;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalTime;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -51,10 +54,11 @@ final class ClusterFileTest {
     assertThat(requireNonNull(cluster.hosts().get("desk")).endpoint()).isEmpty();
     Gateway live = requireNonNull(cluster.gateways().get("live"));
     assertThat(live.programPort()).isEqualTo(5000);
-    assertThat(live.maintenanceRegion()).isEqualTo("none");
-    assertThat(live.positions()).isEqualTo(new Gateway.Positions("none", ImmutableMap.of()));
-    assertThat(live.clientPortal().program()).isEqualTo("/opt/clientportal.gw");
-    assertThat(live.clientPortal().browser()).isEqualTo("chromium");
+    assertThat(live.driver()).isEqualTo(Driver.CLIENT_PORTAL);
+    assertThat(live.positionsSource()).isEqualTo(PositionsSource.NONE);
+    assertThat(live.values().get(GatewayKeys.MAINTENANCE_REGION)).isEqualTo(MaintenanceRegion.NONE);
+    assertThat(live.values().get(GatewayKeys.PORTAL_PROGRAM)).isEqualTo("/opt/clientportal.gw");
+    assertThat(live.values().get(GatewayKeys.BROWSER_ENGINE)).isEqualTo(Engine.CHROMIUM);
   }
 
   @Test
@@ -85,41 +89,18 @@ final class ClusterFileTest {
     assertThat(cluster.timings())
         .isEqualTo(new Timings(Duration.ofSeconds(8), Duration.ofMillis(400)));
     assertThat(cluster.log()).isEqualTo(new Log(Log.Format.JSON, Log.Level.DEBUG));
-    assertThat(requireNonNull(cluster.gateways().get("live")).secondFactor())
-        .isEqualTo(Gateway.SecondFactor.PUSH);
-    assertThat(requireNonNull(cluster.gateways().get("live")).competingSession())
-        .isEqualTo(Gateway.SessionPolicy.YIELD);
-    assertThat(requireNonNull(cluster.gateways().get("live")).maintenance().getFirst().days())
-        .containsExactly("Sat", "Sun");
-    assertThat(requireNonNull(cluster.gateways().get("live")).clientPortal())
-        .isEqualTo(
-            new Gateway.ClientPortal(
-                "/srv/clientportal.gw",
-                Optional.of("https://ibkr.example.org"),
-                "htmlunit",
-                Optional.of("1s")));
-    assertThat(requireNonNull(cluster.gateways().get("fund")).program())
-        .isEqualTo(
-            new Gateway.IbGateway(
-                "/srv/ibgateway",
-                Optional.of("/srv/jre/bin/java"),
-                Optional.of("IB Key"),
-                true,
-                Optional.of(LocalTime.of(7, 5)),
-                Optional.of("http://127.0.0.1:8080")));
-    assertThat(requireNonNull(cluster.gateways().get("fund")).positions().settings())
-        .containsOnlyKeys("url", "query");
-    assertThat(requireNonNull(cluster.gateways().get("paper")).positions())
-        .isEqualTo(
-            new Gateway.Positions(
-                "csv-file",
-                ImmutableMap.of("path", "/srv/positions.csv"),
-                ImmutableMap.of(
-                    "account", "acc",
-                    "instrument", "conId",
-                    "instrument-class", "secType",
-                    "quantity", "position"),
-                ImmutableMap.of("default", BigDecimal.ONE, "CASH", new BigDecimal("0.01"))));
+    assertThat(read(FULL).effective())
+        .containsAllEntriesOf(
+            ImmutableMap.<String, String>builder()
+                .put("gateways.live.second-factor.kind", "push")
+                .put("gateways.live.competing-session", "yield")
+                .put("gateways.live.maintenance[0].days", "[Sat, Sun]")
+                .put("gateways.live.client-portal.browser.engine", "htmlunit")
+                .put("gateways.fund.ib-gateway.restart-time", "07:05")
+                .put("gateways.paper.positions.columns.instrument", "conId")
+                .put("gateways.paper.positions.tolerance.default", "1")
+                .put("gateways.paper.positions.tolerance.CASH", "0.01")
+                .buildOrThrow());
     assertThat(cluster.operators().get("bert"))
         .isEqualTo(new Operator("bert", Operator.Role.VIEWER, "laptop"));
     assertThat(cluster.hosts().get("bert.phone"))
@@ -150,7 +131,7 @@ final class ClusterFileTest {
         .containsAll(
             read(FULL).keys().stream()
                 .filter(path -> !path.matches("(hosts|gateways|operators)\\.[^.]+"))
-                .filter(path -> !path.matches(".*\\.(tolerance|devices)\\.[^.]+"))
+                .filter(path -> !path.matches(".*\\.(tolerance|devices|[a-z]+-address)\\.[^.]+"))
                 .map(path -> path.substring(path.lastIndexOf('.') + 1))
                 .toList());
   }
@@ -159,11 +140,11 @@ final class ClusterFileTest {
   void theManualHasARowForEveryKey() throws Exception {
     TreeSet<String> keys = new TreeSet<>();
     for (String path : read(FULL).keys()) {
+      // The keys of a gateway have a generated table.
       keys.add(
-          path.replaceFirst("^(hosts|gateways|operators)\\.[^.]+", "$1.NAME")
-              .replaceFirst("\\.tolerance\\.[^.]+$", ".tolerance.CLASS")
-              .replaceFirst("\\.devices\\.[^.]+$", ".devices.DEVICE")
-              .replaceAll("\\[\\d+]", "[]"));
+          path.replaceFirst("^(hosts|operators)\\.[^.]+", "$1.NAME")
+              .replaceFirst("^gateways\\..+", "gateways.NAME")
+              .replaceFirst("\\.devices\\.[^.]+$", ".devices.DEVICE"));
     }
     String all = String.join("\n", keys) + "\n";
 
@@ -179,7 +160,7 @@ final class ClusterFileTest {
   }
 
   private static String keyTable(String manual) {
-    return manual.substring(manual.indexOf("\n## Keys"), manual.indexOf("\n## Roles"));
+    return manual.substring(manual.indexOf("\n## Keys"), manual.indexOf("\n## Keys of a gateway"));
   }
 
   @Test

@@ -33,13 +33,6 @@ final class ClusterSchemaTest {
           .put("log.format", Log.Format.class)
           .put("log.level", Log.Level.class)
           .put("drills.unattended", Drills.Unattended.class)
-          .put("gateways.*.driver", Gateway.Driver.class)
-          .put("gateways.*.mode", Gateway.Mode.class)
-          .put("gateways.*.second-factor", Gateway.SecondFactor.class)
-          .put("gateways.*.competing-session", Gateway.SessionPolicy.class)
-          .put("gateways.*.maintenance-region", GatewayReader.MaintenanceRegion.class)
-          .put("gateways.*.positions.source", GatewayReader.Source.class)
-          .put("gateways.*.client-portal.browser", GatewayReader.Browser.class)
           .put("operators.*.role", Operator.Role.class)
           .buildOrThrow();
 
@@ -54,8 +47,9 @@ final class ClusterSchemaTest {
 
   private void walk(String path, JsonNode node) {
     if (!path.isEmpty() && !path.endsWith("[]")) {
-      byPath.put(path, node);
+      byPath.putIfAbsent(path, node);
     }
+    node.path("anyOf").forEach(alternative -> walk(path, alternative));
     node.path("properties")
         .properties()
         .forEach(
@@ -71,7 +65,7 @@ final class ClusterSchemaTest {
   /** With a star for what the author of the file named. */
   private static String general(String path) {
     return path.replaceFirst("^(hosts|gateways|operators)\\.[^.]+", "$1.*")
-        .replaceFirst("\\.(tolerance|devices)\\.[^.]+$", ".$1.*")
+        .replaceFirst("\\.(tolerance|devices|[a-z]+-address)\\.[^.]+$", ".$1.*")
         .replaceAll("\\[\\d+]", "[]");
   }
 
@@ -89,17 +83,23 @@ final class ClusterSchemaTest {
         .effective()
         .forEach((path, value) -> {
           JsonNode standard = requireNonNull(byPath.get(general(path))).path("default");
-          if (!standard.isMissingNode()) {
+          if (standard.isValueNode()) {
             assertThat(standard.asText()).as(path).isEqualTo(value);
           }
         });
-    assertThat(byPath.values().stream().filter(node -> node.has("default"))).hasSize(31);
+    assertThat(
+            byPath.keySet().stream()
+                .filter(path -> !path.startsWith("gateways."))
+                .map(byPath::get)
+                .filter(node -> node.has("default")))
+        .hasSize(17);
   }
 
   @Test
   void schemaAndReaderKnowTheSameWords() {
     byPath.forEach((path, node) -> {
-      if (node.has("enum")) {
+      // The words of a gateway are generated from their types.
+      if (node.has("enum") && !path.startsWith("gateways.")) {
         assertThat(ENUMS).as("an enumeration without a row in this test").containsKey(path);
         assertThat(texts(node.get("enum")))
             .as(path)
@@ -143,6 +143,17 @@ final class ClusterSchemaTest {
 
   /** As much of JSON Schema as this one uses, but for conditions. */
   private static void check(String path, JsonNode value, JsonNode schema, List<String> complaints) {
+    if (!schema.has("type") && schema.has("anyOf")) {
+      complain(
+          schema.get("anyOf").valueStream().anyMatch(alternative -> passes(value, alternative)),
+          path + ": " + value.asText(),
+          complaints);
+      return;
+    }
+    if (schema.has("const")) {
+      complain(schema.get("const").equals(value), path + ": " + value.asText(), complaints);
+      return;
+    }
     switch (schema.path("type").asText()) {
       case "object" -> checkObject(path, value, schema, complaints);
       case "array" -> value.forEach(item -> check(path, item, schema.path("items"), complaints));
@@ -171,8 +182,15 @@ final class ClusterSchemaTest {
     }
   }
 
+  private static boolean passes(JsonNode value, JsonNode schema) {
+    List<String> complaints = new ArrayList<>();
+    check("", value, schema, complaints);
+    return complaints.isEmpty();
+  }
+
   private static void checkObject(
       String path, JsonNode value, JsonNode schema, List<String> complaints) {
+    complain(value.isObject(), path + ": " + value.asText(), complaints);
     value
         .properties()
         .forEach(entry -> {

@@ -8,6 +8,7 @@ import io.understudy.bundle.cluster.Alerts;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Drills;
 import io.understudy.bundle.cluster.Gateway;
+import io.understudy.bundle.cluster.Gateways;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Log;
@@ -129,19 +130,6 @@ public final class Hosts {
   }
 
   private static Gateway gateway() {
-    return new Gateway(
-        "live",
-        Gateway.Driver.CLIENT_PORTAL,
-        Gateway.Mode.LIVE,
-        4001,
-        5000,
-        Gateway.SecondFactor.TOTP,
-        Gateway.SessionPolicy.RETAKE,
-        "none",
-        ImmutableList.of(),
-        Gateway.Drill.DEFAULT,
-        new Gateway.Positions("none", ImmutableMap.of()),
-        new Gateway.ClientPortal(
-            Gateway.ClientPortal.PROGRAM_DEFAULT, Optional.empty(), "chromium", Optional.empty()));
+    return Gateways.of("live", "mode: live, relay-port: 4001, second-factor: totp");
   }
 }

@@ -9,6 +9,11 @@ import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.settings.ConfigException;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
+import io.understudy.settings.gateway.SessionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -33,8 +38,8 @@ final class ImportTest {
     assertThat(taken.gateways())
         .extracting(GatewayDraft::name, GatewayDraft::driver, GatewayDraft::programPort)
         .containsExactly(
-            org.assertj.core.groups.Tuple.tuple("live", Gateway.Driver.IB_GATEWAY, 5000),
-            org.assertj.core.groups.Tuple.tuple("paper", Gateway.Driver.IB_GATEWAY, 5001));
+            org.assertj.core.groups.Tuple.tuple("live", Driver.IB_GATEWAY, 5000),
+            org.assertj.core.groups.Tuple.tuple("paper", Driver.IB_GATEWAY, 5001));
     assertThat(taken.gateways().getFirst().device()).contains("IB Key");
     assertThat(taken.secrets())
         .containsEntry("live-username", "trader77")
@@ -60,7 +65,7 @@ final class ImportTest {
     assertThat(taken.secrets()).containsEntry("live-password", "hunter2file");
     assertThat(taken.gateways()).extracting(GatewayDraft::relayPort).containsExactly(4001, 7497);
     assertThat(taken.gateways().getFirst().competingSession())
-        .isEqualTo(Optional.of(Gateway.SessionPolicy.YIELD));
+        .isEqualTo(Optional.of(SessionPolicy.YIELD));
   }
 
   @Test
@@ -74,7 +79,7 @@ final class ImportTest {
     assertThat(taken.gateways().getFirst().relayPort()).isEqualTo(4100);
     assertThat(taken.gateways().getFirst().readOnly()).isFalse();
     assertThat(taken.gateways().getFirst().restartTime()).contains(LocalTime.of(23, 55));
-    assertThat(taken.gateways().getFirst().secondFactor()).isEqualTo(Gateway.SecondFactor.TOTP);
+    assertThat(taken.gateways().getFirst().secondFactor()).isEqualTo(SecondFactor.TOTP);
   }
 
   @Test
@@ -83,8 +88,7 @@ final class ImportTest {
 
     assertThat(taken.gateways())
         .extracting(GatewayDraft::driver, GatewayDraft::mode)
-        .containsExactly(
-            org.assertj.core.groups.Tuple.tuple(Gateway.Driver.CLIENT_PORTAL, Gateway.Mode.PAPER));
+        .containsExactly(org.assertj.core.groups.Tuple.tuple(Driver.CLIENT_PORTAL, Mode.PAPER));
     assertThat(taken.secrets()).containsOnlyKeys("paper-username", "paper-password", "paper-totp");
   }
 
@@ -155,15 +159,12 @@ final class ImportTest {
         ClusterFile.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
 
     assertThat(cluster.gateways().values())
-        .extracting(Gateway::program)
-        .containsOnly(
-            new Gateway.IbGateway(
-                "/opt/ibgateway",
-                Optional.empty(),
-                Optional.of("IB Key"),
-                true,
-                Optional.of(LocalTime.of(23, 59)),
-                Optional.empty()));
+        .extracting(Gateway::values)
+        .extracting(
+            values -> values.get(GatewayKeys.IB_DEVICE),
+            values -> values.get(GatewayKeys.IB_READ_ONLY),
+            values -> values.get(GatewayKeys.IB_RESTART_TIME))
+        .containsOnly(org.assertj.core.groups.Tuple.tuple("IB Key", true, LocalTime.of(23, 59)));
   }
 
   @Test
@@ -218,11 +219,11 @@ final class ImportTest {
     for (String word : List.of("yes", "1", "on", "True")) {
       assertThat(of(folder, "e", ibeam + word).gateways())
           .extracting(GatewayDraft::mode)
-          .containsExactly(Gateway.Mode.PAPER);
+          .containsExactly(Mode.PAPER);
     }
     assertThat(of(folder, "e", ibeam + "False").gateways())
         .extracting(GatewayDraft::mode)
-        .containsExactly(Gateway.Mode.LIVE);
+        .containsExactly(Mode.LIVE);
     for (String word : List.of("treu", "paper", "", "${PAPER:-true}")) {
       assertThatThrownBy(() -> of(folder, "e", ibeam + word))
           .isInstanceOf(ConfigException.class)
@@ -247,7 +248,7 @@ final class ImportTest {
 
     Import taken = of(folder, "c.yml", one);
 
-    assertThat(taken.gateways()).extracting(GatewayDraft::mode).containsExactly(Gateway.Mode.PAPER);
+    assertThat(taken.gateways()).extracting(GatewayDraft::mode).containsExactly(Mode.PAPER);
     assertThat(taken.secrets()).containsEntry("paper-password", "b");
     assertThatThrownBy(
             () -> of(folder, "c.yml", one + "  other:\n    environment: [TWS_USERID=z]\n"))
@@ -267,7 +268,7 @@ final class ImportTest {
 
     assertThat(Import.of(List.of(first, second)).gateways())
         .extracting(GatewayDraft::mode)
-        .containsExactly(Gateway.Mode.PAPER);
+        .containsExactly(Mode.PAPER);
   }
 
   @Test
@@ -311,10 +312,10 @@ final class ImportTest {
 
     assertThat(taken.gateways())
         .extracting(GatewayDraft::secondFactor)
-        .containsExactly(Gateway.SecondFactor.OPERATOR);
+        .containsExactly(SecondFactor.OPERATOR);
     assertThat(of("gnzsnz.env").gateways())
         .extracting(GatewayDraft::secondFactor)
-        .containsOnly(Gateway.SecondFactor.PUSH);
+        .containsOnly(SecondFactor.PUSH);
   }
 
   @Test

@@ -2,13 +2,13 @@ package io.understudy.bundle.render;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
 import io.understudy.bundle.cluster.Alerts;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Drills;
 import io.understudy.bundle.cluster.Gateway;
+import io.understudy.bundle.cluster.Gateways;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Log;
@@ -17,13 +17,14 @@ import io.understudy.bundle.cluster.Ports;
 import io.understudy.bundle.cluster.Subnet;
 import io.understudy.bundle.cluster.Timings;
 import io.understudy.bundle.cluster.Tunnel;
-import java.math.BigDecimal;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Optional;
 
 /** A cluster with a host of each role, one gateway of each kind. */
 final class Clusters {
+  static final String IB_GATEWAY = "driver: ib-gateway, second-factor: totp";
+  static final String WEB_API = "driver: web-api, web-api: {client-token: true}";
+
   static final Host ALPHA = host("alpha", HostRole.PRIMARY, "198.51.100.1:51820", "10.77.0.1");
   static final Host BETA = host("beta", HostRole.STANDBY, "[2001:db8::2]:51820", "10.77.0.2");
   static final Host GAMMA = host("gamma", HostRole.WITNESS, "198.51.100.3:51820", "10.77.0.3");
@@ -133,32 +134,9 @@ final class Clusters {
         MAIN.drills());
   }
 
-  /** With that gateway only. */
-  static ClusterFile with(Gateway.IbGateway program) {
-    return with(program, Gateway.Driver.IB_GATEWAY, Gateway.SecondFactor.TOTP);
-  }
-
-  /** With that gateway only. */
-  static ClusterFile with(Gateway.WebApi access) {
-    return with(access, Gateway.Driver.WEB_API, Gateway.SecondFactor.NONE);
-  }
-
-  private static ClusterFile with(
-      Gateway.Program program, Gateway.Driver driver, Gateway.SecondFactor factor) {
-    Gateway gateway =
-        new Gateway(
-            "live",
-            driver,
-            Gateway.Mode.LIVE,
-            4001,
-            5000,
-            factor,
-            Gateway.SessionPolicy.RETAKE,
-            "none",
-            ImmutableList.of(),
-            Gateway.Drill.DEFAULT,
-            new Gateway.Positions("none", ImmutableMap.of()),
-            program);
+  /** With only one gateway, which has these keys besides its mode and its port. */
+  static ClusterFile withGateway(String keys) {
+    Gateway gateway = Gateways.of("live", "mode: live, relay-port: 4001, " + keys);
     return new ClusterFile(
         MAIN.name(),
         MAIN.tunnel(),
@@ -189,52 +167,28 @@ final class Clusters {
   }
 
   private static Gateway live() {
-    return new Gateway(
+    return Gateways.of(
         "live",
-        Gateway.Driver.CLIENT_PORTAL,
-        Gateway.Mode.LIVE,
-        4001,
-        5000,
-        Gateway.SecondFactor.TOTP,
-        Gateway.SessionPolicy.RETAKE,
-        "north-america",
-        ImmutableList.of(
-            new Gateway.Window(ImmutableList.of("Sat", "Sun"), "02:00", "02:30", "Europe/Zurich")),
-        new Gateway.Drill(
-            Duration.ofSeconds(90),
-            Duration.ofMinutes(20),
-            ImmutableList.of(
-                new Gateway.Window(
-                    ImmutableList.of("Mon", "Fri"), "09:30", "16:00", "America/New_York"))),
-        new Gateway.Positions(
-            "json-file", ImmutableMap.of("path", "/var/lib/understudy/positions/live.json")),
-        new Gateway.ClientPortal(
-            "/opt/clientportal.gw", Optional.empty(), "htmlunit", Optional.empty()));
+        """
+        mode: live, relay-port: 4001, second-factor: totp, maintenance-region: north-america,
+        maintenance: [{days: [Sat, Sun], from: "02:00", to: "02:30", zone: Europe/Zurich}],
+        drill: {rto: 90s, timeout: 20m,
+          market-hours: [{days: [Mon, Fri], from: "09:30", to: "16:00", zone: America/New_York}]},
+        positions: {source: json-file, path: /var/lib/understudy/positions/live.json},
+        client-portal: {browser: htmlunit}
+        """);
   }
 
   private static Gateway paper() {
-    return new Gateway(
+    return Gateways.of(
         "paper",
-        Gateway.Driver.CLIENT_PORTAL,
-        Gateway.Mode.PAPER,
-        4002,
-        5001,
-        Gateway.SecondFactor.NONE,
-        Gateway.SessionPolicy.YIELD,
-        "none",
-        ImmutableList.of(),
-        Gateway.Drill.DEFAULT,
-        new Gateway.Positions(
-            "postgresql",
-            ImmutableMap.of(
-                "url", "jdbc:postgresql://10.77.0.20:5432/trading",
-                "query", "select account, \"instrument\" from positions"),
-            ImmutableMap.of("account", "the \"account\""),
-            ImmutableMap.of("default", BigDecimal.ZERO, "CASH", new BigDecimal("0.01"))),
-        new Gateway.ClientPortal(
-            "/opt/clientportal.gw",
-            Optional.of("https://localhost:9443"),
-            "htmlunit",
-            Optional.of("1s")));
+        """
+        mode: paper, relay-port: 4002, program-port: 5001, second-factor: none,
+        competing-session: yield,
+        positions: {source: postgresql, url: "jdbc:postgresql://10.77.0.20:5432/trading",
+          query: 'select account, "instrument" from positions',
+          columns: {account: 'the "account"'}, tolerance: {default: 0, CASH: 0.01}},
+        client-portal: {upstream: "https://localhost:9443", browser: htmlunit, pre-submit-delay: 1s}
+        """);
   }
 }

@@ -3,9 +3,7 @@ package io.understudy.bundle.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.cluster.ClusterFile;
-import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Log;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class NodeYamlTest {
@@ -17,7 +15,7 @@ final class NodeYamlTest {
   @Test
   void howTheDaemonLogsIsToldToEveryNode() {
     assertThat(config(Clusters.with(new Log(Log.Format.JSON, Log.Level.WARN))))
-        .contains("\nlog: {format: json, level: warn}\n");
+        .contains("\nlog:\n  format: json\n  level: warn\n");
   }
 
   @Test
@@ -38,43 +36,58 @@ final class NodeYamlTest {
     assertThat(config(Clusters.MAIN))
         .containsOnlyOnce("columns:")
         .containsOnlyOnce("tolerance:")
-        .contains("\n      columns: {\"account\": \"the \\\"account\\\"\"}\n")
-        .contains("\n      tolerance: {\"default\": 0, \"CASH\": 0.01}\n");
+        .contains("\n      columns:\n        account: \"the \\\"account\\\"\"\n")
+        .contains("\n      tolerance:\n        default: 0\n        \"CASH\": 0.01\n");
   }
 
   @Test
   void ibGatewayHasASectionOfItsOwn() {
-    assertThat(
-            config(
-                Clusters.with(
-                    new Gateway.IbGateway(
-                        "/opt/ibgateway",
-                        Optional.empty(),
-                        Optional.of("IB Key"),
-                        false,
-                        Optional.empty(),
-                        Optional.empty()))))
+    assertThat(config(Clusters.withGateway(Clusters.IB_GATEWAY + ", ib-gateway: {device: IB Key}")))
         .contains("    driver: ib-gateway\n")
-        .contains("\n    ib-gateway:\n      program: \"/opt/ibgateway\"\n")
-        .contains("\n      display: /usr/bin/Xvfb\n      listen-port: 5000\n")
-        .contains("\n      device: \"IB Key\"\n")
-        .contains("\n      node-addresses: {\"alpha\": \"")
+        .contains(
+            """
+                ib-gateway:
+                  program: /opt/ibgateway
+                  listen-port: 5000
+                  device: "IB Key"
+                  node-addresses:
+                    alpha: "198.51.100.1"
+                    beta: "2001:db8::2"
+            """)
         .doesNotContain("client-portal");
   }
 
   @Test
   void keysTakeThePlaceOfAProgram() {
-    assertThat(config(Clusters.with(new Gateway.WebApi(Optional.empty(), true, true, true))))
+    assertThat(config(Clusters.withGateway(Clusters.WEB_API)))
         .contains("    driver: web-api\n")
         .contains(
             """
                 web-api:
                   keys: /run/credentials/understudyd.service/live-keys
                   listen-port: 5000
+                  certificate: /etc/understudy/tls/relay.crt
+                  key: /etc/understudy/tls/relay.key
                   client-token-file: /run/credentials/understudyd.service/live-client-token
                   public-address: "198.51.100.1"
-                  certificate: /etc/understudy/tls/relay.crt
+                relay:
             """)
         .doesNotContain("password-file", "second-factor", "sign-query", "client-portal");
+  }
+
+  @Test
+  void aNodeNeverFallsBackToHtmlUnit() {
+    assertThat(config(Clusters.withGateway("second-factor: totp")))
+        .contains("\n      browser:\n        engine: chromium\n");
+  }
+
+  @Test
+  void aNodeGetsOnlyItsOwnValue() {
+    String keys =
+        "driver: web-api, web-api: {local-address: {alpha: 192.0.2.1}, public-address: {beta: 192.0.2.9}}";
+
+    assertThat(config(Clusters.withGateway(keys)))
+        .contains("local-address: \"192.0.2.1\"\n", "public-address: \"198.51.100.1\"\n")
+        .doesNotContain("192.0.2.9");
   }
 }

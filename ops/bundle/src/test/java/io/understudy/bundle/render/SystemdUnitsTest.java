@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
-import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Timings;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,21 +171,11 @@ class SystemdUnitsTest {
 
   @Test
   void allUnitsOfAHostFitTheSizeThatTheManualNames() throws IOException {
-    Gateway.IbGateway ibGateway =
-        new Gateway.IbGateway(
-            "/opt/ibgateway",
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Optional.empty(),
-            Optional.empty());
-    Gateway.WebApi webApi = new Gateway.WebApi(Optional.empty(), true, true, true);
-
     assertThat(allowed(Clusters.ONE_GATEWAY_WITH_ALERTS, Clusters.ALPHA))
         .isBetween(1500, available("node with the Client Portal Gateway"));
-    assertThat(allowed(Clusters.with(ibGateway), Clusters.ALPHA))
+    assertThat(allowed(Clusters.withGateway(Clusters.IB_GATEWAY), Clusters.ALPHA))
         .isBetween(2000, available("node with IB Gateway"));
-    assertThat(allowed(Clusters.with(webApi), Clusters.ALPHA))
+    assertThat(allowed(Clusters.withGateway(Clusters.WEB_API), Clusters.ALPHA))
         .isBetween(1000, available("node with the Web API"));
     assertThat(allowed(Clusters.MAIN, Clusters.GAMMA)).isBetween(300, available("witness"));
   }
@@ -236,16 +224,7 @@ class SystemdUnitsTest {
     String unit =
         Rendered.file(
             Rendered.bundle(
-                Clusters.with(
-                    new Gateway.IbGateway(
-                        "/opt/ibgateway",
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        Optional.empty(),
-                        Optional.empty())),
-                Materials.STEADY,
-                Clusters.ALPHA),
+                Clusters.withGateway(Clusters.IB_GATEWAY), Materials.STEADY, Clusters.ALPHA),
             UNITS + "understudyd.service");
     assertThat(unit)
         .contains("KillMode=process\n", "KillSignal=SIGKILL\n")

@@ -1,4 +1,4 @@
-# Every key there is, none with its default: five voters, a gateway for each source of positions.
+# Every section there is: five voters, a gateway for each source of positions.
 cluster: full
 tunnel: {subnet: 192.168.7.0/26, keepalive: 30s, mtu: 1380}
 hosts:
@@ -62,7 +62,7 @@ gateways:
     mode: live
     relay-port: 4004
     program-port: 5004
-    web-api: {upstream: https://ibkr.example.org, sign-query: false, client-token: true, count-orders: false}
+    web-api: {upstream: https://ibkr.example.org, sign-query: false, client-token: true, count-orders: false, local-address: {alpha: 192.0.2.1}, public-address: {beta: 192.0.2.2}}
 operators:
   anna: {role: operator, host: desk}
   bert: {role: viewer, host: laptop, devices: {phone: 192.168.7.40}}

@@ -59,7 +59,9 @@ final class ProgramCheck implements Check {
         Symptom.BROWSER_MISSING,
         program.path(),
         "A program that logins need is missing, or not executable for everybody.",
-        "sudo apt-get install " + program.debianPackage());
+        program.debianPackage().isEmpty()
+            ? "install it there, or correct its path in cluster.yaml"
+            : "sudo apt-get install " + program.debianPackage());
   }
 
   private static Optional<Long> available(Machine machine) {

@@ -2,148 +2,154 @@ package io.understudy.lab.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.net.HostAndPort;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.Material;
-import io.understudy.bundle.cluster.Alerts;
 import io.understudy.bundle.cluster.ClusterFile;
-import io.understudy.bundle.cluster.Drills;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayCredential;
-import io.understudy.bundle.cluster.HostRole;
-import io.understudy.bundle.cluster.Log;
-import io.understudy.bundle.cluster.Operator;
-import io.understudy.bundle.cluster.Ports;
-import io.understudy.bundle.cluster.Subnet;
-import io.understudy.bundle.cluster.Timings;
-import io.understudy.bundle.cluster.Tunnel;
 import io.understudy.bundle.render.Bundle;
 import io.understudy.bundle.render.RenderedFile;
 import io.understudy.bundle.render.Renderer;
 import io.understudy.lab.process.PrivateFiles;
+import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.LogConfig;
 import io.understudy.node.config.NodeConfig;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.clientportal.ClientPortalSettings;
 import io.understudy.oauth.KeyFile;
 import io.understudy.oauth.PackedKeys;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Key;
+import io.understudy.settings.gateway.PageElement;
 import io.understudy.simulator.InstallWebApiKeys;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.LocalTime;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The daemon's own reader takes the settings that bundles bring. */
 class RenderedNodeTest {
-  private static final Gateway LIVE =
-      gateway(
-          "live",
-          5000,
-          Gateway.SecondFactor.TOTP,
-          new Gateway.Positions(
-              "json-file", ImmutableMap.of("path", "/var/lib/understudy/positions/live.json")));
-  private static final Gateway BOOK =
-      gateway(
-          "book",
-          5001,
-          Gateway.SecondFactor.OPERATOR,
-          new Gateway.Positions(
-              "postgresql",
-              ImmutableMap.of(
-                  "url", "jdbc:postgresql://10.77.0.20:5432/trading",
-                  "query", "select \"account\", 'a\\b' from positions"),
-              ImmutableMap.of("instrument", "conid"),
-              ImmutableMap.of("CASH", new BigDecimal("0.01"))));
-  private static final Gateway DESKTOP =
-      new Gateway(
-          "desktop",
-          Gateway.Driver.IB_GATEWAY,
-          Gateway.Mode.LIVE,
-          4002,
-          5002,
-          Gateway.SecondFactor.PUSH,
-          Gateway.SessionPolicy.RETAKE,
-          "none",
-          ImmutableList.of(),
-          Gateway.Drill.DEFAULT,
-          new Gateway.Positions("none", ImmutableMap.of()),
-          new Gateway.IbGateway(
-              "/opt/ibgateway",
-              Optional.empty(),
-              Optional.of("IB Key"),
-              true,
-              Optional.of(LocalTime.of(7, 5)),
-              Optional.of("http://127.0.0.1:8080")));
-  private static final Gateway BY_KEYS =
-      new Gateway(
-          "keys",
-          Gateway.Driver.WEB_API,
-          Gateway.Mode.LIVE,
-          4003,
-          5003,
-          Gateway.SecondFactor.NONE,
-          Gateway.SessionPolicy.RETAKE,
-          "none",
-          ImmutableList.of(),
-          Gateway.Drill.DEFAULT,
-          new Gateway.Positions("none", ImmutableMap.of()),
-          new Gateway.WebApi(Optional.empty(), false, true, false));
-  private static final ClusterFile CLUSTER =
-      new ClusterFile(
-          "main",
-          new Tunnel(Subnet.parse("10.77.0.0/24"), Tunnel.KEEPALIVE_DEFAULT, Tunnel.MTU_DEFAULT),
-          ImmutableMap.of(
-              "alpha", host("alpha", HostRole.PRIMARY, 1),
-              "beta", host("beta", HostRole.STANDBY, 2),
-              "gamma", host("gamma", HostRole.WITNESS, 3)),
-          Ports.DEFAULT,
-          new Timings(Duration.ofSeconds(9), Duration.ofMillis(500)),
-          ImmutableMap.of("live", LIVE, "book", BOOK, "desktop", DESKTOP, "keys", BY_KEYS),
-          ImmutableMap.<String, Operator>of(),
-          Alerts.NONE,
-          new Log(Log.Format.JSON, Log.Level.WARN),
-          Drills.DEFAULT);
+  /** Every key of a gateway is set in one of them. ROOT is the test's folder. */
+  private static final String CLUSTER =
+      """
+      cluster: main
+      tunnel: {subnet: 10.77.0.0/24}
+      hosts:
+        alpha: {role: primary, endpoint: "198.51.100.1:51820", address: 10.77.0.1}
+        beta: {role: standby, endpoint: "198.51.100.2:51820", address: 10.77.0.2}
+        gamma: {role: witness, endpoint: "198.51.100.3:51820", address: 10.77.0.3}
+      timings: {session-timeout: 9s}
+      log: {format: json, level: warn}
+      operators: {anna: {role: operator, host: alpha}}
+      gateways:
+        live:
+          mode: paper
+          relay-port: 4000
+          second-factor: totp
+          competing-session: yield
+          warm-standby: false
+          relay: {connections-max: 200}
+          timings: {start-timeout: 40s, login-timeout: 3m, verify-timeout: 70s, logout-timeout: 12s,
+            fence-timeout: 2150ms, kill-grace: 1s, probe-interval: 2s}
+          login-budget: {failures-max: 2, backoff: 1m, clock-skew-max: 5s}
+          hold-down: {cedes-max-per-hour: 0}
+          maintenance-region: europe
+          maintenance: [{days: [Sat, Sun], from: "23:30", to: "00:30", zone: Europe/Zurich}]
+          drill:
+            rto: 90s
+            timeout: 20m
+            market-hours: [{days: [Mon, Fri], from: "09:30", to: "16:00", zone: America/New_York}]
+          positions: {source: json-file, path: ROOT/live.json, timeout: 30s}
+          client-portal:
+            program: ROOT/gateway
+            java: /bin/true
+            java-options: [-Xmx256m, "-Dtitle=a: b # c", "null", "010", "~"]
+            upstream: https://127.0.0.1:8443
+            browser: {engine: chromium, binary: /bin/true, driver: /bin/false, keep-ready: never}
+            auth-delay: 4s
+            pre-submit-delay: 6s
+            page-timeout: 20s
+            call-timeout: 6s
+            upstream-timeout: 11s
+            orders-pause: 0s
+            count-orders: false
+            selectors:
+              username: ["#user", 'input[name="a: b"]:not(.c), #d\\:é']
+              password: []
+      OTHER_SELECTORS
+        book:
+          mode: live
+          relay-port: 4001
+          program-port: 5001
+          second-factor: {kind: operator, code-timeout: 3m}
+          client-portal: {program: ROOT/gateway, browser: htmlunit}
+          positions:
+            source: postgresql
+            url: jdbc:postgresql://10.77.0.20:5432/trading
+            query: |
+              select "account", 'a\\b'
+                from positions
+            columns: {account: "no", instrument: conid, instrument-class: class, quantity: "1e3"}
+            tolerance: {CASH: 0.01}
+        desktop:
+          driver: ib-gateway
+          mode: live
+          relay-port: 4002
+          program-port: 5002
+          second-factor: {kind: push, push-timeout: 1m}
+          ib-gateway: {program: ROOT/gateway, java: /bin/true, java-options: [-Xmx1024m],
+            read-only: true, restart-time: "07:05", account: U1234567, device: IB Key,
+            display: /bin/true, clock: "http://127.0.0.1:8080"}
+        keys:
+          driver: web-api
+          mode: live
+          relay-port: 4003
+          program-port: 5003
+          web-api: {upstream: "http://127.0.0.1:8080", sign-query: false, client-token: true,
+            public-address: 192.0.2.9, local-address: 192.0.2.2, upstream-timeout: 9s,
+            orders-pause: 1s, count-orders: true}
+      """;
 
   @TempDir private Path root;
+  private ClusterFile cluster;
+  private NodeConfig config;
 
-  private static io.understudy.bundle.cluster.Host host(String id, HostRole role, int number) {
-    return new io.understudy.bundle.cluster.Host(
-        id,
-        role,
-        Optional.of(HostAndPort.fromParts("198.51.100." + number, Tunnel.PORT_DEFAULT)),
-        "10.77.0." + number);
+  @BeforeEach
+  void renderAndLoad() throws Exception {
+    String selectors =
+        GatewayKeys.SELECTORS.values().stream()
+            .map(Key::name)
+            .filter(name -> !name.equals("username") && !name.equals("password"))
+            .map(name -> "        %1$s: ['#%1$s']".formatted(name))
+            .collect(Collectors.joining("\n"));
+    cluster =
+        ClusterFile.load(
+            Files.writeString(
+                root.resolve("cluster.yaml"),
+                CLUSTER.replace("OTHER_SELECTORS", selectors).replace("ROOT", root.toString())));
+    Material material;
+    try (Authority authority =
+        Authority.create(root.resolve("authority"), "main", InstantSource.system())) {
+      material = authority.material(cluster);
+    }
+    provideWhatIsNotInTheBundle();
+    Bundle beta = Renderer.render(cluster, material).get(1);
+    config = NodeConfig.load(install(beta), _ -> Optional.empty());
   }
 
-  private static Gateway gateway(
-      String name, int programPort, Gateway.SecondFactor factor, Gateway.Positions positions) {
-    return new Gateway(
-        name,
-        Gateway.Driver.CLIENT_PORTAL,
-        Gateway.Mode.PAPER,
-        programPort - 1000,
-        programPort,
-        factor,
-        Gateway.SessionPolicy.YIELD,
-        "europe",
-        ImmutableList.of(
-            new Gateway.Window(ImmutableList.of("Sat", "Sun"), "23:30", "00:30", "Europe/Zurich")),
-        new Gateway.Drill(
-            Duration.ofSeconds(90),
-            Duration.ofMinutes(20),
-            ImmutableList.of(
-                new Gateway.Window(
-                    ImmutableList.of("Mon", "Fri"), "09:30", "16:00", "America/New_York"))),
-        positions,
-        new Gateway.ClientPortal(
-            "/opt/clientportal.gw", Optional.empty(), "htmlunit", Optional.of("6s")));
+  private GatewayConfig daemon(String gateway) {
+    return Objects.requireNonNull(config.gateways().get(new GatewayId(gateway)));
   }
 
   /** The bundle's files below a folder, with the paths in the settings moved along. */
@@ -156,10 +162,7 @@ class RenderedNodeTest {
           file.content()
               .replace("/etc/understudy/", root + "/etc/understudy/")
               .replace("/run/credentials/understudyd.service/", root + "/credentials/")
-              .replace("/var/lib/understudy", root + "/state")
-              .replace("/opt/clientportal.gw", root + "/gateway")
-              .replace("/opt/ibgateway", root + "/gateway")
-              .replace("/usr/bin/Xvfb", "/bin/true"));
+              .replace("/var/lib/understudy", root + "/state"));
       Files.setPosixFilePermissions(path, file.permissions());
     }
     return root.resolve("etc/understudy/understudyd.yaml");
@@ -168,7 +171,7 @@ class RenderedNodeTest {
   private void provideWhatIsNotInTheBundle() throws IOException {
     Files.createDirectories(root.resolve("gateway"));
     Path credentials = PrivateFiles.directory(root.resolve("credentials"));
-    for (Gateway gateway : CLUSTER.gateways().values()) {
+    for (Gateway gateway : cluster.gateways().values()) {
       for (GatewayCredential credential : GatewayCredential.of(gateway)) {
         PrivateFiles.write(
             credentials.resolve(credential.nameFor(gateway)),
@@ -188,15 +191,46 @@ class RenderedNodeTest {
   }
 
   @Test
-  void theDaemonTakesTheSettingsOfItsBundle() throws Exception {
-    Path folder = root.resolve("authority");
-    Material material;
-    try (Authority authority = Authority.create(folder, "main", InstantSource.system())) {
-      material = authority.material(CLUSTER);
+  void aChangedSelectorReachesTheDriver() {
+    ClientPortalSettings driver = ClientPortalSettings.of(daemon("live"), root);
+
+    assertThat(driver.selectors(PageElement.USERNAME))
+        .containsExactly("#user", "input[name=\"a: b\"]:not(.c), #d\\:é");
+    assertThat(driver.program().javaOptions())
+        .containsExactly("-Xmx256m", "-Dtitle=a: b # c", "null", "010", "~");
+    assertThat(ClientPortalSettings.of(daemon("book"), root).selectors(PageElement.USERNAME))
+        .isEqualTo(PageElement.USERNAME.selectors());
+  }
+
+  @Test
+  void everyKeyOfBothFilesReachesTheDaemon() {
+    for (Key<?> key : GatewayKeys.all()) {
+      if (key.isSection() || !key.acceptedIn(Dialect.CLUSTER) || !key.acceptedIn(Dialect.DAEMON)) {
+        continue;
+      }
+      List<Gateway> setting =
+          cluster.gateways().values().stream()
+              .filter(gateway -> gateway.values().chosen(key).isPresent())
+              .toList();
+      assertThat(setting).as("this test's cluster file must set " + key).isNotEmpty();
+      for (Gateway gateway : setting) {
+        assertThat(daemon(gateway.name()).values().chosen(key))
+            .as(gateway.name() + "." + key)
+            .isEqualTo(gateway.values().chosen(key));
+      }
     }
-    provideWhatIsNotInTheBundle();
-    Bundle beta = Renderer.render(CLUSTER, material).get(1);
-    NodeConfig config = NodeConfig.load(install(beta), _ -> Optional.empty());
+  }
+
+  @Test
+  void theDaemonSpellsKeysAsTheClusterFileDoes() {
+    Dialect dialect = daemon("live").dialect();
+
+    assertThat(dialect.name(GatewayKeys.RELAY_LISTEN)).isEqualTo("relay-port");
+    assertThat(dialect.name(GatewayKeys.PORTAL_PORT)).isEqualTo("program-port");
+  }
+
+  @Test
+  void theDaemonTakesTheSettingsOfItsBundle() {
     assertThat(config.cluster()).isEqualTo("main");
     assertThat(config.node().value()).isEqualTo("beta");
     assertThat(config.coordination().connect())
@@ -222,14 +256,14 @@ class RenderedNodeTest {
             "gateways.desktop.ib-gateway.clock=http://127.0.0.1:8080",
             "gateways.keys.web-api.listen-port=5003",
             "gateways.keys.web-api.sign-query=false",
-            "gateways.keys.web-api.count-orders=false",
+            "gateways.keys.web-api.count-orders=true",
             "gateways.book.second-factor.kind=operator",
-            "gateways.book.maintenance-region=europe",
-            "gateways.book.client-portal.pre-submit-delay=6s",
-            "gateways.book.positions.columns.account=account",
+            "gateways.live.maintenance-region=europe",
+            "gateways.live.client-portal.pre-submit-delay=6s",
+            "gateways.book.positions.columns.account=no",
             "gateways.book.positions.columns.instrument=conid",
             "gateways.book.positions.tolerance.default=0",
             "gateways.book.positions.tolerance.CASH=0.01",
-            "gateways.book.positions.query=select \"account\", 'a\\b' from positions");
+            "gateways.book.positions.query=select \"account\", 'a\\b'\n  from positions\n");
   }
 }

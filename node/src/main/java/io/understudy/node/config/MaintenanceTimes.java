@@ -3,6 +3,7 @@ package io.understudy.node.config;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.login.MaintenanceWindow;
+import io.understudy.settings.gateway.MaintenanceRegion;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -12,12 +13,7 @@ import java.time.ZoneId;
  * at "approximately 0100 local time by region", and the rest "receives maintenance only on Saturday
  * evenings". IBKR's system status page has other times; they are those of Trader Workstation.
  */
-enum MaintenanceRegion {
-  NONE,
-  NORTH_AMERICA,
-  EUROPE,
-  ASIA_PACIFIC;
-
+final class MaintenanceTimes {
   /** IBKR names no zone for it; the weekends of its other products are New York's everywhere. */
   private static final MaintenanceWindow SATURDAY_EVENING =
       new MaintenanceWindow(
@@ -26,8 +22,10 @@ enum MaintenanceRegion {
           LocalTime.MIDNIGHT,
           ZoneId.of("America/New_York"));
 
-  ImmutableList<MaintenanceWindow> windows() {
-    return switch (this) {
+  private MaintenanceTimes() {}
+
+  static ImmutableList<MaintenanceWindow> of(MaintenanceRegion region) {
+    return switch (region) {
       case NONE -> ImmutableList.of();
       case NORTH_AMERICA -> windows("America/New_York");
       case EUROPE -> windows("Europe/Zurich");

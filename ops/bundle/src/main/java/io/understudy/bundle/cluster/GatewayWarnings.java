@@ -1,0 +1,42 @@
+package io.understudy.bundle.cluster;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.settings.gateway.GatewayKeys;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Values of a gateway that are allowed, but work only if the operator has prepared the nodes. */
+final class GatewayWarnings {
+  /** What systemd hides from the daemon, unless a drop-in of its unit shows it. */
+  private static final Pattern HIDDEN =
+      Pattern.compile("/(?:home|root|run/user|tmp|var/tmp)(?:/.*)?");
+
+  private GatewayWarnings() {}
+
+  /** A sentence for each. */
+  static ImmutableList<String> of(Gateway gateway, int nodes) {
+    return Stream.concat(hiddenPaths(gateway), sharedAddress(gateway, nodes))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static Stream<String> hiddenPaths(Gateway gateway) {
+    DriverNeeds needs = DriverNeeds.of(gateway);
+    return Stream.of(
+            Stream.of(needs.directory()),
+            needs.programs().stream().map(DriverNeeds.Program::path),
+            gateway.values().find(GatewayKeys.POSITIONS_PATH).stream())
+        .flatMap(paths -> paths)
+        .filter(path -> HIDDEN.matcher(path).matches())
+        .map(path ->
+            "gateways.%s: systemd hides %s from the daemon (move it to /srv)"
+                .formatted(gateway.name(), path));
+  }
+
+  private static Stream<String> sharedAddress(Gateway gateway, int nodes) {
+    return gateway.values().find(GatewayKeys.WEB_LOCAL_ADDRESS).stream()
+        .filter(_ -> nodes > 1)
+        .map(address ->
+            "gateways.%s.%s: every node must have the address %s (or write one for each: {NODE: ADDRESS})"
+                .formatted(gateway.name(), GatewayKeys.WEB_LOCAL_ADDRESS.path(), address));
+  }
+}

@@ -1,0 +1,88 @@
+package io.understudy.bundle.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.understudy.settings.ConfigException;
+import io.understudy.settings.gateway.CountOrders;
+import io.understudy.settings.gateway.GatewayKeys;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A cluster file takes the daemon's keys of a gateway, by the daemon's rules. */
+final class GatewayReaderTest {
+  private static final String USUAL = "mode: live, relay-port: 4001, ";
+  private static final String TOTP = USUAL + "second-factor: totp, ";
+  private static final String WEB_API = USUAL + "driver: web-api, ";
+
+  private static String onlyProblem(String keys) {
+    ConfigException refusal =
+        catchThrowableOfType(ConfigException.class, () -> Gateways.cluster("live", keys));
+    assertThat(refusal.problems()).hasSize(1);
+    return refusal
+        .problems()
+        .getFirst()
+        .toString()
+        .replace("gateways.live.", "")
+        .replace(" (line 1)", "");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          relay: {listen: "10.77.0.1:4001"}    | relay.listen: is derived by render (set relay-port of the gateway instead)
+          client-portal: {listen-port: 5001}   | client-portal.listen-port: is derived by render (set program-port of the gateway instead)
+          password-file: /etc/hunter2          | password-file: does not belong in this file, which holds no secrets (remove it; install.sh asks for it on the nodes)
+          timings: {fence-timeout: 1500ms}     | timings.fence-timeout: 1500ms (expected: at most a quarter of timings.session-timeout less 100ms to shut the relay, 1400ms)
+          timings: {logout-timeout: 600ms}     | timings.kill-grace: 500ms (expected: at most half of fence-timeout and of logout-timeout, 300ms)
+          client-portal: {page-timeout: 1m}    | timings.login-timeout: 90s (expected: at least client-portal.page-timeout + pre-submit-delay + the wait for the second factor, 95s)
+          login-budget: {failures-max: 6}      | login-budget.failures-max: 6 (expected: 1 to 5)
+          client-portal: {java: java}          | client-portal.java: java (expected: an absolute path on the nodes, without spaces or quotes)
+          client-portal: {browser: [chromium]} | client-portal.browser: a list (expected: chromium, htmlunit)
+          client-portal: {browser: {engine: x}} | client-portal.browser.engine: x (expected: chromium, htmlunit)
+          client-portal: {selectors: {code: a}} | client-portal.selectors.code: a single value (expected: a list)
+          """)
+  void whatTheDaemonWouldRefuseOrRenderDerivesIsOneProblem(String keys, String problem) {
+    assertThat(onlyProblem(TOTP + keys)).isEqualTo(problem);
+  }
+
+  @Test
+  void theShortFormIsTheLongOne() {
+    assertThat(Gateways.of("live", TOTP + "client-portal: {browser: htmlunit}"))
+        .isEqualTo(
+            Gateways.of(
+                "live",
+                USUAL
+                    + "second-factor: {kind: totp}, client-portal: {browser: {engine: htmlunit}}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, TRUE", "True, TRUE", "FALSE, FALSE", "auto, AUTO"})
+  void countOrdersTakesTruthValuesAndAuto(String written, CountOrders value) {
+    assertThat(
+            Gateways.of("live", WEB_API + "web-api: {count-orders: " + written + "}")
+                .values()
+                .chosen(GatewayKeys.WEB_COUNT_ORDERS))
+        .contains(value);
+  }
+
+  @Test
+  void aValueForEachNodeNamesNodes() {
+    assertThat(onlyProblem(WEB_API + "web-api: {local-address: {gamma: 192.0.2.1}}"))
+        .isEqualTo(
+            "web-api.local-address: gamma is not a node in this file (expected: alpha, beta)");
+  }
+
+  @Test
+  void oneLocalAddressForTwoNodesAndAHiddenProgramAreWarnings() throws ConfigException {
+    assertThat(Gateways.cluster("live", WEB_API + "web-api: {local-address: 192.0.2.1}").warnings())
+        .containsExactly(
+            "gateways.live.web-api.local-address: every node must have the address 192.0.2.1 (or write one for each: {NODE: ADDRESS})");
+    assertThat(Gateways.cluster("live", TOTP + "client-portal: {java: /home/anna/java}").warnings())
+        .containsExactly(
+            "gateways.live: systemd hides /home/anna/java from the daemon (move it to /srv)");
+  }
+}

@@ -1,0 +1,69 @@
+package io.understudy.bundle.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.DriverNeeds;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Keys of a gateway that work only if the unit, the container and the doctor follow them. */
+final class GatewayNeedsTest {
+  private static final ClusterFile OWN_PROGRAMS =
+      Clusters.withGateway(
+          """
+          second-factor: totp, client-portal: {java: /srv/jre/bin/java,
+            browser: {binary: /opt/google/chrome/chrome, driver: /opt/chromedriver}}
+          """);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "-Xmx2g | 1280",
+        "-Xmx4g, -Xmx1024M | 256",
+        "-Xmx1048576k | 256",
+        "-Xmx1073741824 | 256",
+        "-Xmx512m | 0",
+        "-Da=-Xmx2g | 0"
+      })
+  void aLargerHeapRaisesTheMemoryLimit(String options, int more) {
+    ClusterFile cluster =
+        Clusters.withGateway(
+            Clusters.IB_GATEWAY + ", ib-gateway: {java-options: [" + options + "]}");
+
+    assertThat(NodeUnit.memory(cluster))
+        .isEqualTo(NodeUnit.memory(Clusters.withGateway(Clusters.IB_GATEWAY)) + more);
+  }
+
+  @Test
+  void systemdWaitsForALongLogout() {
+    assertThat(NodeUnit.stop(Clusters.MAIN)).isEqualTo(Duration.ofMillis(16_500));
+    assertThat(
+            NodeUnit.stop(
+                Clusters.withGateway("second-factor: totp, timings: {logout-timeout: 1m}")))
+        .isEqualTo(Duration.ofMillis(66_500));
+  }
+
+  @Test
+  void theOperatorsOwnProgramsAreCheckedButNotInstalled() {
+    assertThat(DriverNeeds.of(OWN_PROGRAMS.gateways().values().asList().getFirst()).programs())
+        .containsExactly(
+            new DriverNeeds.Program("/opt/google/chrome/chrome", ""),
+            new DriverNeeds.Program("/opt/chromedriver", ""),
+            new DriverNeeds.Program("/srv/jre/bin/java", ""));
+  }
+
+  @Test
+  void aContainerSeesTheOperatorsOwnPrograms() {
+    assertThat(OWN_PROGRAMS.gateways().values().stream().flatMap(ComposeFile::folders))
+        .containsExactly(
+            "/opt/clientportal.gw", "/opt/google/chrome", "/opt/chromedriver", "/srv/jre");
+    assertThat(
+            Clusters.withGateway(Clusters.IB_GATEWAY).gateways().values().stream()
+                .flatMap(ComposeFile::folders))
+        .containsExactly("/opt/ibgateway");
+  }
+}

@@ -1,0 +1,704 @@
+package io.understudy.settings.gateway;
+
+import static io.understudy.settings.gateway.Type.HTTP_URI;
+import static io.understudy.settings.gateway.Type.TEXT;
+import static io.understudy.settings.gateway.Type.TRUTH;
+import static io.understudy.settings.gateway.Type.duration;
+import static io.understudy.settings.gateway.Type.integer;
+import static io.understudy.settings.gateway.Type.oneOf;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import com.google.common.net.HostAndPort;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.understudy.settings.Format;
+import io.understudy.settings.Section;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Every key of a gateway, with its type, range, default and description. Keys are read in this
+ * order, so a key follows its section and the keys that its default or its use depends on.
+ */
+public final class GatewayKeys {
+  /** A port for one of our programs, which run without root privileges. */
+  public static final Format<Integer> UNPRIVILEGED_PORT =
+      Format.integer(1024, 65535)
+          .within("a port from 1024 to 65535, which needs no root privileges", _ -> true);
+
+  /** Why {@code cluster.yaml} refuses a secret, or the name of its file. */
+  public static final String NO_SECRETS =
+      "does not belong in this file, which holds no secrets (remove it; install.sh asks for it on"
+          + " the nodes)";
+
+  /** The name of the tolerance for instrument classes that have none of their own. */
+  public static final String OTHER_CLASSES = "default";
+
+  private static final List<Key<?>> ALL = new ArrayList<>();
+  private static final String OWN_CERTIFICATE =
+      "is derived by render (remove it; the cluster's authority issues the relays' certificates)";
+  private static final String SECRETS = "/etc/understudy/secrets/";
+  private static final URI IBKR = URI.create("https://api.ibkr.com");
+  private static final Type<Duration> STEP = duration(ofMillis(100), ofMinutes(10));
+  private static final Type<Duration> WITHIN_LEAD = duration(ofMillis(50), ofSeconds(30));
+  private static final Type<Integer> PORT = integer(1, 65535);
+  private static final Type<Integer> CLUSTER_PORT = integer(UNPRIVILEGED_PORT, 1024, 65535);
+
+  public static final Key<Driver> DRIVER =
+      key(
+              "driver",
+              oneOf(Driver.class),
+              "How the nodes log in: with one of IBKR's programs, or with keys for its Web API.")
+          .mandatory()
+          .inClusterByDefault(Driver.CLIENT_PORTAL)
+          .shown("client-portal");
+  public static final Key<Mode> MODE =
+      key("mode", oneOf(Mode.class), "Whether the user name trades live or on paper.")
+          .mandatory()
+          .shown("live");
+  public static final Key<Integer> RELAY_PORT =
+      key(
+              "relay-port",
+              CLUSTER_PORT,
+              "The port for trading programs, on the tunnel address of each node.")
+          .inClusterOnly()
+          .mandatory()
+          .shown("4001");
+  public static final Key<Integer> PROGRAM_PORT =
+      key(
+              "program-port",
+              CLUSTER_PORT,
+              "The port of the gateway program on each node. Each gateway needs its own.")
+          .inClusterOnly()
+          .byDefault(5000);
+  public static final Key<String> USERNAME_FILE =
+      secret("username-file", FileKind.USERNAME, "The IBKR user name.", "live-username");
+  public static final Key<String> PASSWORD_FILE =
+      secret("password-file", FileKind.PASSWORD, "Its password.", "live-password")
+          .with(DRIVER, Driver.CLIENT_PORTAL, Driver.IB_GATEWAY);
+
+  static {
+    section("second-factor", "kind", "The second factor of a login.")
+        .with(DRIVER, Driver.CLIENT_PORTAL, Driver.IB_GATEWAY);
+  }
+
+  public static final Key<SecondFactor> SECOND_FACTOR =
+      key(
+              "second-factor.kind",
+              oneOf(SecondFactor.class),
+              "A computed code, a tap on the phone, a code that an operator types, or none.")
+          .mandatory()
+          .shown("totp");
+  public static final Key<String> TOTP_SECRET_FILE =
+      secret(
+              "second-factor.secret-file",
+              FileKind.TOTP_SECRET,
+              "The shared secret of the codes.",
+              "live-totp")
+          .with(SECOND_FACTOR, SecondFactor.TOTP);
+  public static final Key<Duration> PUSH_TIMEOUT =
+      key("second-factor.push-timeout", STEP, "How long a login of kind push waits for the tap.")
+          .byDefault(ofMinutes(2));
+  public static final Key<Duration> CODE_TIMEOUT =
+      key(
+              "second-factor.code-timeout",
+              STEP,
+              "How long a login of kind operator waits for the code.")
+          .byDefault(ofMinutes(2));
+  public static final Key<SessionPolicy> COMPETING_SESSION =
+      key(
+              "competing-session",
+              oneOf(SessionPolicy.class),
+              "When somebody else logs in with the user name, take the session back once, or yield.")
+          .byDefault(SessionPolicy.RETAKE);
+  public static final Key<Boolean> WARM_STANDBY =
+      key("warm-standby", TRUTH, "Whether the gateway program runs, logged out, on a standby.")
+          .byDefault(true);
+
+  static {
+    section("client-portal", "IBKR's Client Portal Gateway.").with(DRIVER, Driver.CLIENT_PORTAL);
+  }
+
+  public static final Key<String> PORTAL_PROGRAM =
+      path(
+              "client-portal.program",
+              FileKind.DIRECTORY,
+              "The directory into which you unpacked IBKR's program.")
+          .mandatory()
+          .inClusterByDefault("/opt/clientportal.gw")
+          .shown("/opt/clientportal.gw");
+  public static final Key<String> PORTAL_JAVA =
+      path("client-portal.java", FileKind.PROGRAM, "The Java that runs the program.")
+          .byDefault("the daemon's", _ -> System.getProperty("java.home", "/usr") + "/bin/java")
+          .shown("/usr/bin/java");
+  public static final Key<ImmutableList<String>> PORTAL_JAVA_OPTIONS =
+      javaOptions("client-portal", "-Xmx128m");
+  public static final Key<Integer> PORTAL_PORT = port("client-portal").byDefault(5000);
+  // The program reads both when it starts, and can do without them.
+  public static final Key<String> PORTAL_CERTIFICATE =
+      certificate("client-portal", FileKind.FILE).unset("one that nobody else can verify");
+  public static final Key<String> PORTAL_KEY = privateKey("client-portal", FileKind.FILE);
+  public static final Key<URI> PORTAL_UPSTREAM = upstream("client-portal");
+
+  static {
+    section("client-portal.browser", "engine", "The browser that fills in the login page.");
+  }
+
+  public static final Key<String> BROWSER_BINARY =
+      path("client-portal.browser.binary", FileKind.FILE, "Chromium's program.")
+          .byDefault("/usr/bin/chromium");
+  public static final Key<String> BROWSER_DRIVER =
+      path(
+              "client-portal.browser.driver",
+              FileKind.FILE,
+              "The program through which the daemon controls Chromium.")
+          .byDefault("/usr/bin/chromedriver");
+  public static final Key<Engine> BROWSER_ENGINE =
+      key(
+              "client-portal.browser.engine",
+              oneOf(Engine.class),
+              "HtmlUnit needs no package, but cannot use IBKR's real page.")
+          .byDefault(
+              "chromium if binary and driver are installed, otherwise htmlunit",
+              GatewayKeys::installedEngine)
+          .inClusterByDefault(Engine.CHROMIUM)
+          .shown("chromium");
+  public static final Key<KeepReady> BROWSER_KEEP_READY =
+      key(
+              "client-portal.browser.keep-ready",
+              oneOf(KeepReady.class),
+              "Whether a standby's Chromium waits on the login page. With auto it does where memory allows.")
+          .byDefault(KeepReady.AUTO);
+  // Without any pause the program never opens the session.
+  public static final Key<Duration> PORTAL_AUTH_DELAY =
+      key(
+              "client-portal.auth-delay",
+              duration(ofMillis(100), ofSeconds(30)),
+              "How long the program waits after a login before it opens the brokerage session.")
+          .byDefault(ofSeconds(3));
+  public static final Key<Duration> PORTAL_PRE_SUBMIT_DELAY =
+      key(
+              "client-portal.pre-submit-delay",
+              duration(Duration.ZERO, ofSeconds(30)),
+              "The pause before the login is submitted. IBKR refuses a correct password that comes too early. Refusals lengthen it by up to 10s.")
+          .byDefault(ofSeconds(5));
+  public static final Key<Duration> PORTAL_PAGE_TIMEOUT =
+      key("client-portal.page-timeout", STEP, "The time for the login page to show its form.")
+          .byDefault(ofSeconds(15));
+  public static final Key<Duration> PORTAL_CALL_TIMEOUT =
+      key(
+              "client-portal.call-timeout",
+              STEP,
+              "The time for a call that the program answers by itself.")
+          .byDefault(ofSeconds(5));
+  public static final Key<Duration> PORTAL_UPSTREAM_TIMEOUT = upstreamTimeout("client-portal");
+  public static final Key<Duration> PORTAL_ORDERS_PAUSE = ordersPause("client-portal");
+  public static final Key<CountOrders> PORTAL_COUNT_ORDERS =
+      countOrders("client-portal", "Use true only if no trading program reads that list.");
+
+  static {
+    section(
+        "client-portal.selectors",
+        "Where things are on the login page. The CSS selectors are tried in order, and only visible elements count.");
+  }
+
+  public static final ImmutableMap<PageElement, Key<ImmutableList<String>>> SELECTORS =
+      Maps.toMap(
+          Arrays.asList(PageElement.values()),
+          element ->
+              key(
+                      "client-portal.selectors." + Format.printConstant(element),
+                      new Type.Texts(),
+                      element.description())
+                  .byDefault(element.selectors()));
+
+  static {
+    section("ib-gateway", "IBKR's desktop program IB Gateway.").with(DRIVER, Driver.IB_GATEWAY);
+  }
+
+  public static final Key<String> IB_PROGRAM =
+      path(
+              "ib-gateway.program",
+              FileKind.DIRECTORY,
+              "The directory in which you installed IB Gateway, or the one above its only version.")
+          .mandatory()
+          .inClusterByDefault("/opt/ibgateway")
+          .shown("/opt/ibgateway");
+  public static final Key<String> IB_JAVA =
+      path("ib-gateway.java", FileKind.PROGRAM, "The Java that runs the program, version 8 to 25.")
+          .unset("the one installed with it")
+          .shown("/usr/lib/jvm/java-17-openjdk-amd64/bin/java");
+  public static final Key<ImmutableList<String>> IB_JAVA_OPTIONS =
+      javaOptions("ib-gateway", "-Xmx768m");
+  public static final Key<Integer> IB_PORT =
+      port("ib-gateway")
+          .byDefault(
+              "4001 with mode live, 4002 with paper", values -> values.get(MODE).ibGatewayPort())
+          .shown("4001");
+  public static final Key<Boolean> IB_READ_ONLY =
+      key("ib-gateway.read-only", TRUTH, "Whether the program's API refuses orders.")
+          .byDefault(false);
+  public static final Key<LocalTime> IB_RESTART_TIME =
+      key(
+              "ib-gateway.restart-time",
+              new Type.Single<>(Format.TIME, Map.of("type", "string")),
+              "When the program restarts each day, in the node's time zone.")
+          .byDefault(LocalTime.of(23, 45));
+  public static final Key<String> IB_ACCOUNT =
+      key("ib-gateway.account", TEXT, "An account that must belong to the login.")
+          .unset("any of the right mode")
+          .shown("U1234567");
+  public static final Key<String> IB_DEVICE =
+      key(
+              "ib-gateway.device",
+              TEXT,
+              "The second factor to choose where the program offers several.")
+          .unset("IB Key with push, otherwise Mobile Authenticator")
+          .shown("Mobile Authenticator app");
+  public static final Key<String> IB_DISPLAY =
+      path("ib-gateway.display", FileKind.PROGRAM, "The X server for the program's windows.")
+          .byDefault("/usr/bin/Xvfb");
+  public static final Key<ImmutableMap<String, String>> IB_NODE_ADDRESSES =
+      key(
+              "ib-gateway.node-addresses",
+              new Type.Named<>(TEXT, _ -> true, "a node"),
+              "The address or host name from which IBKR sees each node, to tell the nodes from strangers.")
+          .byDefault(ImmutableMap.of())
+          .shown("{a: 198.51.100.1, b: 198.51.100.2}")
+          .derived("is derived by render (set the endpoint of each node in hosts instead)");
+  public static final Key<URI> IB_CLOCK =
+      key(
+              "ib-gateway.clock",
+              HTTP_URI,
+              "The web server that is asked for the time before a login with totp.")
+          .byDefault(IBKR);
+
+  static {
+    section("web-api", "IBKR's Web API, which needs no gateway program.")
+        .with(DRIVER, Driver.WEB_API);
+  }
+
+  public static final Key<String> WEB_KEYS =
+      secret(
+          "web-api.keys",
+          FileKind.WEB_API_KEYS,
+          "The directory of understudy webapi keys, or the file of understudy webapi pack.",
+          "live-keys");
+  public static final Key<Integer> WEB_PORT = port("web-api").byDefault(5000);
+  public static final Key<URI> WEB_UPSTREAM = upstream("web-api");
+  public static final Key<Boolean> WEB_SIGN_QUERY =
+      key(
+              "web-api.sign-query",
+              TRUTH,
+              "Whether a signature covers the query of an address, as RFC 5849 says. Try false if IBKR refuses calls for positions with 401.")
+          .byDefault(true);
+  public static final Key<String> WEB_CERTIFICATE =
+      certificate("web-api", FileKind.CERTIFICATE).unset("the node's");
+  public static final Key<String> WEB_KEY = privateKey("web-api", FileKind.PRIVATE_KEY);
+  public static final Key<Boolean> WEB_CLIENT_TOKEN =
+      key(
+              "web-api.client-token",
+              TRUTH,
+              "Whether trading programs must show a token, which install.sh asks for.")
+          .inClusterOnly()
+          .byDefault(false);
+  public static final Key<String> WEB_CLIENT_TOKEN_FILE =
+      path(
+              "web-api.client-token-file",
+              FileKind.SECRET_LINE,
+              "A token that trading programs must show.")
+          .shown(SECRETS + "live-client-token")
+          .derivedFrom(WEB_CLIENT_TOKEN);
+  public static final Key<String> WEB_PUBLIC_ADDRESS =
+      key(
+              "web-api.public-address",
+              TEXT,
+              "The address from which IBKR sees the node. Only OAuth 2.0 needs it.")
+          .unset("in a cluster, the IP address of the host's endpoint")
+          .shown("198.51.100.1")
+          .forEachNode();
+  public static final Key<String> WEB_LOCAL_ADDRESS =
+      key("web-api.local-address", TEXT, "The node's own address from which it calls IBKR.")
+          .unset("chosen by the system")
+          .shown("198.51.100.1")
+          .forEachNode();
+  public static final Key<Duration> WEB_UPSTREAM_TIMEOUT = upstreamTimeout("web-api");
+  public static final Key<Duration> WEB_ORDERS_PAUSE = ordersPause("web-api");
+  public static final Key<CountOrders> WEB_COUNT_ORDERS =
+      countOrders("web-api", "With false, a takeover does not read them either.");
+
+  static {
+    section("relay", "Where trading programs connect.");
+  }
+
+  public static final Key<HostAndPort> RELAY_LISTEN =
+      key(
+              "relay.listen",
+              new Type.Single<>(Format.ADDRESS, Map.of("type", "string")),
+              "The address for trading programs.")
+          .mandatory()
+          .shown("10.77.0.1:4001")
+          .derivedFrom(RELAY_PORT);
+  public static final Key<Integer> RELAY_CONNECTIONS_MAX =
+      key(
+              "relay.connections-max",
+              integer(1, 1000),
+              "How many connections a relay accepts at a time.")
+          .byDefault(64);
+
+  static {
+    section("timings", "How long each step may take.");
+  }
+
+  public static final Key<Duration> START_TIMEOUT =
+      key("timings.start-timeout", STEP, "The time for the gateway program to start and answer.")
+          .byDefault("30s, with ib-gateway 90s", values -> ofSeconds(isDesktop(values) ? 90 : 30))
+          .shown("30s");
+  public static final Key<Duration> LOGIN_TIMEOUT =
+      key("timings.login-timeout", STEP, "The time for a whole login, with its second factor.")
+          .byDefault(
+              "90s, or 60s more than the wait for a tap or a typed code",
+              values ->
+                  Comparators.max(
+                      ofSeconds(90), GatewayRules.secondFactorWait(values).plusSeconds(60)))
+          .shown("90s");
+  public static final Key<Duration> VERIFY_TIMEOUT =
+      key(
+              "timings.verify-timeout",
+              STEP,
+              "The time after a login for the gateway to confirm its session.")
+          .byDefault(ofSeconds(60))
+          .shown("60s");
+  public static final Key<Duration> LOGOUT_TIMEOUT =
+      key(
+              "timings.logout-timeout",
+              STEP,
+              "The time for a planned logout, until the program's port is closed.")
+          .byDefault("5s, with ib-gateway 10s", values -> ofSeconds(isDesktop(values) ? 10 : 5))
+          .shown("5s");
+  public static final Key<Duration> FENCE_TIMEOUT =
+      key(
+              "timings.fence-timeout",
+              WITHIN_LEAD,
+              "The time to end the gateway by local means. It cannot be longer than its default.")
+          .byDefault(
+              "the self-fence lead (a quarter of the session timeout) less 100ms",
+              GatewayRules::fenceMax)
+          .shown("1400ms");
+  public static final Key<Duration> KILL_GRACE =
+      key(
+              "timings.kill-grace",
+              WITHIN_LEAD,
+              "The time from SIGTERM to SIGKILL. At most half of fence-timeout and of logout-timeout.")
+          .byDefault(
+              "a third of the self-fence lead, at most 2500ms",
+              values -> Comparators.min(values.selfFenceLead().dividedBy(3), ofMillis(2500)))
+          .shown("500ms");
+  public static final Key<Duration> PROBE_INTERVAL =
+      key(
+              "timings.probe-interval",
+              duration(ofMillis(100), ofMinutes(1)),
+              "How often the daemon checks the gateway.")
+          .byDefault(ofSeconds(1));
+
+  static {
+    section("login-budget", "How often the whole cluster may try to log in.");
+  }
+
+  public static final Key<Integer> FAILURES_MAX =
+      key(
+              "login-budget.failures-max",
+              integer(1, 5),
+              "After this many failed logins in a row, the cluster waits for understudy unlock.")
+          .byDefault(3);
+  public static final Key<Duration> BACKOFF =
+      key(
+              "login-budget.backoff",
+              duration(ofSeconds(1), ofHours(1)),
+              "The pause after the first failed login. It doubles with each further one.")
+          .byDefault(ofSeconds(30));
+  public static final Key<Duration> CLOCK_SKEW_MAX =
+      key(
+              "login-budget.clock-skew-max",
+              duration(ofSeconds(1), ofSeconds(25)),
+              "A node submits no one-time code while its clock differs more from IBKR's.")
+          .byDefault(ofSeconds(10));
+
+  static {
+    section("hold-down", "Limits changes of the leader.");
+  }
+
+  public static final Key<Integer> CEDES_MAX_PER_HOUR =
+      key(
+              "hold-down.cedes-max-per-hour",
+              integer(0, 60),
+              "How often a leader that cannot log in may hand over to a ready standby.")
+          .byDefault(3);
+  public static final Key<MaintenanceRegion> MAINTENANCE_REGION =
+      key(
+              "maintenance-region",
+              oneOf(MaintenanceRegion.class),
+              "Selects the times at which IBKR maintains its Web API. Alerts then keep quiet, and the budget's last login is kept for the end.")
+          .byDefault(MaintenanceRegion.NONE);
+  public static final Key<ImmutableList<Window>> MAINTENANCE =
+      key(
+              "maintenance",
+              new Type.Windows(),
+              "Maintenance windows in addition to those of the region.")
+          .byDefault(ImmutableList.of())
+          .shown("days: [Sun, Mon]\nfrom: \"00:15\"\nto: \"01:45\"\nzone: America/New_York");
+
+  static {
+    section("drill", "Failover drills, see understudy drill.");
+  }
+
+  public static final Key<Duration> DRILL_RTO =
+      key(
+              "drill.rto",
+              duration(ofSeconds(1), ofHours(2)),
+              "Orders must pass again within this time, or the drill fails.")
+          .byDefault(ofMinutes(2));
+  public static final Key<Duration> DRILL_TIMEOUT =
+      key(
+              "drill.timeout",
+              duration(ofMinutes(2), ofHours(2)),
+              "A drill that is not over by then fails.")
+          .byDefault(ofMinutes(15));
+  public static final Key<ImmutableList<Window>> MARKET_HOURS =
+      key(
+              "drill.market-hours",
+              new Type.Windows(),
+              "No drill begins in these windows, or if it could last into one.")
+          .byDefault(ImmutableList.of())
+          .shown(
+              "days: [Mon, Tue, Wed, Thu, Fri]\nfrom: \"09:30\"\nto: \"16:00\"\nzone: America/New_York");
+
+  static {
+    section(
+        "positions", "What the trading engine expects to hold. It is compared after every login.");
+  }
+
+  public static final Key<PositionsSource> POSITIONS_SOURCE =
+      key(
+              "positions.source",
+              oneOf(PositionsSource.class),
+              "Where the expected positions come from.")
+          .byDefault(PositionsSource.NONE);
+  public static final Key<String> POSITIONS_PATH =
+      path(
+              "positions.path",
+              FileKind.FILE,
+              "The file on the nodes. Check it with understudyd positions verify.")
+          .mandatory()
+          .shown("/var/lib/understudy/positions/live.json")
+          .with(POSITIONS_SOURCE, PositionsSource.JSON_FILE, PositionsSource.CSV_FILE);
+  public static final Key<String> POSITIONS_URL =
+      key(
+              "positions.url",
+              new Type.Single<>(
+                  Format.postgresqlUrl("them in user-file and password-file"),
+                  Format.postgresqlUrl("none; install.sh asks for them on the nodes"),
+                  Map.of("type", "string", "pattern", "^jdbc:postgresql://[^@]+$")),
+              "The database as jdbc:postgresql://HOST:PORT/DATABASE, without credentials.")
+          .mandatory()
+          .shown("jdbc:postgresql://10.77.0.20:5432/trading")
+          .with(POSITIONS_SOURCE, PositionsSource.POSTGRESQL);
+  public static final Key<String> POSITIONS_USER_FILE =
+      secret("positions.user-file", FileKind.SECRET_LINE, "The database user.", "positions-user")
+          .with(POSITIONS_SOURCE, PositionsSource.POSTGRESQL);
+  public static final Key<String> POSITIONS_PASSWORD_FILE =
+      secret("positions.password-file", FileKind.SECRET_LINE, "Its password.", "positions-password")
+          .with(POSITIONS_SOURCE, PositionsSource.POSTGRESQL);
+  public static final Key<String> POSITIONS_QUERY =
+      key("positions.query", TEXT, "The query that selects the four columns.")
+          .mandatory()
+          .shown("select account, instrument, instrument_class, quantity from positions")
+          .with(POSITIONS_SOURCE, PositionsSource.POSTGRESQL);
+
+  static {
+    section("positions.columns", "Which column holds what.")
+        .with(POSITIONS_SOURCE, PositionsSource.CSV_FILE, PositionsSource.POSTGRESQL);
+  }
+
+  public static final Key<String> COLUMN_ACCOUNT =
+      key("positions.columns.account", TEXT, "The column with the account.").byDefault("account");
+  public static final Key<String> COLUMN_INSTRUMENT =
+      key("positions.columns.instrument", TEXT, "The column with IBKR's conid.")
+          .byDefault("instrument");
+  public static final Key<String> COLUMN_INSTRUMENT_CLASS =
+      key("positions.columns.instrument-class", TEXT, "The column with STK, OPT and so on.")
+          .byDefault("instrument_class");
+  public static final Key<String> COLUMN_QUANTITY =
+      key("positions.columns.quantity", TEXT, "The column with the signed quantity.")
+          .byDefault("quantity");
+  public static final Key<Duration> POSITIONS_TIMEOUT =
+      key(
+              "positions.timeout",
+              duration(ofMillis(100), ofMinutes(1)),
+              "The time for the source to answer.")
+          .byDefault(ofSeconds(5));
+  public static final Key<ImmutableMap<String, BigDecimal>> TOLERANCE =
+      key(
+              "positions.tolerance",
+              new Type.Named<>(
+                  new Type.Single<>(Format.QUANTITY, Map.of("type", "number", "minimum", 0)),
+                  name -> name.equals(OTHER_CLASSES) || name.equals(name.toUpperCase(Locale.ROOT)),
+                  "an instrument class like STK, or default"),
+              "How far a holding may differ, by instrument class, such as {CASH: 0.01}. The name default stands for all other classes.")
+          .byDefault(ImmutableMap.of(OTHER_CLASSES, BigDecimal.ZERO));
+
+  private GatewayKeys() {}
+
+  /** All keys and their sections, in the order in which they are read. */
+  public static List<Key<?>> all() {
+    return Collections.unmodifiableList(ALL);
+  }
+
+  /** The daemon's key for the port to which the relay leads. */
+  public static Key<Integer> listenPort(Driver driver) {
+    return switch (driver) {
+      case CLIENT_PORTAL -> PORTAL_PORT;
+      case IB_GATEWAY -> IB_PORT;
+      case WEB_API -> WEB_PORT;
+    };
+  }
+
+  /** Arranges values in the sections of their keys, as a file has them. */
+  public static Map<String, Object> tree(Map<Key<?>, Object> values) {
+    return tree("", values);
+  }
+
+  private static Map<String, Object> tree(String section, Map<Key<?>, Object> values) {
+    Map<String, Object> tree = new LinkedHashMap<>();
+    for (Key<?> key : below(section)) {
+      Object value = key.isSection() ? tree(key.path(), values) : values.get(key);
+      if (value != null && !value.equals(Map.of())) {
+        tree.put(key.name(), value);
+      }
+    }
+    return tree;
+  }
+
+  /** The keys and sections directly in that section. */
+  static List<Key<?>> below(String section) {
+    return ALL.stream().filter(key -> key.parent().equals(section)).toList();
+  }
+
+  private static <T> Key<T> key(String path, Type<T> type, String description) {
+    Key<T> key = new Key<>(path, type, description);
+    ALL.add(key);
+    return key;
+  }
+
+  @CanIgnoreReturnValue
+  private static Key<Section> section(String path, String description) {
+    return key(path, new Type.Group(Optional.empty()), description);
+  }
+
+  @CanIgnoreReturnValue
+  private static Key<Section> section(String path, String mainKey, String description) {
+    return key(path, new Type.Group(Optional.of(mainKey)), description);
+  }
+
+  private static Key<String> path(String path, FileKind kind, String description) {
+    return key(path, new Type.File(kind), description);
+  }
+
+  private static Key<String> secret(String path, FileKind kind, String description, String file) {
+    return path(path, kind, description).mandatory().shown(SECRETS + file).derived(NO_SECRETS);
+  }
+
+  private static Key<ImmutableList<String>> javaOptions(String driver, String heap) {
+    return key(
+            driver + ".java-options",
+            new Type.Texts(),
+            "Options for that Java. In a cluster, a larger -Xmx also raises the node's memory limit.")
+        .byDefault(ImmutableList.of(heap));
+  }
+
+  private static Key<Integer> port(String driver) {
+    return key(driver + ".listen-port", PORT, "The port on this machine to which the relay leads.")
+        .derivedFrom(PROGRAM_PORT);
+  }
+
+  private static Key<String> certificate(String driver, FileKind kind) {
+    return path(
+            driver + ".certificate",
+            kind,
+            "The certificate that trading programs are shown. It must also be valid for localhost and 127.0.0.1.")
+        .shown("/etc/understudy/tls/relay.crt")
+        .derived(OWN_CERTIFICATE);
+  }
+
+  private static Key<String> privateKey(String driver, FileKind kind) {
+    return path(driver + ".key", kind, "The key of that certificate.")
+        .shown("/etc/understudy/tls/relay.key")
+        .derived(OWN_CERTIFICATE);
+  }
+
+  private static Key<URI> upstream(String driver) {
+    return key(driver + ".upstream", HTTP_URI, "The address of IBKR, or of a simulated broker.")
+        .byDefault(IBKR);
+  }
+
+  private static Key<Duration> upstreamTimeout(String driver) {
+    return key(driver + ".upstream-timeout", STEP, "The time for a call to IBKR.")
+        .byDefault(ofSeconds(10));
+  }
+
+  private static Key<Duration> ordersPause(String driver) {
+    return key(
+            driver + ".orders-pause",
+            duration(Duration.ZERO, ofSeconds(10)),
+            "An empty list of open orders counts only after six such pauses, because IBKR may still be loading it.")
+        .byDefault(ofSeconds(5));
+  }
+
+  private static Key<CountOrders> countOrders(String driver, String advice) {
+    Format<CountOrders> words = Format.oneOf(CountOrders.class);
+    // YAML also writes True and FALSE.
+    Format<CountOrders> anyCase =
+        new Format<>(
+            words.expected(),
+            words.placeholder(),
+            text -> words.parser().parse(text.toLowerCase(Locale.ROOT)),
+            words.printer());
+    Map<String, Object> schema =
+        Map.of("anyOf", List.of(Map.of("type", "boolean"), Map.of("const", "auto")));
+    return key(
+            driver + ".count-orders",
+            new Type.Single<>(anyCase, schema),
+            "Whether orders are read for metrics; with auto, only while no trading program is connected. "
+                + advice)
+        .byDefault(CountOrders.AUTO);
+  }
+
+  private static boolean isDesktop(GatewayValues values) {
+    return values.get(DRIVER) == Driver.IB_GATEWAY;
+  }
+
+  private static Engine installedEngine(GatewayValues values) {
+    return Files.isExecutable(Path.of(values.get(BROWSER_BINARY)))
+            && Files.isExecutable(Path.of(values.get(BROWSER_DRIVER)))
+        ? Engine.CHROMIUM
+        : Engine.HTMLUNIT;
+  }
+}

@@ -1,0 +1,107 @@
+package io.understudy.settings.gateway;
+
+import static io.understudy.settings.gateway.GatewayKeys.CODE_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.DRILL_RTO;
+import static io.understudy.settings.gateway.GatewayKeys.DRILL_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.FENCE_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.KILL_GRACE;
+import static io.understudy.settings.gateway.GatewayKeys.LOGIN_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.LOGOUT_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.PORTAL_PAGE_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.PORTAL_PRE_SUBMIT_DELAY;
+import static io.understudy.settings.gateway.GatewayKeys.PUSH_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.SECOND_FACTOR;
+
+import com.google.common.collect.Comparators;
+import io.understudy.settings.Format;
+import java.time.Duration;
+
+/** The rules between a gateway's keys. They are the same in both files. */
+final class GatewayRules {
+  /** What closing a relay may take of the self-fence lead. */
+  private static final Duration RELAY_SHUT_MAX = Duration.ofMillis(100);
+
+  private GatewayRules() {}
+
+  static void check(GatewaySection gateway, GatewayFile file) {
+    checkFencing(gateway, file.dialect());
+    checkLogin(gateway);
+    Duration timeout = gateway.values().get(DRILL_TIMEOUT);
+    if (gateway.sound(DRILL_TIMEOUT)) {
+      atMost(gateway, DRILL_RTO, timeout, "no longer than timeout");
+    }
+  }
+
+  /** The longest time to end the gateway, so that it has ended before the lease does. */
+  static Duration fenceMax(GatewayValues values) {
+    return values.selfFenceLead().minus(RELAY_SHUT_MAX);
+  }
+
+  /** How long a login may have to wait for its second factor. */
+  static Duration secondFactorWait(GatewayValues values) {
+    return switch (values.find(SECOND_FACTOR).orElse(SecondFactor.NONE)) {
+      case TOTP -> Duration.ofSeconds(30);
+      case PUSH -> values.get(PUSH_TIMEOUT);
+      case OPERATOR -> values.get(CODE_TIMEOUT);
+      case NONE -> Duration.ZERO;
+    };
+  }
+
+  private static void checkFencing(GatewaySection gateway, Dialect dialect) {
+    GatewayValues values = gateway.values();
+    atMost(
+        gateway,
+        FENCE_TIMEOUT,
+        fenceMax(values),
+        "at most %s less %s to shut the relay"
+            .formatted(
+                dialect == Dialect.CLUSTER
+                    ? "a quarter of timings.session-timeout"
+                    : "lease.self-fence-lead",
+                Format.printDuration(RELAY_SHUT_MAX)));
+    if (gateway.sound(FENCE_TIMEOUT, LOGOUT_TIMEOUT)) {
+      atMost(
+          gateway,
+          KILL_GRACE,
+          Comparators.min(values.get(FENCE_TIMEOUT), values.get(LOGOUT_TIMEOUT)).dividedBy(2),
+          "at most half of fence-timeout and of logout-timeout");
+    }
+  }
+
+  private static void checkLogin(GatewaySection gateway) {
+    GatewayValues values = gateway.values();
+    if (!gateway.sound(LOGIN_TIMEOUT, PORTAL_PAGE_TIMEOUT, PORTAL_PRE_SUBMIT_DELAY)) {
+      return;
+    }
+    Duration needed =
+        values
+            .get(PORTAL_PAGE_TIMEOUT)
+            .plus(values.get(PORTAL_PRE_SUBMIT_DELAY))
+            .plus(secondFactorWait(values));
+    if (values.get(LOGIN_TIMEOUT).compareTo(needed) < 0) {
+      reject(
+          gateway,
+          LOGIN_TIMEOUT,
+          "at least client-portal.page-timeout + pre-submit-delay + the wait for the second factor",
+          needed);
+    }
+  }
+
+  private static void atMost(
+      GatewaySection gateway, Key<Duration> key, Duration limit, String expected) {
+    if (gateway.sound(key) && gateway.values().get(key).compareTo(limit) > 0) {
+      reject(gateway, key, expected, limit);
+    }
+  }
+
+  private static void reject(
+      GatewaySection gateway, Key<Duration> key, String expected, Duration limit) {
+    gateway.reject(
+        key,
+        "%s (expected: %s, %s)"
+            .formatted(
+                Format.printDuration(gateway.values().get(key)),
+                expected,
+                Format.printDuration(limit)));
+  }
+}

@@ -1,0 +1,9 @@
+package io.understudy.settings.gateway;
+
+/** The region whose maintenance windows apply. */
+public enum MaintenanceRegion {
+  NONE,
+  NORTH_AMERICA,
+  EUROPE,
+  ASIA_PACIFIC
+}

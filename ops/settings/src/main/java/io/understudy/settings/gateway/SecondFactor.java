@@ -1,0 +1,9 @@
+package io.understudy.settings.gateway;
+
+/** How a login proves a second time who it is. */
+public enum SecondFactor {
+  TOTP,
+  PUSH,
+  OPERATOR,
+  NONE
+}

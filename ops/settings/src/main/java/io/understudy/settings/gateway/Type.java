@@ -1,0 +1,186 @@
+package io.understudy.settings.gateway;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import io.understudy.settings.Format;
+import io.understudy.settings.Section;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The shape and range of a key's value: how it is read, and how it is written again. */
+sealed interface Type<T> {
+  Single<String> TEXT = new Single<>(Format.TEXT, Map.of("type", "string"));
+  Single<Boolean> TRUTH = new Single<>(Format.TRUTH, Map.of("type", "boolean"));
+  Single<URI> HTTP_URI = matching(Format.HTTP_URI, "^https?://[^@]+$");
+
+  /** Reads the key from its section; empty if it has neither a value nor a default. */
+  Optional<T> read(Section section, Key<T> key, Optional<T> standard, GatewayFile file);
+
+  /** The value as YAML has it: a text, or lists and maps of texts. */
+  Object tree(T value);
+
+  static <T> Single<T> matching(Format<T> format, String pattern) {
+    return new Single<>(format, Map.of("type", "string", "pattern", pattern));
+  }
+
+  static Single<Duration> duration(Duration min, Duration max) {
+    return matching(Format.durationWithin(min, max), "^[0-9]{1,9}(ms|s|m|h)$");
+  }
+
+  static Single<Integer> integer(int min, int max) {
+    return integer(Format.integer(min, max), min, max);
+  }
+
+  static Single<Integer> integer(Format<Integer> format, int min, int max) {
+    return new Single<>(format, Map.of("type", "integer", "minimum", min, "maximum", max));
+  }
+
+  static <E extends Enum<E>> Single<E> oneOf(Class<E> type) {
+    return new Single<>(
+        Format.oneOf(type),
+        Map.of(
+            "type",
+            "string",
+            "enum",
+            Arrays.stream(type.getEnumConstants()).map(Format::printConstant).toList()));
+  }
+
+  private static <T> Optional<T> single(
+      Section section, Key<T> key, Format<T> format, Optional<T> standard) {
+    if (standard.isPresent()) {
+      return Optional.of(section.optional(key.name(), format, standard.get()));
+    }
+    return key.required()
+        ? Optional.of(section.required(key.name(), format))
+        : section.optional(key.name(), format);
+  }
+
+  /**
+   * One value.
+   *
+   * @param clusterFormat the same values, with the remedies of {@code cluster.yaml}
+   * @param schema as much of the range as JSON Schema can say
+   */
+  record Single<T>(Format<T> format, Format<T> clusterFormat, Map<String, Object> schema)
+      implements Type<T> {
+    Single(Format<T> format, Map<String, Object> schema) {
+      this(format, format, schema);
+    }
+
+    @Override
+    public Optional<T> read(Section section, Key<T> key, Optional<T> standard, GatewayFile file) {
+      return single(
+          section, key, file.dialect() == Dialect.CLUSTER ? clusterFormat : format, standard);
+    }
+
+    @Override
+    public Object tree(T value) {
+      return format.print(value);
+    }
+  }
+
+  /** A path on a node. It stays text, because {@code cluster.yaml} is read on another machine. */
+  record File(FileKind kind) implements Type<String> {
+    @Override
+    public Optional<String> read(
+        Section section, Key<String> key, Optional<String> standard, GatewayFile file) {
+      return single(section, key, file.paths().apply(kind), standard);
+    }
+
+    @Override
+    public Object tree(String value) {
+      return value;
+    }
+  }
+
+  /** A list of texts. */
+  record Texts() implements Type<ImmutableList<String>> {
+    @Override
+    public Optional<ImmutableList<String>> read(
+        Section section,
+        Key<ImmutableList<String>> key,
+        Optional<ImmutableList<String>> standard,
+        GatewayFile file) {
+      return Optional.of(section.list(key.name(), Format.TEXT, standard.orElseThrow()));
+    }
+
+    @Override
+    public Object tree(ImmutableList<String> value) {
+      return value;
+    }
+  }
+
+  /** Values under names that the operator chooses. They are added to those of the default. */
+  record Named<V>(Single<V> each, Predicate<String> names, String expectedName)
+      implements Type<ImmutableMap<String, V>> {
+    @Override
+    public Optional<ImmutableMap<String, V>> read(
+        Section section,
+        Key<ImmutableMap<String, V>> key,
+        Optional<ImmutableMap<String, V>> standard,
+        GatewayFile file) {
+      Section named = section.section(key.name());
+      ImmutableMap.Builder<String, V> all = ImmutableMap.builder();
+      standard
+          .orElseThrow()
+          .forEach((name, value) -> all.put(name, named.optional(name, each.format(), value)));
+      ImmutableMap<String, V> values =
+          all.putAll(named.namedValues(each.format())).buildKeepingLast();
+      values.keySet().stream()
+          .filter(names.negate())
+          .forEach(name -> named.reject(name, "expected " + expectedName));
+      return Optional.of(values);
+    }
+
+    @Override
+    public Object tree(ImmutableMap<String, V> value) {
+      return ImmutableMap.copyOf(Maps.transformValues(value, each::tree));
+    }
+  }
+
+  /** A list of weekly time windows. */
+  record Windows() implements Type<ImmutableList<Window>> {
+    @Override
+    public Optional<ImmutableList<Window>> read(
+        Section section,
+        Key<ImmutableList<Window>> key,
+        Optional<ImmutableList<Window>> standard,
+        GatewayFile file) {
+      return Optional.of(
+          section.sections(key.name()).stream()
+              .map(Window::read)
+              .collect(ImmutableList.toImmutableList()));
+    }
+
+    @Override
+    public Object tree(ImmutableList<Window> value) {
+      return value.stream().map(Window::tree).toList();
+    }
+  }
+
+  /**
+   * A section, whose keys follow it in the table.
+   *
+   * @param mainKey the key whose value may be written in place of the section
+   */
+  record Group(Optional<String> mainKey) implements Type<Section> {
+    @Override
+    public Optional<Section> read(
+        Section section, Key<Section> key, Optional<Section> standard, GatewayFile file) {
+      return Optional.of(
+          mainKey
+              .map(main -> section.section(key.name(), main))
+              .orElseGet(() -> section.section(key.name())));
+    }
+
+    @Override
+    public Object tree(Section value) {
+      throw new IllegalStateException("a section is written key by key");
+    }
+  }
+}
