@@ -7,12 +7,15 @@ public enum Dialect {
   /** {@code cluster.yaml}, from which {@code understudyd.yaml} is rendered. */
   CLUSTER;
 
+  /** Every release writes these words; the advice after them has changed. */
+  private static final String MARK = "Rendered from cluster.yaml:";
+
   /** The end of the first line of each rendered file. */
-  public static final String RENDERED = "Rendered from cluster.yaml: edit that file, not this one.";
+  public static final String RENDERED = MARK + " edit that file, not this one.";
 
   /** The file that the operator edits to change this text of an {@code understudyd.yaml}. */
   public static Dialect behind(String text) {
-    return text.lines().limit(1).anyMatch(line -> line.endsWith(RENDERED)) ? CLUSTER : DAEMON;
+    return text.lines().limit(1).anyMatch(line -> line.contains(MARK)) ? CLUSTER : DAEMON;
   }
 
   /** The key that a message tells the operator to change, below {@code gateways.NAME}. */
