@@ -56,7 +56,7 @@ final class GatewayRules {
         "at most %s less %s to shut the relay"
             .formatted(
                 dialect == Dialect.CLUSTER
-                    ? "a quarter of timings.session-timeout"
+                    ? "a quarter of the cluster's session timeout"
                     : "lease.self-fence-lead",
                 Format.printDuration(RELAY_SHUT_MAX)));
     if (gateway.sound(FENCE_TIMEOUT, LOGOUT_TIMEOUT)) {
