@@ -15,17 +15,21 @@ import io.understudy.settings.gateway.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads the section of each gateway, and checks what only its own host can check. */
 final class GatewayReader {
   private final GatewayFile file;
   private final Listeners listeners;
+  private final List<String> remarks;
   private final Map<Section, Path> usernameFiles = new LinkedHashMap<>();
 
   GatewayReader(FileFormats files, Listeners listeners, LeaseTimings lease) {
     this.file = new GatewayFile(Dialect.DAEMON, files::of, lease.selfFenceLead());
     this.listeners = listeners;
+    this.remarks = files.remarks();
   }
 
   GatewayValues read(Section section) {
@@ -38,13 +42,30 @@ final class GatewayReader {
     checkPair(gateway, GatewayKeys.PORTAL_CERTIFICATE, GatewayKeys.PORTAL_KEY);
     checkPair(gateway, GatewayKeys.WEB_CERTIFICATE, GatewayKeys.WEB_KEY);
     requireInstalled(gateway, GatewayKeys.IB_DISPLAY, "xvfb");
-    if (gateway.sound(GatewayKeys.BROWSER_ENGINE)
-        && values.get(GatewayKeys.BROWSER_ENGINE) == Engine.CHROMIUM) {
+    if (gateway.sound(GatewayKeys.BROWSER_ENGINE)) {
+      checkBrowser(gateway);
+    }
+    return values;
+  }
+
+  private void checkBrowser(GatewaySection gateway) {
+    GatewayValues values = gateway.values();
+    if (values.get(GatewayKeys.BROWSER_ENGINE) == Engine.CHROMIUM) {
       requireInstalled(gateway, GatewayKeys.BROWSER_BINARY, "chromium, or choose engine htmlunit");
       requireInstalled(
           gateway, GatewayKeys.BROWSER_DRIVER, "chromium-driver, or choose engine htmlunit");
+    } else if (values.chosen(GatewayKeys.BROWSER_ENGINE).isEmpty()) {
+      // Otherwise the first sign would be a login that blames the selectors.
+      Stream.of(GatewayKeys.BROWSER_BINARY, GatewayKeys.BROWSER_DRIVER)
+          .map(values::get)
+          .filter(program -> !Files.isExecutable(Path.of(program)))
+          .findFirst()
+          .ifPresent(program ->
+              remarks.add(
+                  "%s: no such program, so %s is HtmlUnit, which cannot log in at IBKR (install chromium and chromium-driver)"
+                      .formatted(
+                          program, gateway.around(GatewayKeys.PORTAL_PROGRAM).path("browser"))));
     }
-    return values;
   }
 
   /** One username has one login ledger, so it may stand behind one gateway only. */

@@ -111,11 +111,12 @@ final class NamedFilesTest {
 
   @Test
   void whatMayBeAMistakeIsRemarked() throws Exception {
-    assertThat(fixture.load(MINIMAL).remarks()).isEmpty();
+    String yaml = MINIMAL + "      browser: htmlunit\n";
+    assertThat(fixture.load(yaml).remarks()).isEmpty();
     fixture.secret("live-password", "correct horse \n");
     fixture.secret("live-totp", "JBSWY3DPEHPK3PXPJBSWY3DP\n");
 
-    assertThat(fixture.load(MINIMAL).remarks())
+    assertThat(fixture.load(yaml).remarks())
         .containsExactly(
             directory.resolve("live-password")
                 + ": begins or ends with a blank, which is typed too",

@@ -94,6 +94,13 @@ final class NodeConfigTest {
 
     Files.createSymbolicLink(directory.resolve("chromium"), program);
     assertThat(fixture.load(yaml).effective()).containsEntry(engine, "htmlunit");
+    assertThat(fixture.load(yaml).remarks())
+        .containsExactly(
+            directory.resolve("chromedriver")
+                + ": no such program, so gateways.live.client-portal.browser is HtmlUnit, which"
+                + " cannot log in at IBKR (install chromium and chromium-driver)");
+    assertThat(fixture.load(yaml.replace("{binary", "{engine: htmlunit, binary")).remarks())
+        .isEmpty();
     assertThat(fixture.problemsOf(yaml.replace("{binary", "{engine: chromium, binary")))
         .containsExactly(
             "gateways.live.client-portal.browser.driver (line 24): "
