@@ -246,6 +246,8 @@ final class ComposeFile {
     cluster.gateways().values().stream()
         .flatMap(ComposeFile::folders)
         .distinct()
+        // Compose would take $NAME for a variable.
+        .map(folder -> folder.replace("$", "$$"))
         .forEach(folder ->
             text.append("      - %s\n".formatted(YamlText.quoted(folder + ":" + folder + ":ro"))));
     text.append("    tmpfs: [\"/run:mode=755\", \"/tmp:exec\", \"/etc/understudy:mode=755\"]\n");

@@ -66,4 +66,13 @@ final class GatewayNeedsTest {
                 .flatMap(ComposeFile::folders))
         .containsExactly("/opt/ibgateway");
   }
+
+  @Test
+  void aDollarSignInAPathIsNoVariableOfCompose() {
+    ClusterFile cluster =
+        Clusters.withGateway(Clusters.IB_GATEWAY + ", ib-gateway: {java: /srv/$HOME/bin/java}");
+
+    assertThat(Rendered.bundle(cluster, Materials.STEADY, Clusters.ALPHA).compose())
+        .contains("- \"/srv/$$HOME:/srv/$$HOME:ro\"\n");
+  }
 }
