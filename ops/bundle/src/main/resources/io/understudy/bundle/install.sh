@@ -33,6 +33,8 @@ set -Eeuo pipefail
 . "$(dirname "$0")/tunnels.sh"
 # shellcheck source-path=SCRIPTDIR source=ensemble.sh
 . "$(dirname "$0")/ensemble.sh"
+# shellcheck source-path=SCRIPTDIR source=programs.sh
+. "$(dirname "$0")/programs.sh"
 # shellcheck source-path=SCRIPTDIR source=secrets.sh
 . "$(dirname "$0")/secrets.sh"
 # shellcheck source-path=SCRIPTDIR source=monitoring.sh
@@ -435,31 +437,6 @@ run_units() {
   run_monitoring
 }
 
-parts_of() { # INDEX of a gateway program
-  awk -F'"' -v wanted="$1" '/"parts" :/ { inside = count++ == wanted && !/]/; next } /]/ { inside = 0 } inside { print $2 }' "$BUNDLE/files$INSTALLED"
-}
-has_part() { # DIRECTORY PART: IB Gateway may have a folder for its version.
-  [ -e "$1/$2" ] || { [ "$2" = jars ] && { compgen -G "$1/*/jars" || compgen -G "$1/ibgateway/*/jars"; } >/dev/null; }
-}
-# IBKR alone may distribute its programs, so an operator installs them. Without them understudyd does not start.
-missing_programs() {
-  local i part directories sources
-  mapfile -t directories < <(json_texts "$BUNDLE/files$INSTALLED" directory)
-  mapfile -t sources < <(json_texts "$BUNDLE/files$INSTALLED" source)
-  for i in "${!directories[@]}"; do
-    for part in $(parts_of "$i"); do
-      has_part "${directories[i]}" "$part" && continue
-      echo "IBKR's gateway program is missing in ${directories[i]}, which has no $part: ${sources[i]}"
-      break
-    done
-  done | sort -u
-}
-check_programs() {
-  local missing
-  if $CHECK || ! $START; then return 0; fi
-  missing=$(missing_programs)
-  [ -z "$missing" ] || fail "$missing; then run install.sh again"
-}
 # Only a warning, because the trading engine writes the file. The check needs the secrets of a unit that runs.
 tell_unusable_positions() {
   local config=/etc/understudy/understudyd.yaml

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  * install.sh uninstall.sh   the same for every host, with
  * host.sh tunnels.sh        parts of them
  * ensemble.sh secrets.sh
- * monitoring.sh
+ * programs.sh monitoring.sh
  * compose.yaml              starts the host as containers
  * host                      the host's id
  * manifest                  a line for each file: MODE OWNER:GROUP TARGET
@@ -37,6 +37,7 @@ final class BundleFolder {
           "host.sh", "0644",
           "tunnels.sh", "0644",
           "ensemble.sh", "0644",
+          "programs.sh", "0644",
           "secrets.sh", "0644",
           "monitoring.sh", "0644");
 

@@ -72,6 +72,7 @@ class BundleWriterTest {
     assertThat(mode(alpha.resolve("install.sh"))).isEqualTo("rwxr-xr-x");
     assertThat(alpha.resolve("tunnels.sh")).exists();
     assertThat(alpha.resolve("ensemble.sh")).exists();
+    assertThat(alpha.resolve("programs.sh")).exists();
     assertThat(alpha.resolve("secrets.sh")).exists();
     assertThat(alpha.resolve("monitoring.sh")).exists();
     assertThat(Files.readAllLines(alpha.resolve("manifest")))
