@@ -36,6 +36,8 @@ final class NamedKeysTest {
       Pattern.compile(
           "(?s)//[^\\n]*+|/\\*.*?\\*/|'(?:\\\\.|[^'])++'|\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\]++)*+\"");
 
+  private static final Pattern SHELL_MESSAGE = Pattern.compile("\\b(?:echo|fail|wrong) .*");
+
   private static final Pattern WORD =
       Pattern.compile("(?<![\\w./$-])[a-z][\\w%-]*+(?:\\.[\\w%-]++)*+");
   private static final Pattern FILE_NAME =
@@ -97,17 +99,23 @@ final class NamedKeysTest {
             && !FILE_NAME.matcher(path).matches());
   }
 
+  /** The parts of a file that an operator may get to read. */
+  private static Stream<String> passages(String file, String text) {
+    if (file.endsWith(".java")) {
+      return JAVA_TOKEN
+          .matcher(text)
+          .results()
+          .map(MatchResult::group)
+          // A single word is a key that the code reads or writes.
+          .filter(token -> token.startsWith("\"") && !token.matches("\"[a-z-]*\""));
+    }
+    return file.endsWith(".sh")
+        ? SHELL_MESSAGE.matcher(text).results().map(MatchResult::group)
+        : Splitter.onPattern("\\n\\n|\\n(?=[|-] )").splitToStream(text);
+  }
+
   private List<String> refusedIn(String file, String text) {
-    Stream<String> passages =
-        file.endsWith(".java")
-            ? JAVA_TOKEN
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
-                // A single word is a key that the code reads or writes.
-                .filter(token -> token.startsWith("\"") && !token.matches("\"[a-z-]*\""))
-            : Splitter.onPattern("\\n\\n|\\n(?=[|-] )").splitToStream(text);
-    return passages
+    return passages(file, text)
         .filter(passage -> !passage.contains("understudyd.yaml"))
         .flatMap(passage -> WORD.matcher(passage).results())
         .map(MatchResult::group)
@@ -118,9 +126,9 @@ final class NamedKeysTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "node/src/main/java",
-        "controller/src/main/java",
-        "ops/bundle/src/main/java",
+        "node/src/main",
+        "controller/src/main",
+        "ops/bundle/src/main",
         "docs",
         "runbooks",
         "README.md",
@@ -129,7 +137,10 @@ final class NamedKeysTest {
   void nothingNamesARefusedKey(String folder) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(ROOT.resolve(folder))) {
-      files = all.filter(file -> file.toString().matches(".*\\.(java|md)")).sorted().toList();
+      files =
+          all.filter(file -> file.toString().matches(".*\\.(java|md|sh|yml|html)"))
+              .sorted()
+              .toList();
     }
     List<String> found = new ArrayList<>();
     for (Path file : files) {
@@ -155,6 +166,7 @@ final class NamedKeysTest {
           A.java | fail("choose another gateways.%s.relay.listen"); | gateways.%s.relay.listen
           A.java | x('"', "another" + " web-api.listen-port.");     | web-api.listen-port
           A.java | say("correct client-portal.selector");           | client-portal.selector
+          a.sh   | wg show listen-port; fail "set relay.listen"      | relay.listen
           a.md   | Set `listen-port` and `web-api.key`.             | listen-port web-api.key
           a.md   | Raise `coordination.session-timeout`.            | coordination.session-timeout
           """)
