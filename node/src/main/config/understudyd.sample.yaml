@@ -89,8 +89,8 @@ gateways:
     # Its password. Only with driver client-portal or ib-gateway.
     password-file: /etc/understudy/secrets/live-password  # required
 
-    # The second factor of a login. Only with driver client-portal or ib-gateway. A single word here
-    # is its kind.
+    # The second factor of a login. Only with driver client-portal or ib-gateway. A single value in
+    # place of this section sets kind.
     second-factor:
       # A computed code, a tap on the phone, a code that an operator types, or none. Values: totp,
       # push, operator, none.
@@ -126,11 +126,12 @@ gateways:
       # key: /etc/understudy/tls/relay.key
       # The address of IBKR, or of a simulated broker.
       upstream: https://api.ibkr.com
-      # The browser that fills in the login page. A single word here is its engine.
+      # The browser that fills in the login page. A single value in place of this section sets
+      # engine.
       browser:
-        # Chromium's program.
+        # The Chromium executable.
         binary: /usr/bin/chromium
-        # The program through which the daemon controls Chromium.
+        # The ChromeDriver executable, through which the daemon controls Chromium.
         driver: /usr/bin/chromedriver
         # HtmlUnit needs no package, but cannot use IBKR's real page. Values: chromium, htmlunit.
         # Default: chromium if binary and driver are installed, otherwise htmlunit.
@@ -150,11 +151,11 @@ gateways:
       call-timeout: 5s
       # The time for a call to IBKR. Values: 100ms to 10m.
       upstream-timeout: 10s
-      # An empty list of open orders counts only after six such pauses, because IBKR may still be
-      # loading it. Values: 0s to 10s.
+      # An empty list of open orders is trusted only after six times this duration, because IBKR may
+      # still be loading it. Values: 0s to 10s.
       orders-pause: 5s
       # Whether orders are read for metrics; with auto, only while no trading program is connected.
-      # Use true only if no trading program reads that list. Values: auto, true, false.
+      # Use true only if no trading program reads the list of orders. Values: auto, true, false.
       count-orders: auto
       # Where things are on the login page. The CSS selectors are tried in order, and only visible
       # elements count.
@@ -273,11 +274,12 @@ gateways:
     #   local-address: 198.51.100.1
     #   # The time for a call to IBKR. Values: 100ms to 10m.
     #   upstream-timeout: 10s
-    #   # An empty list of open orders counts only after six such pauses, because IBKR may still be
-    #   # loading it. Values: 0s to 10s.
+    #   # An empty list of open orders is trusted only after six times this duration, because IBKR
+    #   # may still be loading it. Values: 0s to 10s.
     #   orders-pause: 5s
     #   # Whether orders are read for metrics; with auto, only while no trading program is
-    #   # connected. With false, a takeover does not read them either. Values: auto, true, false.
+    #   # connected. With true, trading programs that read the list of orders may have to wait for
+    #   # their turn. With false, a takeover does not read orders either. Values: auto, true, false.
     #   count-orders: auto
 
     # Where trading programs connect.
@@ -316,7 +318,8 @@ gateways:
       failures-max: 3
       # The pause after the first failed login. It doubles with each further one. Values: 1s to 1h.
       backoff: 30s
-      # A node submits no one-time code while its clock differs more from IBKR's. Values: 1s to 25s.
+      # A node submits no one-time code while its clock differs from IBKR's by more than this.
+      # Values: 1s to 25s.
       clock-skew-max: 10s
 
     # Limits changes of the leader.
@@ -324,8 +327,8 @@ gateways:
       # How often a leader that cannot log in may hand over to a ready standby. Values: 0 to 60.
       cedes-max-per-hour: 3
 
-    # Selects the times at which IBKR maintains its Web API. Alerts then keep quiet, and the
-    # budget's last login is kept for the end. Values: none, north-america, europe, asia-pacific.
+    # Selects the times at which IBKR maintains its Web API. During them, alerts stay silent and the
+    # last login attempt is saved for afterwards. Values: none, north-america, europe, asia-pacific.
     maintenance-region: none
 
     # Maintenance windows in addition to those of the region.
@@ -342,7 +345,7 @@ gateways:
       rto: 2m
       # A drill that is not over by then fails. Values: 2m to 2h.
       timeout: 15m
-      # No drill begins in these windows, or if it could last into one.
+      # No drill begins in one of these windows, or when it could run into one.
       market-hours: []
       # market-hours:
       #   - days: [Mon, Tue, Wed, Thu, Fri]

@@ -31,7 +31,7 @@ public record DriverNeeds(
     int memoryMax,
     int loginMemory,
     int tasksMax) {
-  /** MiB of IBKR's Client Portal Gateway, which has a heap of 96 MiB, and of Chromium. */
+  /** MiB of IBKR's Client Portal Gateway with its default heap, and of Chromium. */
   private static final int PORTAL_MEMORY = 232;
 
   private static final int CHROMIUM_MEMORY = 600;

@@ -80,8 +80,8 @@ gateways:
     # 65535.
     program-port: 5000
 
-    # The second factor of a login. Only with driver client-portal or ib-gateway. A single word here
-    # is its kind.
+    # The second factor of a login. Only with driver client-portal or ib-gateway. A single value in
+    # place of this section sets kind.
     second-factor:
       # A computed code, a tap on the phone, a code that an operator types, or none. Values: totp,
       # push, operator, none.
@@ -108,11 +108,12 @@ gateways:
       java-options: [-Xmx128m]
       # The address of IBKR, or of a simulated broker.
       upstream: https://api.ibkr.com
-      # The browser that fills in the login page. A single word here is its engine.
+      # The browser that fills in the login page. A single value in place of this section sets
+      # engine.
       browser:
-        # Chromium's program.
+        # The Chromium executable.
         binary: /usr/bin/chromium
-        # The program through which the daemon controls Chromium.
+        # The ChromeDriver executable, through which the daemon controls Chromium.
         driver: /usr/bin/chromedriver
         # HtmlUnit needs no package, but cannot use IBKR's real page. Values: chromium, htmlunit.
         engine: chromium
@@ -131,75 +132,75 @@ gateways:
       call-timeout: 5s
       # The time for a call to IBKR. Values: 100ms to 10m.
       upstream-timeout: 10s
-      # An empty list of open orders counts only after six such pauses, because IBKR may still be
-      # loading it. Values: 0s to 10s.
+      # An empty list of open orders is trusted only after six times this duration, because IBKR may
+      # still be loading it. Values: 0s to 10s.
       orders-pause: 5s
       # Whether orders are read for metrics; with auto, only while no trading program is connected.
-      # Use true only if no trading program reads that list. Values: auto, true, false.
+      # Use true only if no trading program reads the list of orders. Values: auto, true, false.
       count-orders: auto
       # Where things are on the login page. The CSS selectors are tried in order, and only visible
       # elements count.
-      selectors:
-        # The field for the user name.
-        username: ["#xyz-field-username", "input[name='username']", "input[name='user_name']"]
-        # The field for the password.
-        password: ["#xyz-field-password", "input[name='password']"]
-        # The button of the first page, where user name and password are on two pages.
-        username-submit: [".xyzblock-username-submit button"]
-        # The button that submits the login.
-        submit:
-          - "form.xyzform-username button[type='submit']"
-          - "form.xyzform-submit button"
-          - ".btn.btn-lg.xyz-button-login"
-          - ".xyz-button-login"
-        # The text of a refusal.
-        error:
-          - "div.xyzblock-error .xyz-errormessage"
-          - ".xyz-errormessage"
-          - "[role='alert']"
-          - ".is-invalid ~ .invalid-feedback"
-          - ".alert.alert-danger.margin-top-10"
-        # IBKR's announcements, such as planned maintenance; never an error.
-        notice: ["div.gstat *"]
-        # The text that says that the login succeeded.
-        success: [pre, body]
-        # What is clicked to change between live and paper.
-        paper-label: ["label[for='toggle1']", ".toggle-wrapper.xyz-paperswitch .toggle-label"]
-        # The hidden box that says whether paper is chosen.
-        paper-checkbox: ["#toggle1", "input[name='paperSwitch']"]
-        # The field for a code from the Mobile Authenticator App or an SMS, and for no other code.
-        code:
-          - "#xyz-field-silver-response"
-          - "input[name='silver-response']"
-          - "input[placeholder='Mobile Authenticator App Code']"
-        # The button that submits the code.
-        code-submit:
-          - "form.xyzform-silver button[type='submit']"
-          - "div.xyzblock-silver button[type='submit']"
-        # The list of second factors.
-        device-chooser:
-          - "div.xyzblock-multiplesf select.xyz-multipleselect"
-          - "select.xyz-multipleselect"
-        # The button that confirms the second factor, where choosing it is not enough.
-        device-submit: ["div.xyzblock-multiplesf button"]
-        # The block that waits for a tap on the phone.
-        notification: ["div.xyzblock-notification", ".login-step-notification"]
-        # The blocks of second factors that cannot be automated.
-        unsupported-factor:
-          - "div.xyzblock-bronze"
-          - "div.xyzblock-gold"
-          - "div.xyzblock-temp"
-          - "div.xyzblock-fido"
-          - "div.xyzblock-qrcode"
-          - "div.xyzblock-otpselector"
-        # The link that skips an advertisement.
-        promotion-skip: [".ibkey-promo-skip"]
-        # The button that closes the question about cookies.
-        cookie-refuse:
-          - "#gdpr-reject-all-banner"
-          - "#gdpr-reject-all"
-          - "#btn_accept_cookies-banner"
-          - "#btn_accept_cookies"
+      # selectors:
+      #   # The field for the user name.
+      #   username: ["#xyz-field-username", "input[name='username']", "input[name='user_name']"]
+      #   # The field for the password.
+      #   password: ["#xyz-field-password", "input[name='password']"]
+      #   # The button of the first page, where user name and password are on two pages.
+      #   username-submit: [".xyzblock-username-submit button"]
+      #   # The button that submits the login.
+      #   submit:
+      #     - "form.xyzform-username button[type='submit']"
+      #     - "form.xyzform-submit button"
+      #     - ".btn.btn-lg.xyz-button-login"
+      #     - ".xyz-button-login"
+      #   # The text of a refusal.
+      #   error:
+      #     - "div.xyzblock-error .xyz-errormessage"
+      #     - ".xyz-errormessage"
+      #     - "[role='alert']"
+      #     - ".is-invalid ~ .invalid-feedback"
+      #     - ".alert.alert-danger.margin-top-10"
+      #   # IBKR's announcements, such as planned maintenance; never an error.
+      #   notice: ["div.gstat *"]
+      #   # The text that says that the login succeeded.
+      #   success: [pre, body]
+      #   # What is clicked to change between live and paper.
+      #   paper-label: ["label[for='toggle1']", ".toggle-wrapper.xyz-paperswitch .toggle-label"]
+      #   # The hidden box that says whether paper is chosen.
+      #   paper-checkbox: ["#toggle1", "input[name='paperSwitch']"]
+      #   # The field for a code from the Mobile Authenticator App or an SMS, and for no other code.
+      #   code:
+      #     - "#xyz-field-silver-response"
+      #     - "input[name='silver-response']"
+      #     - "input[placeholder='Mobile Authenticator App Code']"
+      #   # The button that submits the code.
+      #   code-submit:
+      #     - "form.xyzform-silver button[type='submit']"
+      #     - "div.xyzblock-silver button[type='submit']"
+      #   # The list of second factors.
+      #   device-chooser:
+      #     - "div.xyzblock-multiplesf select.xyz-multipleselect"
+      #     - "select.xyz-multipleselect"
+      #   # The button that confirms the second factor, where choosing it is not enough.
+      #   device-submit: ["div.xyzblock-multiplesf button"]
+      #   # The block that waits for a tap on the phone.
+      #   notification: ["div.xyzblock-notification", ".login-step-notification"]
+      #   # The blocks of second factors that cannot be automated.
+      #   unsupported-factor:
+      #     - "div.xyzblock-bronze"
+      #     - "div.xyzblock-gold"
+      #     - "div.xyzblock-temp"
+      #     - "div.xyzblock-fido"
+      #     - "div.xyzblock-qrcode"
+      #     - "div.xyzblock-otpselector"
+      #   # The link that skips an advertisement.
+      #   promotion-skip: [".ibkey-promo-skip"]
+      #   # The button that closes the question about cookies.
+      #   cookie-refuse:
+      #     - "#gdpr-reject-all-banner"
+      #     - "#gdpr-reject-all"
+      #     - "#btn_accept_cookies-banner"
+      #     - "#btn_accept_cookies"
 
     # IBKR's desktop program IB Gateway. Only with driver ib-gateway.
     # ib-gateway:
@@ -240,11 +241,12 @@ gateways:
     #   local-address: 198.51.100.1
     #   # The time for a call to IBKR. Values: 100ms to 10m.
     #   upstream-timeout: 10s
-    #   # An empty list of open orders counts only after six such pauses, because IBKR may still be
-    #   # loading it. Values: 0s to 10s.
+    #   # An empty list of open orders is trusted only after six times this duration, because IBKR
+    #   # may still be loading it. Values: 0s to 10s.
     #   orders-pause: 5s
     #   # Whether orders are read for metrics; with auto, only while no trading program is
-    #   # connected. With false, a takeover does not read them either. Values: auto, true, false.
+    #   # connected. With true, trading programs that read the list of orders may have to wait for
+    #   # their turn. With false, a takeover does not read orders either. Values: auto, true, false.
     #   count-orders: auto
 
     # Where trading programs connect.
@@ -281,7 +283,8 @@ gateways:
       failures-max: 3
       # The pause after the first failed login. It doubles with each further one. Values: 1s to 1h.
       backoff: 30s
-      # A node submits no one-time code while its clock differs more from IBKR's. Values: 1s to 25s.
+      # A node submits no one-time code while its clock differs from IBKR's by more than this.
+      # Values: 1s to 25s.
       clock-skew-max: 10s
 
     # Limits changes of the leader.
@@ -289,8 +292,8 @@ gateways:
       # How often a leader that cannot log in may hand over to a ready standby. Values: 0 to 60.
       cedes-max-per-hour: 3
 
-    # Selects the times at which IBKR maintains its Web API. Alerts then keep quiet, and the
-    # budget's last login is kept for the end. Values: none, north-america, europe, asia-pacific.
+    # Selects the times at which IBKR maintains its Web API. During them, alerts stay silent and the
+    # last login attempt is saved for afterwards. Values: none, north-america, europe, asia-pacific.
     maintenance-region: none
 
     # Maintenance windows in addition to those of the region.
@@ -307,7 +310,7 @@ gateways:
       rto: 2m
       # A drill that is not over by then fails. Values: 2m to 2h.
       timeout: 15m
-      # No drill begins in these windows, or if it could last into one.
+      # No drill begins in one of these windows, or when it could run into one.
       market-hours: []
       # market-hours:
       #   - days: [Mon, Tue, Wed, Thu, Fri]

@@ -120,6 +120,13 @@ final class ClusterFileTest {
   }
 
   @Test
+  void aCopyOfTheSampleGetsTheSelectorsOfLaterReleases() throws Exception {
+    Gateway live = requireNonNull(ClusterFile.load(SAMPLE).gateways().get("live"));
+
+    assertThat(GatewayKeys.SELECTORS.values()).allMatch(key -> live.values().chosen(key).isEmpty());
+  }
+
+  @Test
   void theSampleNamesEveryKey() throws Exception {
     TreeSet<String> named = new TreeSet<>();
     Pattern.compile("(?m)(?:^[ #-]*|[{,] *)([a-z][a-z-]*):")

@@ -163,13 +163,13 @@ public final class GatewayKeys {
   }
 
   public static final Key<String> BROWSER_BINARY =
-      path("client-portal.browser.binary", FileKind.FILE, "Chromium's program.")
+      path("client-portal.browser.binary", FileKind.FILE, "The Chromium executable.")
           .byDefault("/usr/bin/chromium");
   public static final Key<String> BROWSER_DRIVER =
       path(
               "client-portal.browser.driver",
               FileKind.FILE,
-              "The program through which the daemon controls Chromium.")
+              "The ChromeDriver executable, through which the daemon controls Chromium.")
           .byDefault("/usr/bin/chromedriver");
   public static final Key<Engine> BROWSER_ENGINE =
       key(
@@ -212,7 +212,7 @@ public final class GatewayKeys {
   public static final Key<Duration> PORTAL_UPSTREAM_TIMEOUT = upstreamTimeout("client-portal");
   public static final Key<Duration> PORTAL_ORDERS_PAUSE = ordersPause("client-portal");
   public static final Key<CountOrders> PORTAL_COUNT_ORDERS =
-      countOrders("client-portal", "Use true only if no trading program reads that list.");
+      countOrders("client-portal", "Use true only if no trading program reads the list of orders.");
 
   static {
     section(
@@ -343,7 +343,9 @@ public final class GatewayKeys {
   public static final Key<Duration> WEB_UPSTREAM_TIMEOUT = upstreamTimeout("web-api");
   public static final Key<Duration> WEB_ORDERS_PAUSE = ordersPause("web-api");
   public static final Key<CountOrders> WEB_COUNT_ORDERS =
-      countOrders("web-api", "With false, a takeover does not read them either.");
+      countOrders(
+          "web-api",
+          "With true, trading programs that read the list of orders may have to wait for their turn. With false, a takeover does not read orders either.");
 
   static {
     section("relay", "Where trading programs connect.");
@@ -439,7 +441,7 @@ public final class GatewayKeys {
       key(
               "login-budget.clock-skew-max",
               duration(ofSeconds(1), ofSeconds(25)),
-              "A node submits no one-time code while its clock differs more from IBKR's.")
+              "A node submits no one-time code while its clock differs from IBKR's by more than this.")
           .byDefault(ofSeconds(10));
 
   static {
@@ -456,7 +458,7 @@ public final class GatewayKeys {
       key(
               "maintenance-region",
               oneOf(MaintenanceRegion.class),
-              "Selects the times at which IBKR maintains its Web API. Alerts then keep quiet, and the budget's last login is kept for the end.")
+              "Selects the times at which IBKR maintains its Web API. During them, alerts stay silent and the last login attempt is saved for afterwards.")
           .byDefault(MaintenanceRegion.NONE);
   public static final Key<ImmutableList<Window>> MAINTENANCE =
       key(
@@ -486,7 +488,7 @@ public final class GatewayKeys {
       key(
               "drill.market-hours",
               new Type.Windows(),
-              "No drill begins in these windows, or if it could last into one.")
+              "No drill begins in one of these windows, or when it could run into one.")
           .byDefault(ImmutableList.of())
           .shown(
               "days: [Mon, Tue, Wed, Thu, Fri]\nfrom: \"09:30\"\nto: \"16:00\"\nzone: America/New_York");
@@ -668,7 +670,7 @@ public final class GatewayKeys {
     return key(
             driver + ".orders-pause",
             duration(Duration.ZERO, ofSeconds(10)),
-            "An empty list of open orders counts only after six such pauses, because IBKR may still be loading it.")
+            "An empty list of open orders is trusted only after six times this duration, because IBKR may still be loading it.")
         .byDefault(ofSeconds(5));
   }
 

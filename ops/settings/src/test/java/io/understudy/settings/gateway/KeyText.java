@@ -68,7 +68,8 @@ record KeyText(Key<?> key, Dialect dialect) {
                 condition.values().stream()
                     .map(Format::printConstant)
                     .collect(joining(" or ", "Only with " + condition.key().name() + " ", "."))),
-        mainKey().map(main -> "A single word here is its " + main.key.name() + "."),
+        mainKey()
+            .map(main -> "A single value in place of this section sets " + main.key.name() + "."),
         Optional.of("Write {NODE: VALUE} to give each node its own.").filter(_ -> perNode()));
   }
 

@@ -42,9 +42,15 @@ final class Sample {
     }
   }
 
-  /** In a cluster file, a copy of a computed default would stop it from following its causes. */
+  /**
+   * In a cluster file, a copy of a computed default would stop it from following its causes, and a
+   * copy of the selectors would hide the corrections of later releases.
+   */
   private boolean used(KeyText text) {
     Key<?> key = text.key();
+    if (dialect == Dialect.CLUSTER && key.path().equals("client-portal.selectors")) {
+      return false;
+    }
     boolean applies =
         key.condition()
             .map(condition ->
