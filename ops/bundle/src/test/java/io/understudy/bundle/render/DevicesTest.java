@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.zxing.BinaryBitmap;
+import com.google.zxing.DecodeHintType;
 import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.qrcode.QRCodeReader;
@@ -216,8 +218,11 @@ final class DevicesTest {
         Arrays.fill(pixels, row * side + left, row * side + left + scale, 0);
       }
     }
+    // The keys are random, and ZXing's search for a code in a photo misses some valid codes.
     return new QRCodeReader()
-        .decode(new BinaryBitmap(new HybridBinarizer(new RGBLuminanceSource(side, side, pixels))))
+        .decode(
+            new BinaryBitmap(new HybridBinarizer(new RGBLuminanceSource(side, side, pixels))),
+            ImmutableMap.of(DecodeHintType.PURE_BARCODE, true))
         .getText();
   }
 }
