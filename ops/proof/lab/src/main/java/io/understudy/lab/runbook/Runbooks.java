@@ -35,6 +35,9 @@ public final class Runbooks implements Callable<Integer> {
   @Option(names = "--show", description = "Show each command with what it prints.")
   private boolean show;
 
+  @Option(names = "--list", description = "List the pages that have steps, and execute none.")
+  private boolean list;
+
   private final PrintStream out = System.out;
   private int failed;
 
@@ -75,6 +78,10 @@ public final class Runbooks implements Callable<Integer> {
   @Override
   public Integer call() {
     ImmutableList<RunbookPage> pages = pages(Installation.find().root());
+    if (list) {
+      pages.forEach(page -> out.println(page.name()));
+      return 0;
+    }
     for (String name : names) {
       if (pages.stream().noneMatch(page -> page.name().equals(name))) {
         System.err.println("No page with steps is called " + name);
