@@ -24,11 +24,15 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- Error Prone needs the -J options below. The scripts give them to Maven's own JVM, and save the forks. -->
+    <maven.compiler.fork>true</maven.compiler.fork>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
     <!-- What the programs say that they are; the scripts add the commit to a snapshot. -->
     <understudy.version>${project.version}</understudy.version>
+    <!-- The version may have changed and nothing else. The scripts know when it has not. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
 
     <!-- Versions that must move together stand here; the newest listed one of each is not always whole. -->
     <archunit.version>1.5.0</archunit.version>
@@ -67,10 +71,11 @@
     <zookeeper.version>3.9.5</zookeeper.version>
 
     <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto</test.jvm.options>
-    <!-- Short tests do not repay the JVM's second compiler. A module whose tests compute for minutes has its own. -->
-    <test.jvm.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.speed>
-    <!-- Many test classes wait for other programs, so two run at a time. Surefire reads this. -->
-    <forkCount>2</forkCount>
+    <!-- Keys and patterns need the JVM's second compiler. For the rest it costs more than it gains, so it waits for code that is really hot. -->
+    <test.jvm.speed>-XX:+UseSerialGC -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.jvm.speed>
+    <!-- How many test classes run at a time. Surefire reads forkCount, which a module may set otherwise. -->
+    <test.forks>2</test.forks>
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencyManagement>
@@ -155,6 +160,11 @@
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-oauth</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -336,8 +346,6 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
           <configuration>
-            <!-- The version may have changed and nothing else. -->
-            <forceCreation>true</forceCreation>
             <archive>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
@@ -472,7 +480,6 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -482,7 +489,7 @@
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-            <!-- Nor does a compiler that runs for half a minute: this halves its CPU time. -->
+            <!-- A compiler that runs for half a minute does not repay the JVM's second compiler. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>

@@ -9,11 +9,6 @@
   <artifactId>understudy-node</artifactId>
   <name>Understudy: the daemon, understudyd</name>
 
-  <properties>
-    <!-- All compilers, which is the JVM's default: the simulation computes for minutes. -->
-    <test.jvm.speed>-XX:TieredStopAtLevel=4</test.jvm.speed>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
@@ -203,8 +198,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -14,6 +14,7 @@
     <module>settings</module>
     <module>oauth</module>
     <module>bundle</module>
+    <module>proof/testing</module>
     <module>proof/broker</module>
     <module>proof/lab</module>
     <module>proof/model</module>

@@ -63,8 +63,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -103,8 +103,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

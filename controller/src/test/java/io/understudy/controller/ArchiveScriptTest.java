@@ -3,6 +3,7 @@ package io.understudy.controller;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The start script of the archive in a folder with an odd name, with a Java that prints its
  * arguments.
  */
+@SystemTier
 final class ArchiveScriptTest {
   @TempDir private Path folder;
   private Path home;

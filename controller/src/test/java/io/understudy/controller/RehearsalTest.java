@@ -3,6 +3,7 @@ package io.understudy.controller;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * verbs that ask the nodes. A cache of a run that failed lacks half of what a call loads.
  */
 @Timeout(120)
+@SystemTier
 final class RehearsalTest {
   private static final String JAVA_HOME = System.getProperty("java.home");
   private static final String OF_BUNDLES =

@@ -1,6 +1,6 @@
 package io.understudy.controller.probe;
 
-import static io.understudy.controller.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

@@ -7,6 +7,7 @@ import io.understudy.controller.Clusters;
 import io.understudy.controller.FakeControlPlane;
 import io.understudy.controller.Main;
 import io.understudy.controller.TlsNode;
+import io.understudy.testing.SystemTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program as a process of its own, behind whose output somebody reads one line. */
 @Timeout(60)
+@SystemTier
 final class AudienceTest {
   @TempDir private Path folder;
 

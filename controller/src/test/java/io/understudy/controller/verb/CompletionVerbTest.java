@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.controller.Clusters;
 import io.understudy.controller.Harness;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ final class CompletionVerbTest {
     "understudy status -o ya,          yaml",
     "understudy gateway picture pa,    paper",
   })
+  @SystemTier
   void bashCompletesVerbsOptionsAndNames(String typed, String offered) throws Exception {
     Path program = folder.resolve("understudy");
     Files.writeString(

@@ -1,6 +1,6 @@
 package io.understudy.controller.verb;
 
-import static io.understudy.controller.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.stub.StreamObserver;

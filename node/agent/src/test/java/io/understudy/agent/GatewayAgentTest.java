@@ -2,6 +2,8 @@ package io.understudy.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
+import io.understudy.testing.Waits;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,13 +19,13 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The agent in a program with real windows, driven over its socket. */
+@SystemTier
 class GatewayAgentTest {
   private static final Path OWN_JAVA = Path.of(System.getProperty("java.home"), "bin/java");
 
@@ -204,11 +206,7 @@ class GatewayAgentTest {
         kinds.put(window.get(3) + "|" + window.get(4), window.get(2));
       }
       long answered = KnownWindows.ALL.stream().filter(row -> !row.answer.isEmpty()).count();
-      Awaitility.await("the agent has pressed " + answered + " buttons")
-          .pollInSameThread()
-          .dontCatchUncaughtExceptions()
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(10))
+      Waits.await("the agent has pressed " + answered + " buttons")
           .atMost(Duration.ofSeconds(AgentRun.PATIENCE_SECONDS))
           .timeoutMessage(() -> "It sent " + run.seen())
           .until(() ->

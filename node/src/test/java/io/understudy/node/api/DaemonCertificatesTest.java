@@ -1,6 +1,6 @@
 package io.understudy.node.api;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -10,6 +10,7 @@ import io.grpc.TlsChannelCredentials;
 import io.understudy.node.testing.RealDaemon;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
+import io.understudy.testing.SystemTier;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.GetClusterRequest;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole daemon, whose files are replaced while it waits for coordination. */
+@SystemTier
 class DaemonCertificatesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 

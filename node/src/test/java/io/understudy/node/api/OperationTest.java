@@ -1,7 +1,7 @@
 package io.understudy.node.api;
 
 import static io.understudy.node.testing.ClusterScript.LIVE;
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;

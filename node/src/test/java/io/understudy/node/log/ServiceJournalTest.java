@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.node.config.LogConfig;
+import io.understudy.testing.SystemTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ final class ServiceJournalTest {
   }
 
   @Test
+  @SystemTier
   void theStreamOfTheServiceIsRecognisedByDeviceAndInode() throws Exception {
     assertThat(ServiceJournal.isAt(file, stream(deviceAndInode()))).isTrue();
     assertThat(
@@ -51,6 +53,7 @@ final class ServiceJournalTest {
   }
 
   @Test
+  @SystemTier
   void aStreamThatLeadsElsewhereIsNotTheJournal() throws Exception {
     Path other = Files.createFile(folder.resolve("other"));
 

@@ -1,11 +1,11 @@
 package io.understudy.node.loop;
 
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.spi.GatewayContract;
 import io.understudy.node.spi.GatewayDriver;
+import io.understudy.node.spi.GatewayProgramContract;
 
 /** The contract on the fake. */
-final class FakeGatewayTest extends GatewayContract {
+final class FakeGatewayTest extends GatewayProgramContract {
   private final FakeBroker broker = new FakeBroker();
 
   /** It keeps no state besides its program, so each run has the same one. */

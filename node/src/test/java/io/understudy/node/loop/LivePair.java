@@ -1,11 +1,12 @@
 package io.understudy.node.loop;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.testing.ServerSpecs;
+import io.understudy.testing.SystemTier;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
  * Two real loops and a ZooKeeper server: node a serves, node b is ready. In the end the broker must
  * have seen no promise broken.
  */
+@SystemTier
 abstract class LivePair {
   private static final int TICK_MILLIS = 200;
   static final Duration PATIENCE = Duration.ofSeconds(40);

@@ -1,6 +1,6 @@
 package io.understudy.node.loop;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.failover.Command;
@@ -11,6 +11,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.journal.JournalReplay;
 import io.understudy.node.testing.ServerSpecs;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What two real nodes decided is decided again, from their journals alone. */
+@SystemTier
 class RecordedRunTest {
   private static final int TICK_MILLIS = 200;
 

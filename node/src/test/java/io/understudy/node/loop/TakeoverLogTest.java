@@ -1,6 +1,6 @@
 package io.understudy.node.loop;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -12,6 +12,7 @@ import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.testing.LogLines;
 import io.understudy.node.testing.ServerSpecs;
+import io.understudy.testing.SystemTier;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.curator.test.TestingServer;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes, of which one dies: what the other one writes while it takes over. */
+@SystemTier
 class TakeoverLogTest {
   private static final ImmutableSet<String> OF_PEERS =
       ImmutableSet.of(PeerLanes.class.getName(), PeerLog.class.getName());

@@ -2,7 +2,7 @@ package io.understudy.node.page;
 
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.node.core.failover.Phase;

@@ -2,7 +2,7 @@ package io.understudy.node.page;
 
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -22,6 +22,7 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ import org.openqa.selenium.Keys;
  * The page as a person meets it. With {@code -Dunderstudy.pictures=DIRECTORY} it draws the pictures
  * of docs/status-page.md anew.
  */
+@SystemTier
 class StatusPageInChromiumTest {
   private static final Optional<Path> PICTURES =
       Optional.ofNullable(System.getProperty("understudy.pictures")).map(Path::of);

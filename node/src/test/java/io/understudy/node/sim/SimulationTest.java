@@ -3,6 +3,7 @@ package io.understudy.node.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSet;
+import io.understudy.testing.DefaultTier;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -11,8 +12,11 @@ import org.junit.jupiter.api.Test;
  * The core in a world that misbehaves: a short run in every build; {@code ops/simulate} makes the
  * long ones, and repeats a seed with its trace.
  */
+@DefaultTier
 final class SimulationTest {
-  /** {@code ops/test} goes on with the seeds after these, right after the tests. */
+  /**
+   * Fixed, so that the coverage is too. {@code ops/test} adds seeds that follow from the commit.
+   */
   private static final long SEEDS_MIN = 200;
 
   private static final long SEEDS_MAX = 500;

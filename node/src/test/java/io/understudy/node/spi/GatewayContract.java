@@ -1,8 +1,7 @@
 package io.understudy.node.spi;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** What every {@link GatewayDriver} must do. */
 @Timeout(120)
 public abstract class GatewayContract {
-  private static final Duration END = Duration.ofSeconds(20);
+  static final Duration END = Duration.ofSeconds(20);
   private static final LoginPermit PERMIT = new LoginPermit("attempt-1", new Epoch(7));
 
   private GatewayDriver driver;
@@ -35,11 +34,6 @@ public abstract class GatewayContract {
 
   /** A one-time code that the broker accepts now. */
   protected abstract String code();
-
-  /** Whether the driver starts programs that may outlive the daemon. */
-  protected boolean outlivesTheDaemon() {
-    return true;
-  }
 
   /** Logins that begin from now on get no answer. */
   protected abstract void holdUpLogins() throws Exception;
@@ -128,37 +122,17 @@ public abstract class GatewayContract {
     assertThat(submissions()).isEqualTo(1);
   }
 
-  @Test
-  void theFirstFenceEndsWhatThePreviousRunLeft() throws Exception {
-    assumeTrue(outlivesTheDaemon(), "nothing of it is left after a daemon");
-    var _ = driver.start();
-    logIn();
-    try (GatewayDriver next = create()) {
-      next.fence(END);
-
-      assertThat(next.probe().process()).isEqualTo(ProcessState.STOPPED);
-      assertThat(driver.probe().process()).isEqualTo(ProcessState.STOPPED);
-    }
+  final GatewayDriver driver() {
+    return driver;
   }
 
-  @Test
-  void theFirstStartEndsWhatThePreviousRunLeft() throws Exception {
-    assumeTrue(outlivesTheDaemon(), "nothing of it is left after a daemon");
-    var _ = driver.start();
-    try (GatewayDriver next = create()) {
-      assertLoggedOut(next.start());
-
-      next.fence(END);
-    }
-  }
-
-  private void logIn() {
+  final void logIn() {
     LoginResult result = driver.login(PERMIT, new PlayedConversation(code()));
     assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
     await("the session is established").until(() -> driver.probe().usable());
   }
 
-  private static void assertLoggedOut(GatewayStatus status) {
+  static void assertLoggedOut(GatewayStatus status) {
     assertThat(status.process()).as(status.detail()).isEqualTo(ProcessState.LISTENING);
     assertThat(status.session()).as(status.detail()).isEqualTo(SessionState.LOGGED_OUT);
   }

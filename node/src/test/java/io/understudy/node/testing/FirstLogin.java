@@ -1,6 +1,6 @@
 package io.understudy.node.testing;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;

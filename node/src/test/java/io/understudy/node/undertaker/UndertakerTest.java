@@ -1,6 +1,6 @@
 package io.understudy.node.undertaker;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +8,7 @@ import io.understudy.node.testing.ServerSpecs;
 import io.understudy.node.undertaker.LifeRecord.Gateway;
 import io.understudy.node.undertaker.LifeRecord.Life;
 import io.understudy.node.undertaker.LifeRecord.Session;
+import io.understudy.testing.SystemTier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A session on a real server, processes that are played by sleep, and each refusal. */
 @Timeout(60)
+@SystemTier
 class UndertakerTest {
   private static final int TICK_MILLIS = 500;
   private static final int SESSION_MILLIS = 10_000;

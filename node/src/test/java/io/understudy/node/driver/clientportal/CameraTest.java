@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
+import io.understudy.testing.SystemTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Pictures of login pages, which hold secrets. */
 @Timeout(120)
+@SystemTier
 final class CameraTest {
   /** Two pages of the same shape. */
   private static final String FIRST = page("123456", "Hello ana</p><p>4711");

@@ -1,14 +1,16 @@
 package io.understudy.node.driver.clientportal;
 
 import io.understudy.node.program.PrivateFiles;
-import io.understudy.node.spi.GatewayContract;
 import io.understudy.node.spi.GatewayDriver;
+import io.understudy.node.spi.GatewayProgramContract;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The contract on IBKR's Client Portal Gateway, as the simulated broker plays it. */
-final class ClientPortalContractTest extends GatewayContract {
+@SystemTier
+final class ClientPortalContractTest extends GatewayProgramContract {
   private final Path folder;
   private final PlayedIbkr ibkr;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.testing.TestAuthority;
+import io.understudy.testing.SystemTier;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTier
 final class GatewayCertificateTest {
   private final Instant now = Instant.now();
   @TempDir private Path folder;

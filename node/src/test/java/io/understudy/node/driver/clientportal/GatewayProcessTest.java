@@ -1,6 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +14,7 @@ import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.Dialect;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The gateway program as our child, without any login. */
 @Timeout(120)
+@SystemTier
 final class GatewayProcessTest {
   private static final Duration FENCE = Duration.ofSeconds(5);
 

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -14,11 +14,12 @@ import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.node.spi.Secret;
-import io.understudy.node.testing.IndependentTest;
 import io.understudy.settings.gateway.Engine;
 import io.understudy.settings.gateway.KeepReady;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.PageElement;
+import io.understudy.testing.IndependentTest;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every variant of the login page, every refusal. */
 @Timeout(120)
+@SystemTier
 final class LoginPageTest {
   private static final String WRONG_CODE = "000000";
 

@@ -10,6 +10,7 @@ import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.spi.PlayedConversation;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** Reads all logs of the JVM, so no other login may run beside it. */
 @Timeout(120)
+@SystemTier
 final class LoginSecretsTest {
   @TempDir private Path folder;
 

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +14,7 @@ import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.settings.gateway.Engine;
+import io.understudy.testing.SystemTier;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The whole life of a brokerage session, once with each browser. */
 @Timeout(180)
+@SystemTier
 final class LoginTest {
   static final LoginPermit PERMIT = new LoginPermit("attempt-1", new Epoch(7));
   private static final Duration END = Duration.ofSeconds(8);

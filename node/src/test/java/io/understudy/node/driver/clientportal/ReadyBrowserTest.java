@@ -1,6 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -17,6 +17,7 @@ import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.settings.gateway.KeepReady;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /** A standby's browser waits on the login page for the next login. */
 @Timeout(180)
+@SystemTier
 final class ReadyBrowserTest {
   private static final Duration END = Duration.ofSeconds(8);
   private static final Browser KEPT =

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +17,8 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
-import io.understudy.node.testing.IndependentTest;
+import io.understudy.testing.IndependentTest;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A session after its login: kept, lost, opened again, ended. */
 @Timeout(120)
+@SystemTier
 final class SessionTest {
   private static final Duration END = Duration.ofSeconds(8);
 

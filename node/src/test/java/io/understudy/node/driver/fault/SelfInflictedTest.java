@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.spi.DriverException;
+import io.understudy.testing.SystemTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ class SelfInflictedTest {
   }
 
   @Test
+  @SystemTier
   void aCrashTakesTheProcessAndAllThatItHasStartedAtOnce() throws Exception {
     Process victim = victim("setsid", "--wait");
     try (BufferedReader said = victim.inputReader(StandardCharsets.UTF_8)) {
@@ -71,6 +73,7 @@ class SelfInflictedTest {
   }
 
   @Test
+  @SystemTier
   void whoeverStartedItInTheSameGroupIsSpared() throws Exception {
     Process victim = victim();
 

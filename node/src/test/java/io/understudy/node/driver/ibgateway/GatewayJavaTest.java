@@ -9,6 +9,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.program.OwnProcesses;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ class GatewayJavaTest {
     "16+36, 16, true, false",
     "25.0.3+9-LTS, 25, true, false"
   })
+  @SystemTier
   void optionsFollowTheVersion(String told, int version, boolean modules, boolean bridge)
       throws IOException {
     GatewayJava java = ask(script("echo 'openjdk full version \"" + told + "\"' >&2\n"));
@@ -97,11 +99,13 @@ class GatewayJavaTest {
   }
 
   @Test
+  @SystemTier
   void readsTheVersionOfARealJava() {
     assertThat(ask(OWN_JAVA).version()).isEqualTo(Runtime.version().feature());
   }
 
   @Test
+  @SystemTier
   void aFenceDoesNotWaitForAJavaThatHangs() throws IOException {
     Path java = script("exec sleep 60\n");
     long begun = System.nanoTime();
@@ -119,6 +123,7 @@ class GatewayJavaTest {
 
   @ParameterizedTest
   @MethodSource("oldJavas")
+  @SystemTier
   void startsAndEndsTheProgramInAJavaWithoutUnixSockets(String named) throws Exception {
     assumeTrue(
         Files.isExecutable(Path.of("/usr/bin/Xvfb")),

@@ -7,9 +7,10 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.program.PrivateFiles;
-import io.understudy.node.spi.GatewayContract;
 import io.understudy.node.spi.GatewayDriver;
+import io.understudy.node.spi.GatewayProgramContract;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /** The contract on IB Gateway, as the simulator's stand-in plays it with real windows. */
-final class IbGatewayContractTest extends GatewayContract {
+@SystemTier
+final class IbGatewayContractTest extends GatewayProgramContract {
   private final Path folder;
   private final PlayedDesktop ibkr;
   private final IbGatewaySettings settings;

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,8 +23,9 @@ import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.Secret;
-import io.understudy.node.testing.IndependentTest;
 import io.understudy.settings.gateway.Mode;
+import io.understudy.testing.IndependentTest;
+import io.understudy.testing.SystemTier;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The driver with the stand-in of IB Gateway, its real windows and the simulated broker. */
+@SystemTier
 class IbGatewayDriverTest {
   private static final Epoch EPOCH = new Epoch(7);
   private static final LoginPermit PERMIT = new LoginPermit("attempt", EPOCH);

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,6 +15,7 @@ import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.testing.TlsZooKeeper;
 import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.SystemTier;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * waits for that.
  */
 @Timeout(240)
+@SystemTier
 class WholeNodeTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -7,6 +7,7 @@ import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.Postgresql;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
+import io.understudy.testing.SystemTier;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real PostgreSQL server, which asks the reader for a password. */
+@SystemTier
 final class PostgresqlPositionSourceTest {
   private static final String ALL =
       "select account, instrument, instrument_class, quantity from positions order by instrument";

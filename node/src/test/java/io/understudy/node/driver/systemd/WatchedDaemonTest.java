@@ -1,10 +1,11 @@
 package io.understudy.node.driver.systemd;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.testing.RealDaemon;
 import io.understudy.node.testing.ServerSpecs;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real understudyd under a stand-in for systemd: real socket, real signals. */
 @Timeout(120)
+@SystemTier
 class WatchedDaemonTest {
   private static final Duration WATCHDOG = Duration.ofMillis(1_500);
   private static final int TICK_MILLIS = 200;

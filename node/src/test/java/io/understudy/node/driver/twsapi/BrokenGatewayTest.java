@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.testing.IndependentTest;
+import io.understudy.testing.IndependentTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.undertaker;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -15,6 +15,7 @@ import io.understudy.node.testing.RealDaemon;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.testing.TlsZooKeeper;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * undertaker as a program of its own.
  */
 @Timeout(180)
+@SystemTier
 class CrashedDaemonTest {
   private static final NodeId A = new NodeId("a");
 

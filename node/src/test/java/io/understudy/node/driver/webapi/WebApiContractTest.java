@@ -18,11 +18,6 @@ final class WebApiContractTest extends GatewayContract {
   }
 
   @Override
-  protected boolean outlivesTheDaemon() {
-    return false;
-  }
-
-  @Override
   protected int submissions() {
     return ibkr.report().path("submissions").asInt();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.InetAddresses;
 import io.understudy.node.core.peers.TunnelSight;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,7 @@ class HandshakesTest {
   }
 
   @Test
+  @SystemTier
   void theProgramIsAskedForTwoTablesThatHoldNoSecret() throws IOException {
     Path program =
         program(
@@ -79,6 +81,7 @@ class HandshakesTest {
   }
 
   @Test
+  @SystemTier
   void aHostThatDoesNotShowItsTunnelsHasNone() throws IOException {
     WireGuardTunnels refused = WireGuardTunnels.through(program("exit 1\n").toString());
     assertThat(refused.lastHandshake("10.77.0.2:7443")).isEqualTo(new TunnelSight.Unreadable());
@@ -88,6 +91,7 @@ class HandshakesTest {
   }
 
   @Test
+  @SystemTier
   void whereTunnelsWereShownBeforeTheNextTryIsSoon() throws IOException {
     String shows =
         """

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -13,6 +13,7 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
 import io.understudy.node.spi.RecordingListener;
+import io.understudy.testing.SystemTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import org.apache.curator.test.TestingCluster;
 import org.junit.jupiter.api.Test;
 
 /** Real servers, of which the one that a node speaks to answers late, or says nothing more. */
+@SystemTier
 final class SilentServerTest {
   private static final Duration T = Duration.ofSeconds(6);
   private static final LeaseTimings TIMINGS = LeaseTimings.of(T);

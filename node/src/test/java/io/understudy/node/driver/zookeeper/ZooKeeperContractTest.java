@@ -6,6 +6,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
 import io.understudy.node.spi.CoordinationContract;
 import io.understudy.node.spi.CoordinationDriver;
+import io.understudy.testing.SystemTier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** The contract on one real server, each node behind a link of its own, each test a cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_METHOD)
+@SystemTier
 final class ZooKeeperContractTest extends CoordinationContract {
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration CALL_TIMEOUT = Duration.ofMillis(700);

@@ -1,6 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -21,6 +21,7 @@ import io.understudy.node.core.model.SessionId;
 import io.understudy.node.spi.CoordinationDriver.Connection;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RecordingListener;
+import io.understudy.testing.SystemTier;
 import io.understudy.v1.StoredLedger;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What is special to ZooKeeper, against one real server. */
+@SystemTier
 final class ZooKeeperCoordinationTest {
   private static final GatewayId LIVE = new GatewayId("live");
   private static final NodeId A = new NodeId("a");

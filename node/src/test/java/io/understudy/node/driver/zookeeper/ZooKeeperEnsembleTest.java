@@ -1,6 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +19,7 @@ import io.understudy.node.core.model.SessionId;
 import io.understudy.node.spi.CoordinationDriver.Connection;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RecordingListener;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Three real servers, some of which are killed. */
+@SystemTier
 final class ZooKeeperEnsembleTest {
   private static final GatewayId LIVE = new GatewayId("live");
   private static final NodeId A = new NodeId("a");

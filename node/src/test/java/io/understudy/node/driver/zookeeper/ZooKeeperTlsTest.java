@@ -1,6 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
-import static io.understudy.node.testing.Waits.await;
+import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -18,6 +18,7 @@ import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.testing.TlsZooKeeper;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a server that wants certificates. */
+@SystemTier
 final class ZooKeeperTlsTest {
   private static final Duration T = Duration.ofSeconds(4);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.testing.SystemTier;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -125,6 +126,7 @@ final class CertificateAuthorityTest {
   }
 
   @Test
+  @SystemTier
   void opensslVerifiesThemToo(@TempDir Path folder) throws Exception {
     Tools.need("openssl", "openssl");
     CertificateAuthority authority =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.BaseEncoding;
+import io.understudy.testing.SystemTier;
 import java.util.Base64;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ final class WireGuardKeysTest {
   }
 
   @RepeatedTest(5)
+  @SystemTier
   void wgDerivesTheSamePublicKey() throws Exception {
     Tools.need("wg", "wireguard-tools");
     TunnelKeys.HostKey key = WireGuardKeys.newHostKey();
@@ -31,6 +33,7 @@ final class WireGuardKeysTest {
   }
 
   @RepeatedTest(5)
+  @SystemTier
   void aKeyOfWgIsUnderstood() throws Exception {
     Tools.need("wg", "wireguard-tools");
     String privateKey = Tools.run("", "wg", "genkey");

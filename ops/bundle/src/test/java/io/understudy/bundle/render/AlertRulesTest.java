@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.render.RuleFile.Alert;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ class AlertRulesTest {
   }
 
   @Test
+  @SystemTier
   void promtoolSeesEachAlertFireWhenItShould() throws IOException {
     Tool.assumeInstalled("promtool", "prometheus");
     Files.writeString(

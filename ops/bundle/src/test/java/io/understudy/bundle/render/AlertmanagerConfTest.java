@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.cluster.Alerts;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.render.RuleFile.Alert;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ class AlertmanagerConfTest {
   }
 
   @Test
+  @SystemTier
   void amtoolTakesTheConfigurationOfEachChannelAndOfAll() throws IOException {
     Tool.assumeInstalled("amtool", "prometheus-alertmanager");
     Alerts all = Clusters.EVERY_CHANNEL;
@@ -83,6 +85,7 @@ class AlertmanagerConfTest {
   }
 
   @Test
+  @SystemTier
   void theTokenIsFilledInOnTheHostAndABadOneIsRefused() throws IOException {
     Tool.assumeInstalled("bash", "bash");
     assertThat(bundle().files())

@@ -2,6 +2,7 @@ package io.understudy.bundle.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When {@code install.sh} restarts a ZooKeeper server, with a doctor that a function plays. */
+@SystemTier
 class EnsembleScriptTest {
   private static final Path SCRIPTS = Path.of("src/main/resources/io/understudy/bundle");
   private static final String SERVERS =

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Drills;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,7 @@ class FirewallTest {
   }
 
   @Test
+  @SystemTier
   void nftablesLoadsTheRulesAgainAndAgain() {
     Tool.assumeInstalled("nft", "nftables");
     Tool.assumeNamespaces();
@@ -125,6 +127,7 @@ class FirewallTest {
 
   /** What comes from the public side, and what a neighbour there pretends. */
   @Test
+  @SystemTier
   void fromOutsideOnlyWireGuardAndSshAnswer() {
     Tool.assumeInstalled("nft", "nftables");
     Tool.assumeInstalled("ip", "iproute2");
@@ -175,6 +178,7 @@ class FirewallTest {
    * more port of the host.
    */
   @Test
+  @SystemTier
   void containersAndWhatTheOperatorAllowsWorkAsBefore() {
     Tool.assumeInstalled("nft", "nftables");
     Tool.assumeInstalled("ip", "iproute2");
@@ -261,6 +265,7 @@ class FirewallTest {
 
   /** Docker and virtual machines need a host that forwards, and bring rules of their own. */
   @Test
+  @SystemTier
   void containersStayReachableAndTheTunnelIsNotForwardedTo() {
     Tool.assumeInstalled("nft", "nftables");
     Tool.assumeInstalled("ip", "iproute2");
@@ -304,6 +309,7 @@ class FirewallTest {
   }
 
   @Test
+  @SystemTier
   void theScriptForUfwIsSoundAndCanRunTwice() {
     Tool.assumeInstalled("ufw", "ufw");
     Tool.assumeInstalled("shellcheck", "shellcheck");

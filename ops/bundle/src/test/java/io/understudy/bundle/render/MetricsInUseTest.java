@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,7 @@ class MetricsInUseTest {
   }
 
   @Test
+  @SystemTier
   void prometheusUnderstandsWhatDashboardsAsk() throws IOException {
     Tool.assumeInstalled("promtool", "prometheus");
     StringBuilder rules = new StringBuilder("groups:\n  - name: dashboards\n    rules:\n");

@@ -3,12 +3,14 @@ package io.understudy.bundle.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.doctor.HostManifest;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host with a firewall of its own, with the real nft in namespaces. */
+@SystemTier
 class OwnFirewallTest {
   private static final String START =
       """

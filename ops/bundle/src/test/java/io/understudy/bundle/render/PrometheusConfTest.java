@@ -3,6 +3,7 @@ package io.understudy.bundle.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ class PrometheusConfTest {
   }
 
   @Test
+  @SystemTier
   void prometheusTakesTheConfigurationAndTheRules() throws IOException {
     Tool.assumeInstalled("promtool", "prometheus");
     Path rules =

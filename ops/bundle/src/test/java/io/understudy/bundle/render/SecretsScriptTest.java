@@ -2,6 +2,7 @@ package io.understudy.bundle.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * How {@code install.sh} takes secrets. A script plays the daemon's program: it refuses what begins
  * with {@code bad}, and notes what it was asked.
  */
+@SystemTier
 class SecretsScriptTest {
   private static final Path SCRIPTS = Path.of("src/main/resources/io/understudy/bundle");
   private static final String READER =

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Timings;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,11 +26,6 @@ class SystemdUnitsTest {
   private static final Pattern PROGRAM = Pattern.compile("(?m)^Exec\\w+=(/\\S+)");
 
   @TempDir private Path root;
-
-  @BeforeEach
-  void toolsAreThere() {
-    Tool.assumeInstalled("systemd-analyze", "systemd");
-  }
 
   private static Bundle everything(Host host) {
     return Rendered.bundle(Clusters.ALERTING, Materials.STEADY, host);
@@ -69,7 +64,9 @@ class SystemdUnitsTest {
   }
 
   @Test
+  @SystemTier
   void systemdFindsNothingToSayAboutAnyUnit() throws IOException {
+    Tool.assumeInstalled("systemd-analyze", "systemd");
     prepareRoot(Clusters.ALPHA);
     for (RenderedFile unit : units(Clusters.ALPHA)) {
       Tool.Ended ended =
@@ -80,7 +77,9 @@ class SystemdUnitsTest {
   }
 
   @Test
+  @SystemTier
   void theDiskMetricsOfAWitnessAreAsSoundAndAsLittleExposed() throws IOException {
+    Tool.assumeInstalled("systemd-analyze", "systemd");
     prepareRoot(Clusters.GAMMA);
     String unit = UNITS + MonitoringUnits.DISK_METRICS;
     Tool.Ended verified = Tool.run("systemd-analyze", "verify", "--man=no", "--root=" + root, unit);
@@ -107,7 +106,9 @@ class SystemdUnitsTest {
   }
 
   @Test
+  @SystemTier
   void everyServiceIsExposedByTwoPointsAtMost() {
+    Tool.assumeInstalled("systemd-analyze", "systemd");
     for (RenderedFile unit : units(Clusters.ALPHA)) {
       if (!unit.target().endsWith(".service")) {
         continue;
@@ -126,7 +127,9 @@ class SystemdUnitsTest {
   }
 
   @Test
+  @SystemTier
   void drillsAreDueOnASaturdayOnceAQuarter() {
+    Tool.assumeInstalled("systemd-analyze", "systemd");
     Tool.Ended ended =
         Tool.run(
             "env", "TZ=UTC", "systemd-analyze", "calendar", "--iterations=8", DrillUnits.CALENDAR);

@@ -2,6 +2,7 @@ package io.understudy.bundle.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Root's part of what the daemon wants of the tunnels, as its socket's unit runs it. */
+@SystemTier
 class TunnelAgentTest {
   @TempDir private Path directory;
   private Path agent;

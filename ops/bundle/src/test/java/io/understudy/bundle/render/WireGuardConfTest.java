@@ -3,6 +3,7 @@ package io.understudy.bundle.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.cluster.Host;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ class WireGuardConfTest {
 
   /** Real interfaces with the old and the new keys, side by side. */
   @Test
+  @SystemTier
   void wireGuardTakesBothGenerationsAndRoutesGoByTheirMetric() {
     Tool.assumeInstalled("wg-quick", "wireguard-tools");
     Tool.assumeInstalled("wireguard-go", "wireguard-go");

@@ -1,6 +1,6 @@
 package io.understudy.bundle.render;
 
-import static io.understudy.bundle.testing.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -11,6 +11,7 @@ import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Ports;
 import io.understudy.bundle.cluster.Timings;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,6 +31,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,6 +127,7 @@ class ZooKeeperConfTest {
 
   /** The three servers of the bundles, moved to loopback addresses and to free ports. */
   @Test
+  @SystemTier
   void threeServersFormAQuorumOverTlsAndTakeUpNewCertificatesWhileTheyServe() throws Exception {
     ClusterFile cluster = withFreePorts();
     for (Host host : cluster.voters()) {
@@ -136,7 +139,7 @@ class ZooKeeperConfTest {
             Materials.STEADY.coordinationTrust(),
             Optional.of(identity(Materials.STEADY.coordinationClients(), "alpha")));
     for (Host host : cluster.voters()) {
-      await().until(() -> !mode(node, host, port).isEmpty());
+      awaitServers().until(() -> !mode(node, host, port).isEmpty());
     }
     assertThat(cluster.voters().stream().map(host -> mode(node, host, port)))
         .containsExactlyInAnyOrder("leader", "follower", "follower");
@@ -146,15 +149,18 @@ class ZooKeeperConfTest {
 
     Identity renewed = Materials.renewedServer(Clusters.ALPHA);
     replace(Clusters.ALPHA, renewed);
-    await().until(() -> node.serialAt(loopback(Clusters.ALPHA), port).equals(renewed.serial()));
+    awaitServers()
+        .until(() -> node.serialAt(loopback(Clusters.ALPHA), port).equals(renewed.serial()));
     int election = cluster.ports().election();
-    await().until(() -> node.serialAt(loopback(Clusters.ALPHA), election).equals(renewed.serial()));
+    awaitServers()
+        .until(() -> node.serialAt(loopback(Clusters.ALPHA), election).equals(renewed.serial()));
     assertThat(mode(node, Clusters.ALPHA, port)).isNotEmpty();
     assertThat(servers).allSatisfy(server -> assertThat(server.isAlive()).isTrue());
   }
 
   /** The others are there first, and are a majority without data: they must not decide anything. */
   @Test
+  @SystemTier
   void aSingleServerKeepsItsRecordsWhenTwoOthersJoinIt() throws Exception {
     ClusterFile cluster = withFreePorts();
     int port = cluster.ports().coordination();
@@ -163,21 +169,21 @@ class ZooKeeperConfTest {
             Materials.STEADY.coordinationTrust(),
             Optional.of(identity(Materials.STEADY.coordinationClients(), "alpha")));
     Process single = start(with(cluster, Clusters.ALPHA), Materials.STEADY, Clusters.ALPHA);
-    await().until(() -> mode(node, Clusters.ALPHA, port).equals("leader"));
+    awaitServers().until(() -> mode(node, Clusters.ALPHA, port).equals("leader"));
     ZooKeeper before = session(port);
     var _ = before.create("/kept", new byte[] {7}, ANYBODY, CreateMode.PERSISTENT);
     before.close();
     var _ = start(cluster, Materials.GROWN, Clusters.BETA);
     var _ = start(cluster, Materials.GROWN, Clusters.GAMMA);
-    await().until(() -> !node.ask(loopback(Clusters.BETA), port, "srvr").isEmpty());
-    await().until(() -> !node.ask(loopback(Clusters.GAMMA), port, "srvr").isEmpty());
+    awaitServers().until(() -> !node.ask(loopback(Clusters.BETA), port, "srvr").isEmpty());
+    awaitServers().until(() -> !node.ask(loopback(Clusters.GAMMA), port, "srvr").isEmpty());
 
     single.destroy();
     assertThat(single.waitFor(30, TimeUnit.SECONDS)).isTrue();
     var _ = start(cluster, Materials.GROWN, Clusters.ALPHA);
 
     for (Host host : cluster.voters()) {
-      await().until(() -> !mode(node, host, port).isEmpty());
+      awaitServers().until(() -> !mode(node, host, port).isEmpty());
     }
     ZooKeeper after = session(port);
     assertThat(after.getData("/kept", false, null)).containsExactly(7);
@@ -260,7 +266,7 @@ class ZooKeeperConfTest {
     config.setProperty("zookeeper.ssl.trustStore.location", home + ETC + "/authority.pem");
     String server = loopback(Clusters.ALPHA) + ":" + port;
     ZooKeeper session = new ZooKeeper(server, 30_000, _ -> {}, config);
-    await().until(() -> session.getState().isConnected());
+    awaitServers().until(() -> session.getState().isConnected());
     return session;
   }
 
@@ -301,5 +307,10 @@ class ZooKeeperConfTest {
 
   private static Identity identity(Map<String, Identity> byName, String name) {
     return Optional.ofNullable(byName.get(name)).orElseThrow();
+  }
+
+  /** Servers start slowly on a busy machine, and each question costs a TLS handshake. */
+  private static ConditionFactory awaitServers() {
+    return await().pollInterval(Duration.ofMillis(100)).atMost(Duration.ofSeconds(90));
   }
 }

@@ -3,6 +3,7 @@ package io.understudy.simulator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTier
 final class BrokerMainTest {
   private static final String GOOD =
       "{\"users\": [{\"name\": \"ana\", \"password\": \"pw\", \"accounts\": [\"U1\"]}]}";

@@ -1,6 +1,6 @@
 package io.understudy.bundle.doctor.machine;
 
-import static io.understudy.bundle.testing.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
@@ -8,6 +8,7 @@ import io.understudy.bundle.doctor.HostManifest.CertificateFiles;
 import io.understudy.bundle.doctor.HostManifest.CoordinationServer;
 import io.understudy.bundle.doctor.TestAuthority;
 import io.understudy.bundle.doctor.machine.Machine.ServerReport;
+import io.understudy.testing.SystemTier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real ZooKeeper server with mutual TLS, in a process of its own; it grants 1 s to 10 s. */
+@SystemTier
 final class CoordinationCallTest {
   private static final Duration START_MAX = Duration.ofSeconds(60);
   private static final CertificateFiles IDENTITY =
@@ -82,6 +84,7 @@ final class CoordinationCallTest {
   /** The first handshake of a cold server may take longer than the doctor is willing to wait. */
   private static void waitUntilItAnswers() {
     await("the server answers")
+        .atMost(Duration.ofSeconds(90))
         .atMost(START_MAX)
         .timeoutMessage(CoordinationCallTest::log)
         .failFastWithReason(CoordinationCallTest::log, () -> !server.isAlive())

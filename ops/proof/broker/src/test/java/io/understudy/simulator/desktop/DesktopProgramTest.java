@@ -1,12 +1,13 @@
 package io.understudy.simulator.desktop;
 
-import static io.understudy.simulator.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.simulator.InstallIbGateway;
 import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.SystemTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The program with its real windows, on a display of its own. */
 @Timeout(120)
+@SystemTier
 final class DesktopProgramTest {
   private static final Duration START_MAX = Duration.ofSeconds(100);
   private static final Duration PAUSE = Duration.ofMillis(100);

@@ -1,6 +1,6 @@
 package io.understudy.simulator.desktop;
 
-import static io.understudy.simulator.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.simulator.tws.ApiFault;
 import io.understudy.simulator.tws.ApiServer;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and trades. It reports every message that is longer or shorter than it should be.
  */
 @Timeout(90)
+@SystemTier
 final class ForeignClientTest {
   private static final Path CLIENTS =
       Path.of("../../../target/clients").toAbsolutePath().normalize();

@@ -1,6 +1,6 @@
 package io.understudy.simulator.desktop;
 
-import static io.understudy.simulator.Waits.await;
+import static io.understudy.testing.Waits.await;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import ibgateway.GWClient;

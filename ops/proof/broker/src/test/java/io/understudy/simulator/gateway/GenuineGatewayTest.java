@@ -1,8 +1,8 @@
 package io.understudy.simulator.gateway;
 
-import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.PASSWORD;
 import static io.understudy.simulator.gateway.World.USER;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;

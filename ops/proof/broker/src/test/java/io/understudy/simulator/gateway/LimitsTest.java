@@ -1,6 +1,6 @@
 package io.understudy.simulator.gateway;
 
-import static io.understudy.simulator.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

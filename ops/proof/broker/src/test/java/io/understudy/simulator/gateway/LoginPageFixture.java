@@ -1,10 +1,11 @@
 package io.understudy.simulator.gateway;
 
-import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.USER;
+import static io.understudy.testing.Waits.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.htmlunit.HtmlUnitDriver;
 
 /** A browser on the login page of a gateway: HtmlUnit, or Chromium where it is installed. */
+@SystemTier
 abstract class LoginPageFixture {
   private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
   private static final Path CHROMEDRIVER = Path.of("/usr/bin/chromedriver");

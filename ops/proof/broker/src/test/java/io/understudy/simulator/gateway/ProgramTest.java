@@ -1,11 +1,12 @@
 package io.understudy.simulator.gateway;
 
-import static io.understudy.simulator.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.simulator.InstallGateway;
 import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The stand-in as its own process, installed and started like the genuine program. */
+@SystemTier
 final class ProgramTest {
   private Path directory;
   private World world;

@@ -1,9 +1,9 @@
 package io.understudy.simulator.gateway;
 
-import static io.understudy.simulator.Waits.await;
 import static io.understudy.simulator.gateway.World.ACCOUNT;
 import static io.understudy.simulator.gateway.World.USER;
 import static io.understudy.simulator.gateway.World.body;
+import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

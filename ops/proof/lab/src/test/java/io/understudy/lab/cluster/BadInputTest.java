@@ -1,6 +1,6 @@
 package io.understudy.lab.cluster;
 
-import static io.understudy.lab.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -11,6 +11,7 @@ import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and no login budget spent on what is not the broker's refusal.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 final class BadInputTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Host HOST = Host.loopback("a");

@@ -1,6 +1,6 @@
 package io.understudy.lab.cluster;
 
-import static io.understudy.lab.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.process.Host;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabProcesses;
+import io.understudy.testing.SystemTier;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTier
 final class ZooKeeperEnsembleTest {
 
   @TempDir Path directory;

@@ -1,12 +1,13 @@
 package io.understudy.lab.fault;
 
-import static io.understudy.lab.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTier
 final class ClockAgentTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.JavaCommand;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@SystemTier
 final class PortScanTest {
   @Test
   void findsAPortThatTakesConnections() throws IOException {

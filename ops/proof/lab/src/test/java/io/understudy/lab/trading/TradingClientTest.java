@@ -1,6 +1,6 @@
 package io.understudy.lab.trading;
 
-import static io.understudy.lab.Waits.await;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;

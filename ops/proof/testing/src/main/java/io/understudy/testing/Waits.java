@@ -1,10 +1,10 @@
-package io.understudy.lab;
+package io.understudy.testing;
 
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** The settings of Awaitility for the tests of this module. */
+/** The settings of Awaitility for all tests. */
 public final class Waits {
   private Waits() {}
 
@@ -17,7 +17,7 @@ public final class Waits {
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(20))
+        .pollInterval(Duration.ofMillis(10))
         .atMost(Duration.ofSeconds(20));
   }
 

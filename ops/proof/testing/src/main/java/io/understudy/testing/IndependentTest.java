@@ -1,4 +1,4 @@
-package io.understudy.node.testing;
+package io.understudy.testing;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
