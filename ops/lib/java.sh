@@ -109,13 +109,36 @@ mark_built() {
   build_version >"$ROOT/target/built"
 }
 
+# After a build that may have changed nothing.
+ensure_caches() { build_is_current || mark_built; }
+
+# The compiler runs in Maven's JVM, and Error Prone needs its internals. A build needs less CPU time without the JVM's second compiler.
+MAVEN_JVM=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MaxRAMPercentage=50 -Xms512m -Xmn300m
+  -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+  "--add-exports=jdk.compiler/com.sun.tools.javac."{api,file,main,model,parser,processing,tree,util}"=ALL-UNNAMED"
+  "--add-opens=jdk.compiler/com.sun.tools.javac."{code,comp}"=ALL-UNNAMED")
+
+# run_maven ARGUMENT...: builds independent modules side by side.
+# A jar names the version, so a new version makes all jars again. Otherwise they stay, or everything that uses them would be compiled again.
+run_maven() {
+  local version stamp=$ROOT/target/packaged force=true
+  version=$(build_version)
+  [ ! -e "$stamp" ] || [ "$(<"$stamp")" != "$version" ] || force=false
+  rm -f "$stamp"
+  # The start-up caches fit only the jars that they were made of.
+  ! "$force" || rm -f "$ROOT/target/built"
+  (cd "$ROOT" && MAVEN_OPTS="$MAVEN_OPTS ${MAVEN_JVM[*]}" \
+    mvn -B -ntp -T 1C -Dmaven.compiler.fork=false -Dstyle.color=never -Dunderstudy.version="$version" -Dmaven.jar.forceCreation="$force" "$@" </dev/null) || return
+  mkdir -p "$ROOT/target"
+  echo "$version" >"$stamp"
+}
+
 # Builds without tests, unless the last build is newer than every source.
 build_if_needed() {
   build_is_current && return
   find_maven
   echo "Building (the first time Maven fetches what it needs, which takes a minute or two) ..." >&2
-  (cd "$ROOT" && mvn -B -q -ntp -Dstyle.color=never -Dmaven.test.skip=true -Dspotless.check.skip=true \
-    -Dunderstudy.version="$(build_version)" package </dev/null >&2) || die "the build failed, see above"
+  run_maven -q -Dmaven.test.skip=true -Dspotless.check.skip=true package >&2 || die "the build failed, see above"
   mark_built
 }
 
