@@ -71,8 +71,8 @@
     <zookeeper.version>3.9.5</zookeeper.version>
 
     <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto</test.jvm.options>
-    <!-- Keys and patterns need the JVM's second compiler. For the rest it costs more than it gains, so it waits for code that is really hot. -->
-    <test.jvm.speed>-XX:+UseSerialGC -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.jvm.speed>
+    <!-- ops/test tunes the JVM's compilers here. -->
+    <test.jvm.speed>-XX:+UseSerialGC</test.jvm.speed>
     <!-- How many test classes run at a time. Surefire reads forkCount, which a module may set otherwise. -->
     <test.forks>2</test.forks>
     <forkCount>${test.forks}</forkCount>

@@ -7,6 +7,7 @@ import io.understudy.bundle.authority.Material;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.controller.Clusters;
 import io.understudy.controller.Harness;
+import io.understudy.testing.DefaultTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@DefaultTier
 final class ClusterRotateVerbTest {
   private static final String CLUSTER =
       """

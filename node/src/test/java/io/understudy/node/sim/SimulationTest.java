@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSet;
 import io.understudy.testing.DefaultTier;
+import io.understudy.testing.SystemTier;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * The core in a world that misbehaves: a short run in every build; {@code ops/simulate} makes the
- * long ones, and repeats a seed with its trace.
+ * The core in a world that misbehaves: fixed seeds that take every transition; {@code ops/simulate}
+ * makes the long ones, and repeats a seed with its trace.
  */
-@DefaultTier
 final class SimulationTest {
   /**
    * Fixed, so that the coverage is too. {@code ops/test} adds seeds that follow from the commit.
@@ -26,6 +26,7 @@ final class SimulationTest {
       ImmutableSet.of("NEEDS_OPERATOR on OPERATOR_NEEDED", "NEEDS_OPERATOR on SESSION_REOPENING");
 
   @Test
+  @SystemTier
   void everyPromiseHoldsInEverySeedAndEveryTransitionIsTaken() throws InterruptedException {
     Coverage coverage = new Coverage();
     run(1, SEEDS_MIN, coverage);
@@ -48,6 +49,7 @@ final class SimulationTest {
   }
 
   @Test
+  @DefaultTier
   void theSameSeedGivesTheSameRun() {
     for (long seed = 1; seed <= 3; seed++) {
       Plan plan = Plan.of(seed).withTrace();

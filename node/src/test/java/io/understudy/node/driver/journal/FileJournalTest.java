@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.driver.journal.FileJournal.Limits;
 import io.understudy.node.spi.DriverException;
+import io.understudy.testing.DefaultTier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -103,6 +104,7 @@ class FileJournalTest {
 
   /** Independent of the number of recorded commands and logins. */
   @Test
+  @DefaultTier
   void aDayOfNormalUseIsKept() throws Exception {
     Duration watched = Duration.ofMinutes(20);
     Limits limits =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Bytes;
 import io.understudy.node.spi.DriverException;
+import io.understudy.testing.SystemTier;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** Recorded bytes, changed, cut and repeated. A failure names its seed. */
+@SystemTier
 final class TwsFuzzTest {
   private static final int SESSIONS = 600;
   private static final int STREAMS = 20_000;

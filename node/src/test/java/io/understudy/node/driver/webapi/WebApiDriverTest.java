@@ -12,6 +12,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.simulator.InstallWebApiKeys;
+import io.understudy.testing.SystemTier;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@SystemTier
 final class WebApiDriverTest {
   private static final LoginPermit PERMIT = new LoginPermit("attempt-1", new Epoch(7));
 

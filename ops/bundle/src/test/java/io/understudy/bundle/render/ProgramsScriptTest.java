@@ -3,6 +3,7 @@ package io.understudy.bundle.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code install.sh} refuses a bundle whose daemon would not start for lack of a program. */
+@SystemTier
 final class ProgramsScriptTest {
   private static final Path SCRIPTS = Path.of("src/main/resources/io/understudy/bundle");
   private static final String HOST_JSON = "/etc/understudy/host.json";
