@@ -108,7 +108,7 @@ class FileJournalTest {
   void aDayOfNormalUseIsKept() throws Exception {
     Duration watched = Duration.ofMinutes(20);
     Limits limits =
-        new Limits(1L << 20, Long.MAX_VALUE, 100_000, Duration.ZERO, Duration.ofSeconds(60));
+        new Limits(1L << 20, Long.MAX_VALUE, 100_000, Duration.ZERO, Duration.ofMinutes(10));
     try (FileJournal journal = journal(limits)) {
       new ScriptedRun(journal, new UsedCluster())
           .run(Math.toIntExact(watched.dividedBy(ScriptedRun.STEP)));
