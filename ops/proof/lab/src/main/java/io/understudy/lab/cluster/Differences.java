@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 public record Differences(ImmutableSet<Difference> all) {
   /** What holds for every figure of the lab. */
   public static final String CONDITIONS =
-      "All hosts are on this machine, without tunnels. The simulated IBKR answers at once.";
+      "All hosts are on this machine, without tunnels or systemd."
+          + " The simulated IBKR answers at once.";
 
   /** Keys that hold an address or a path, for which the lab needs values of its own. */
   private static final Pattern PLACE =
@@ -101,7 +102,7 @@ public record Differences(ImmutableSet<Difference> all) {
   public ImmutableList<String> lines() {
     String head =
         all.isEmpty()
-            ? "The settings are those of an installed cluster; only addresses and paths differ."
+            ? "The nodes have the settings of an installed cluster; only addresses and paths differ."
             : "Besides addresses and paths, these settings differ from an installed cluster:";
     return Stream.concat(Stream.of(CONDITIONS, head), all.stream().map(each -> "- " + each))
         .collect(ImmutableList.toImmutableList());

@@ -42,7 +42,7 @@ final class DifferencesTest {
     assertThat(differences().lines())
         .containsExactly(
             Differences.CONDITIONS,
-            "The settings are those of an installed cluster; only addresses and paths differ.");
+            "The nodes have the settings of an installed cluster; only addresses and paths differ.");
     assertThat(differences().toJson()).isEmpty();
   }
 
