@@ -73,9 +73,8 @@
     <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto</test.jvm.options>
     <!-- ops/test tunes the JVM's compilers here. -->
     <test.jvm.speed>-XX:+UseSerialGC</test.jvm.speed>
-    <!-- How many test classes run at a time. Surefire reads forkCount, which a module may set otherwise. -->
-    <test.forks>2</test.forks>
-    <forkCount>${test.forks}</forkCount>
+    <!-- Many test classes wait for other programs, so two run at a time. With three, browsers miss their time limits on 2 cores. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencyManagement>

@@ -123,7 +123,11 @@ MAVEN_JVM=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerial
 run_maven() {
   local version stamp=$ROOT/target/packaged force=true
   version=$(build_version)
-  [ ! -e "$stamp" ] || [ "$(<"$stamp")" != "$version" ] || force=false
+  # A newer jar comes from another call of Maven, with a version of its own.
+  if [ -e "$stamp" ] && [ "$(<"$stamp")" = "$version" ] &&
+    [ -z "$(find "$ROOT" -name .git -prune -o -path '*/target/understudy-*.jar' -newer "$stamp" -print -quit)" ]; then
+    force=false
+  fi
   rm -f "$stamp"
   # The start-up caches fit only the jars that they were made of.
   ! "$force" || rm -f "$ROOT/target/built"

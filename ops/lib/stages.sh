@@ -92,11 +92,15 @@ print_failure() {
 }
 
 end_stages() {
-  local status=$? group
+  local status=$? group end=$((SECONDS + 30))
   for group in "${STAGE_GROUPS[@]}"; do
     kill -- "-$group" 2>/dev/null || :
   done
   wait
+  # Their children may still be cleaning up.
+  for group in "${STAGE_GROUPS[@]}"; do
+    while kill -0 -- "-$group" 2>/dev/null && [ "$SECONDS" -lt "$end" ]; do sleep 0.1; done
+  done
   case $status in
     0) print_success ;;
     130) printf '\n%s was interrupted after %d s\n' "$RUN_NAME" "$SECONDS" ;;

@@ -2,6 +2,7 @@ package io.understudy.node.driver.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -107,6 +108,7 @@ final class PreferredServersTest {
   }
 
   @Test
+  @SystemTier
   void aFrozenServerIsPassedOverAlthoughItsPortOpens() throws Exception {
     try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         TestingServer running = TestServers.server()) {
