@@ -184,10 +184,12 @@ final class PlayedIbkr implements AutoCloseable {
 
   /**
    * A one-time code that the broker accepts and has not seen: its clock is moved on, since it
-   * refuses a step that was used.
+   * refuses a step that was used. The clock is set to the start of a step, so that a login does not
+   * run into the next one, which a wrong code would use up.
    */
   String freshCode() {
-    clockOffset = clockOffset.plusSeconds(90);
+    long secondsIntoStep = Instant.now().plus(clockOffset).getEpochSecond() % 30;
+    clockOffset = clockOffset.plusSeconds(120 - secondsIntoStep);
     try {
       control("POST", "clock", "{\"offset\": \"" + clockOffset.toSeconds() + "s\"}");
       return code(Duration.ZERO);
