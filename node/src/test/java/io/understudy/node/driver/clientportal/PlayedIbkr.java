@@ -184,12 +184,10 @@ final class PlayedIbkr implements AutoCloseable {
 
   /**
    * A one-time code that the broker accepts and has not seen: its clock is moved on, since it
-   * refuses a step that was used. The clock is set to the start of a step, so that a login does not
-   * run into the next one, which a wrong code would use up.
+   * refuses a step that was used.
    */
   String freshCode() {
-    long secondsIntoStep = Instant.now().plus(clockOffset).getEpochSecond() % 30;
-    clockOffset = clockOffset.plusSeconds(120 - secondsIntoStep);
+    clockOffset = clockOffset.plusSeconds(90);
     try {
       control("POST", "clock", "{\"offset\": \"" + clockOffset.toSeconds() + "s\"}");
       return code(Duration.ZERO);
@@ -198,8 +196,13 @@ final class PlayedIbkr implements AutoCloseable {
     }
   }
 
-  /** The next step's code, which the broker accepts early, after moving its clock on. */
+  /**
+   * The next step's code, which the broker accepts early. Its clock moves to the start of a step,
+   * so that a wrong code before this one does not use up the next step.
+   */
   String codeOfTheNextStep() {
+    long secondsIntoStep = Instant.now().plus(clockOffset).getEpochSecond() % 30;
+    clockOffset = clockOffset.plusSeconds(30 - secondsIntoStep);
     var _ = freshCode();
     return code(Duration.ofSeconds(30));
   }
