@@ -1,13 +1,25 @@
 package io.understudy.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.ByteStreams;
 import io.understudy.node.config.SecretFile;
 import io.understudy.node.driver.totp.TotpVerify;
+import io.understudy.node.spi.Secret;
+import io.understudy.node.spi.SecretSource;
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -25,6 +37,8 @@ final class TotpCommand extends CommandGroup {
       description = "Reports whether FILE holds a usable secret; shows neither it nor a code.",
       mixinStandardHelpOptions = true)
   static final class Verify implements Callable<Integer> {
+    private static final int LINE_MAX = 100;
+
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
@@ -32,12 +46,39 @@ final class TotpCommand extends CommandGroup {
         description = "Base32, an otpauth:// address, or an export of the 2FAS app.")
     private Path file = Path.of("");
 
+    @Option(
+        names = "--code",
+        description = "Also asks for the code that the phone shows, or reads it from standard input, and compares.")
+    private boolean compare;
+
     @Override
-    public Integer call() {
-      TotpVerify.Result result = TotpVerify.verify(() -> SecretFile.readText(file), Instant.now());
+    public Integer call() throws IOException {
+      SecretSource source = () -> SecretFile.readText(file);
+      TotpVerify.Result result = TotpVerify.verify(source, Instant.now());
+      if (compare && result.usable()) {
+        try (Secret code = typedCode()) {
+          result = TotpVerify.compare(source, code, Instant.now());
+        }
+      }
       PrintWriter out = result.usable() ? spec.commandLine().getOut() : spec.commandLine().getErr();
       out.println(result.sentence());
       return result.usable() ? 0 : Main.USAGE;
+    }
+
+    /** A code is valid for a login, so it is neither an argument nor echoed. */
+    private static Secret typedCode() throws IOException {
+      Console console = System.console();
+      if (console == null) {
+        return Secret.of(firstLine(System.in));
+      }
+      char[] typed = console.readPassword("The code that the phone shows now: ");
+      return typed == null ? Secret.of("") : new Secret(typed);
+    }
+
+    private static String firstLine(InputStream in) throws IOException {
+      BufferedReader reader =
+          new BufferedReader(new InputStreamReader(ByteStreams.limit(in, LINE_MAX), UTF_8));
+      return Objects.requireNonNullElse(reader.readLine(), "");
     }
   }
 }

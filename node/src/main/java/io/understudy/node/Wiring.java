@@ -413,7 +413,7 @@ final class Wiring {
         gateway.get(GatewayKeys.LOGOUT_TIMEOUT),
         gateway.get(GatewayKeys.FENCE_TIMEOUT),
         faults(config),
-        new ConfiguredSecrets(gateway, TotpVerify::remark));
+        new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()));
   }
 
   private static Optional<PositionSource> positions(PositionsConfig positions) {

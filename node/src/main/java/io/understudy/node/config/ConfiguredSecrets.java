@@ -1,20 +1,78 @@
 package io.understudy.node.config;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.login.HeldSecret.Kind;
+import io.understudy.node.core.login.HeldSecrets;
+import io.understudy.node.core.login.TotpStep;
+import io.understudy.node.spi.CodeSource;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginSecrets;
+import io.understudy.node.spi.Secret;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Key;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
-/**
- * The secret files of a gateway, by the rules that its configuration was checked with.
- *
- * @param totp tries the secret for one-time codes
- */
-public record ConfiguredSecrets(GatewayConfig gateway, TotpCheck totp) implements LoginSecrets {
+/** The secret files of a gateway, by the rules that its configuration was checked with. */
+public final class ConfiguredSecrets implements LoginSecrets {
+  private static final int CODES_COMPARED = 4;
+
+  private final GatewayConfig gateway;
+  private final TotpCheck totp;
+  private final Path fingerprintKey;
+  private final ImmutableList<WatchedSecret> watched;
+
+  /**
+   * @param totp tries the secret for one-time codes
+   * @param codes makes them from that secret
+   * @param api the node's own files, beside which the key for fingerprints lies
+   */
+  public ConfiguredSecrets(
+      GatewayConfig gateway, TotpCheck totp, Optional<CodeSource> codes, TlsFiles api) {
+    this.gateway = gateway;
+    this.totp = totp;
+    fingerprintKey = api.key().resolveSibling(FingerprintKey.FILE);
+    watched = watch(gateway, codes, System.getenv());
+  }
+
+  private static ImmutableList<WatchedSecret> watch(
+      GatewayConfig gateway, Optional<CodeSource> codes, Map<String, String> environment) {
+    ImmutableList.Builder<WatchedSecret> all = ImmutableList.builder();
+    gateway
+        .findPath(GatewayKeys.USERNAME_FILE)
+        .map(f -> new WatchedSecret(Kind.USERNAME, f, () -> SecretFile.readUsername(f), environment))
+        .ifPresent(all::add);
+    if (gateway.driver() == Driver.WEB_API) {
+      Path keys = gateway.path(GatewayKeys.WEB_KEYS);
+      all.add(new WatchedSecret(Kind.KEYS, keys, () -> SecretFile.readText(keys), environment));
+    } else {
+      Path file = gateway.path(GatewayKeys.PASSWORD_FILE);
+      all.add(new WatchedSecret(Kind.PASSWORD, file, () -> SecretFile.read(file), environment));
+    }
+    codes.ifPresent(source ->
+        all.add(
+            new WatchedSecret(
+                Kind.TOTP,
+                gateway.path(GatewayKeys.TOTP_SECRET_FILE),
+                () -> firstCodes(source),
+                environment)));
+    return all.build();
+  }
+
+  /** A secret for one-time codes has several formats, which all make the same codes. */
+  private static Secret firstCodes(CodeSource source) throws DriverException {
+    StringBuilder codes = new StringBuilder();
+    for (int step = 0; step < CODES_COMPARED; step++) {
+      try (Secret code = source.codeAt(new TotpStep(step))) {
+        codes.append(code.reveal());
+      }
+    }
+    return Secret.of(codes.toString());
+  }
+
   @Override
   public void check() throws DriverException {
     try {
@@ -34,5 +92,12 @@ public record ConfiguredSecrets(GatewayConfig gateway, TotpCheck totp) implement
     if (file.isPresent()) {
       var _ = SecretFile.checked(file.get(), text -> kind.remark(text, totp));
     }
+  }
+
+  @Override
+  public HeldSecrets held() {
+    Optional<FingerprintKey> key = FingerprintKey.read(fingerprintKey, gateway.id());
+    return new HeldSecrets(
+        watched.stream().map(secret -> secret.look(key)).collect(ImmutableList.toImmutableList()));
   }
 }

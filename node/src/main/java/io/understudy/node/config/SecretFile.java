@@ -85,7 +85,9 @@ public final class SecretFile {
 
   @CanIgnoreReturnValue // Callers that only check ignore it.
   static String checkedText(Path file) throws Format.Rejected {
-    return checkedText(file, CredentialsDirectory.ofProcess());
+    Path current =
+        InstalledSecret.of(file, System.getenv()).map(InstalledSecret::current).orElse(file);
+    return checkedText(current, CredentialsDirectory.ofProcess());
   }
 
   @CanIgnoreReturnValue // Callers that only check ignore it.

@@ -41,6 +41,7 @@ final class CellLanes implements AutoCloseable {
 
   private final CellDrivers cell;
   private final Comparer comparer;
+  private final SecretLooks secrets;
   private final PeerClient peers;
   private final LeaseGuard guard;
   private final Clocks clocks;
@@ -90,6 +91,7 @@ final class CellLanes implements AutoCloseable {
       Consumer<String> progress) {
     this.cell = cell;
     this.comparer = new Comparer(cell);
+    this.secrets = new SecretLooks(cell.id(), cell.secrets(), mailbox);
     this.peers = peers;
     this.guard = guard;
     this.clocks = clocks;
@@ -129,6 +131,7 @@ final class CellLanes implements AutoCloseable {
             id,
             () -> {
               try {
+                secrets.look();
                 cell.secrets().check();
                 GatewayStatus status = cell.gateway().start();
                 log.debug("Started gateway={} process={}", cell.id(), status.process());
@@ -143,8 +146,10 @@ final class CellLanes implements AutoCloseable {
   }
 
   void probe(EffectId id) {
-    probe.run(
-        () -> mailbox.post(new Observation.GatewayProbed(id, cell.id(), cell.gateway().probe())));
+    probe.run(() -> {
+      secrets.look();
+      mailbox.post(new Observation.GatewayProbed(id, cell.id(), cell.gateway().probe()));
+    });
   }
 
   void login(Effect.Login login) {
@@ -163,7 +168,7 @@ final class CellLanes implements AutoCloseable {
     action.run(() -> {
       LoginResult result =
           guard.permits(cell.id(), login.permit().epoch())
-              ? login(login, fresh)
+              ? secrets.guarded(() -> cell.gateway().login(login.permit(), fresh))
               : LoginResult.of(LoginResult.Kind.ABANDONED, "this node no longer leads");
       progress.accept("");
       if (!result.reportsSuccess()) {
@@ -175,16 +180,6 @@ final class CellLanes implements AutoCloseable {
       }
       mailbox.post(new Observation.LoginFinished(login.id(), result));
     });
-  }
-
-  /** The secrets may have changed since the gateway was started, while the login had to wait. */
-  private LoginResult login(Effect.Login login, LoginTalk fresh) {
-    try {
-      cell.secrets().check();
-    } catch (DriverException e) {
-      return LoginResult.of(LoginResult.Kind.LOCAL_FAILURE, String.valueOf(e.getMessage()));
-    }
-    return cell.gateway().login(login.permit(), fresh);
   }
 
   void grant(EffectId login, TotpStep step) {

@@ -6,6 +6,9 @@ import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeState;
 import io.understudy.node.core.failover.Observations;
+import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.UnusableInput;
+import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
@@ -45,10 +48,29 @@ final class StatusView {
         peers(state, now),
         servers,
         seen.accounts(),
-        seen.unusableInputs(),
+        unusableInputs(seen, self, now),
         failuresMax,
         lastPass,
         passes);
+  }
+
+  /** A leader keeps its session with an outdated secret, but could not log in again. */
+  private static ImmutableList<UnusableInput> unusableInputs(
+      Observations seen, NodeRecord self, Now now) {
+    ImmutableList.Builder<UnusableInput> all = ImmutableList.builder();
+    all.addAll(seen.unusableInputs());
+    for (NodeRecord.CellRecord cell : self.cells()) {
+      if (cell.phase() == Phase.SERVING) {
+        seen.snapshot()
+            .map(snapshot -> snapshot.gateways().get(cell.gateway()))
+            .flatMap(records ->
+                seen.secrets()
+                    .getOrDefault(cell.gateway(), HeldSecrets.NONE)
+                    .outdated(records.ledger().value(), self.node(), now.wall()))
+            .ifPresent(sentence -> all.add(new UnusableInput(cell.gateway(), sentence)));
+      }
+    }
+    return all.build();
   }
 
   /** Those that were probed; before the first probe there is nothing to say. */

@@ -1,5 +1,7 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.login.HeldSecrets;
+
 /**
  * What a login types: user name, password, and the secret of its codes. Tried whenever a login may
  * follow, so that what cannot work is said before a permit is asked for. Any thread.
@@ -13,6 +15,11 @@ public interface LoginSecrets {
    *     contents
    */
   void check() throws DriverException;
+
+  /** What is known of them now, without their values. */
+  default HeldSecrets held() {
+    return HeldSecrets.NONE;
+  }
 
   /** A gateway that needs none. */
   static LoginSecrets none() {

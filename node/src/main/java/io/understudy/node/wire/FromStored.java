@@ -17,6 +17,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.NodeLogin;
+import io.understudy.node.core.login.SecretMark;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -42,6 +43,7 @@ import io.understudy.v1.StoredMarks;
 import io.understudy.v1.StoredNode;
 import io.understudy.v1.StoredNodeLogin;
 import io.understudy.v1.StoredRequest;
+import io.understudy.v1.StoredSecretMark;
 import io.understudy.v1.StoredSwitchover;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -192,7 +194,19 @@ final class FromStored {
         message.getLoginsList().stream()
             .limit(LoginLedger.NODES_MAX)
             .map(FromStored::nodeLogin)
+            .collect(toImmutableList()),
+        message.getSecretsList().stream()
+            .limit(LoginLedger.SECRETS_MAX)
+            .map(FromStored::secretMark)
             .collect(toImmutableList()));
+  }
+
+  private static SecretMark secretMark(StoredSecretMark message) {
+    return new SecretMark(
+        message.getSeries(),
+        message.getFingerprint(),
+        WireTimes.instant(message.getStoredAt()),
+        message.getAccepted());
   }
 
   private static NodeLogin nodeLogin(StoredNodeLogin message) {

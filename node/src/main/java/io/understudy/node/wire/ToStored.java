@@ -9,6 +9,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.NodeLogin;
+import io.understudy.node.core.login.SecretMark;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Sentence;
 import io.understudy.v1.Cell;
@@ -23,6 +24,7 @@ import io.understudy.v1.StoredMarks;
 import io.understudy.v1.StoredNode;
 import io.understudy.v1.StoredNodeLogin;
 import io.understudy.v1.StoredRequest;
+import io.understudy.v1.StoredSecretMark;
 import io.understudy.v1.StoredSwitchover;
 
 /** From the core's records to the messages of {@code stored.proto}. */
@@ -84,7 +86,17 @@ final class ToStored {
     ledger.lockedUntil().map(WireTimes::timestamp).ifPresent(message::setLockedUntil);
     ledger.lastSuccess().map(WireTimes::timestamp).ifPresent(message::setLastSuccess);
     ledger.logins().stream().map(ToStored::nodeLogin).forEach(message::addLogins);
+    ledger.secrets().stream().map(ToStored::secretMark).forEach(message::addSecrets);
     return message.build();
+  }
+
+  private static StoredSecretMark secretMark(SecretMark mark) {
+    return StoredSecretMark.newBuilder()
+        .setSeries(mark.series())
+        .setFingerprint(mark.fingerprint())
+        .setStoredAt(WireTimes.timestamp(mark.storedAt()))
+        .setAccepted(mark.accepted())
+        .build();
   }
 
   private static StoredNodeLogin nodeLogin(NodeLogin login) {

@@ -1,13 +1,20 @@
 package io.understudy.node.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
+import io.understudy.node.core.login.HeldSecret;
+import io.understudy.node.core.login.SecretMark;
+import io.understudy.node.driver.totp.TotpCodeSource;
 import io.understudy.node.driver.totp.TotpVerify;
+import io.understudy.node.spi.CodeSource;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginSecrets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,9 +30,53 @@ final class ConfiguredSecretsTest {
   @BeforeEach
   void loaded() throws Exception {
     fixture = ConfigFixture.create(directory);
-    GatewayConfig live =
-        Iterables.getOnlyElement(fixture.load(ConfigFixture.MINIMAL).gateways().values());
-    secrets = new ConfiguredSecrets(live, TotpVerify::remark);
+    NodeConfig config = fixture.load(ConfigFixture.MINIMAL);
+    GatewayConfig live = Iterables.getOnlyElement(config.gateways().values());
+    CodeSource codes = new TotpCodeSource(() -> SecretFile.readText(directory.resolve("live-totp")));
+    secrets =
+        new ConfiguredSecrets(live, TotpVerify::remark, Optional.of(codes), config.api().tls());
+  }
+
+  private List<String> fingerprints() {
+    return secrets.held().all().stream()
+        .flatMap(secret -> secret.mark().stream())
+        .map(SecretMark::fingerprint)
+        .toList();
+  }
+
+  @Test
+  void withoutALongKeyNothingIsPublished() throws Exception {
+    assertThat(fingerprints()).isEmpty();
+    fixture.secret("fingerprint.key", "short");
+    assertThat(fingerprints()).isEmpty();
+  }
+
+  @Test
+  void aFingerprintDependsOnValueAndKeyButNotOnTheSpelling() throws Exception {
+    String totp = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+    fixture.secret("fingerprint.key", "k".repeat(64));
+    fixture.secret("live-username", "anna");
+    fixture.secret("live-password", "one");
+    fixture.secret("live-totp", totp);
+    List<String> first = fingerprints();
+
+    fixture.secret("live-username", " Anna");
+    fixture.secret("live-password", "one\r\n");
+    fixture.secret("live-totp", "otpauth://totp/IBKR:anna?secret=" + totp);
+    assertThat(fingerprints()).hasSize(3).isEqualTo(first);
+
+    fixture.secret("live-password", "two");
+    assertThat(fingerprints()).contains(first.get(0), first.get(2)).doesNotContain(first.get(1));
+
+    fixture.secret("fingerprint.key", "l".repeat(64));
+    assertThat(fingerprints()).hasSize(3).doesNotContainAnyElementsOf(first);
+  }
+
+  @Test
+  void withoutABundleTheRemedyNamesTheFile() {
+    assertThat(secrets.held().all())
+        .extracting(HeldSecret::remedy)
+        .contains("correct " + directory.resolve("live-password"));
   }
 
   @Test

@@ -48,6 +48,7 @@ final class Cluster {
 
   private final World world;
   private final Judge judge;
+  private final Passwords passwords;
   private final Coverage coverage;
   private final Ensemble ensemble;
   private final LeaseTimings lease;
@@ -70,6 +71,7 @@ final class Cluster {
     this.world = world;
     this.coverage = coverage;
     judge = new Judge(world, this);
+    passwords = new Passwords(world, this);
     Chance chance = world.chance("cluster", 0);
     Duration sessionTimeout =
         plan.cells().isPresent()
@@ -196,6 +198,10 @@ final class Cluster {
 
   long transitions() {
     return transitions;
+  }
+
+  Passwords passwords() {
+    return passwords;
   }
 
   Judge judge() {

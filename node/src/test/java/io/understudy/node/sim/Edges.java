@@ -199,6 +199,7 @@ final class Edges {
 
   private void start(Effect.StartGateway start, Runnable done) {
     GatewayProgram program = program(start.gateway());
+    cluster.passwords().look(daemon, start.gateway());
     program.start();
     await(program, world.now() + 5 * World.SECOND, start.id(), done);
   }
@@ -214,6 +215,7 @@ final class Edges {
   }
 
   private void probe(Effect.ProbeGateway probe, Runnable done) {
+    cluster.passwords().look(daemon, probe.gateway());
     GatewayProgram program = program(probe.gateway());
     long length = program.hung ? chance.millis(1_000, 4_000) : chance.delay(NEAR, FAR);
     long look = chance.between(0, length);

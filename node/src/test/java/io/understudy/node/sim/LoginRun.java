@@ -24,6 +24,7 @@ final class LoginRun {
   private final int life;
   private boolean over;
   private boolean submitted;
+  private boolean rightPassword;
   private boolean waiting;
   private boolean refuseAll;
   private int asked;
@@ -95,6 +96,7 @@ final class LoginRun {
       cluster.judge().submission(daemon, login.gateway(), login.permit().epoch());
       cluster.judge().attempted(login.gateway());
       submitted = true;
+      rightPassword = cluster.passwords().submits(daemon.id(), login.gateway());
       atBroker(chance.millis(50, 900), this::credentials);
     }
   }
@@ -107,7 +109,7 @@ final class LoginRun {
       then(chance.millis(50, 900), () -> finish(LoginResult.Kind.FORM_RETURNED));
     } else if (username.locked()) {
       then(1, () -> lockedOut(username));
-    } else if (username.wrongPassword) {
+    } else if (username.wrongPassword || !rightPassword) {
       refused(LoginResult.Kind.CREDENTIALS_REFUSED);
     } else {
       secondFactor(username.secondFactor);

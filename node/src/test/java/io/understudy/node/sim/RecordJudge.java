@@ -158,8 +158,12 @@ final class RecordJudge {
       return;
     }
     judge.looks(Promise.LOGIN_BUDGET);
-    Epoch epoch = holder(after, node, "the ledger");
     LoginLedger old = before.ledger().value();
+    if (Passwords.onlyMarks(old, ledger)) {
+      return;
+    }
+    cluster.passwords().written(node, write, old, ledger);
+    Epoch epoch = holder(after, node, "the ledger");
     ImmutableSet<LoginAttempt> known =
         Stream.concat(old.attempts().stream(), old.attempts().stream().map(LoginAttempt::proven))
             .collect(ImmutableSet.toImmutableSet());

@@ -114,6 +114,7 @@ final class Simulation {
           .machines()
           .forEach(
               machine -> world.after(begin.millis(0, 3_000), () -> startUnlessStarted(machine)));
+      cluster.passwords().begin();
       nemesis.begin();
       operators.begin();
       drills.begin();

@@ -29,6 +29,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.NodeLogin;
+import io.understudy.node.core.login.SecretMark;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -266,7 +267,8 @@ final class StoredRecordsTest {
             Optional.of(AT.minusSeconds(60)),
             ImmutableList.of(
                 new NodeLogin(NODE, Optional.of(AT), Optional.empty()),
-                new NodeLogin(new NodeId("b"), Optional.empty(), Optional.of(AT))));
+                new NodeLogin(new NodeId("b"), Optional.empty(), Optional.of(AT))),
+            ImmutableList.of(new SecretMark("password/key", "f1", AT, true)));
 
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);
   }

@@ -91,7 +91,8 @@ final class GateRules {
         && cell.mayAct()
         && !cell.seen.stopRequested()
         && cell.due(cell.standAgainAt())
-        && AddressRules.hindrance(cell).isEmpty();
+        && AddressRules.hindrance(cell).isEmpty()
+        && SecretRules.outdated(cell).isEmpty();
   }
 
   /** The gateway program waits for a login, where it is to run before one. */

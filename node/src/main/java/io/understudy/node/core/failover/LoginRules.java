@@ -44,6 +44,7 @@ final class LoginRules {
       return;
     }
     if (LoginObstacles.needOperator(cell)
+        || SecretRules.stopsLogin(cell)
         || AddressRules.leftToAnother(cell)
         || AddressRules.shutOut(cell)) {
       return;
@@ -85,7 +86,8 @@ final class LoginRules {
       submit(cell, stage);
       return;
     }
-    if (ledger.failuresInRow() >= cell.settings.loginBudget().failuresMax()) {
+    if (ledger.failuresInRow() >= cell.settings.loginBudget().failuresMax()
+        || SecretRules.outdated(cell).isPresent()) {
       FailedLoginRules.prepareAt(cell, stage.tries(), cell.now.monotonic());
       return;
     }

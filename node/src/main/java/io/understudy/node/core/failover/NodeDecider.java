@@ -94,6 +94,7 @@ public final class NodeDecider {
     GateRules.probe(cell);
     AccountRules.apply(cell);
     DrillRules.apply(cell);
+    SecretRules.mark(cell);
   }
 
   /** The rules of the phase, as often as a turn asks for another one. */

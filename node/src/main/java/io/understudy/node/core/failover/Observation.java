@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -114,6 +115,10 @@ public sealed interface Observation {
   /** The files that the configuration refers to were checked; these cannot be used now. */
   @Immutable
   record InputsChecked(ImmutableList<UnusableInput> unusable) implements Observation {}
+
+  /** The secrets of a gateway's logins were read, and differ from the last reading. */
+  @Immutable
+  record SecretsRead(GatewayId gateway, HeldSecrets held) implements Observation {}
 
   /** An operator's command arrived. */
   @Immutable

@@ -8,6 +8,7 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Lease;
+import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
@@ -32,6 +33,7 @@ import java.util.function.Predicate;
  *     saw it change
  * @param gateways the last look at each gateway
  * @param accounts the last look at each account that was answered
+ * @param secrets what each gateway's logins would submit
  * @param outcomes ends of effects that the core still waits for
  * @param codeRequests per login effect: how many one-time codes its page has asked for
  * @param operatorCodes per gateway: how many codes operators handed in
@@ -50,6 +52,7 @@ public record Observations(
     ImmutableSortedMap<NodeId, Contact> contacts,
     ImmutableMap<GatewayId, Look> gateways,
     ImmutableMap<GatewayId, AccountLook> accounts,
+    ImmutableMap<GatewayId, HeldSecrets> secrets,
     ImmutableMap<EffectId, Observation> outcomes,
     ImmutableMap<EffectId, Integer> codeRequests,
     ImmutableMap<GatewayId, Integer> operatorCodes,
@@ -80,6 +83,7 @@ public record Observations(
         Optional.empty(),
         start,
         ImmutableSortedMap.of(),
+        ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
@@ -131,6 +135,8 @@ public record Observations(
           edit().codeRequests(put(codeRequests, requested.login(), requested.count())).build();
       case Observation.OperatorCodeArrived arrived ->
           edit().operatorCodes(put(operatorCodes, arrived.gateway(), arrived.count())).build();
+      case Observation.SecretsRead read ->
+          edit().secrets(put(secrets, read.gateway(), read.held())).build();
       case Observation.InputsChecked checked -> edit().unusableInputs(checked.unusable()).build();
       case Observation.CommandReceived received ->
           edit().commands(append(commands, received)).build();
@@ -268,6 +274,7 @@ public record Observations(
     private ImmutableSortedMap<NodeId, Contact> contacts;
     private ImmutableMap<GatewayId, Look> gateways;
     private ImmutableMap<GatewayId, AccountLook> accounts;
+    private ImmutableMap<GatewayId, HeldSecrets> secrets;
     private ImmutableMap<EffectId, Observation> outcomes;
     private ImmutableMap<EffectId, Integer> codeRequests;
     private ImmutableMap<GatewayId, Integer> operatorCodes;
@@ -285,6 +292,7 @@ public record Observations(
       contacts = from.contacts;
       gateways = from.gateways;
       accounts = from.accounts;
+      secrets = from.secrets;
       outcomes = from.outcomes;
       codeRequests = from.codeRequests;
       operatorCodes = from.operatorCodes;
@@ -338,6 +346,11 @@ public record Observations(
       return this;
     }
 
+    Editor secrets(ImmutableMap<GatewayId, HeldSecrets> value) {
+      secrets = value;
+      return this;
+    }
+
     Editor outcomes(ImmutableMap<EffectId, Observation> value) {
       outcomes = value;
       return this;
@@ -384,6 +397,7 @@ public record Observations(
           contacts,
           gateways,
           accounts,
+          secrets,
           outcomes,
           codeRequests,
           operatorCodes,

@@ -24,6 +24,9 @@ final class OperatorRules {
         && AddressRules.leftToAnother(cell)) {
       return;
     }
+    if (stage.cause() == Stage.OperatorCause.SECRET_OUTDATED && SecretRules.leftToAnother(cell)) {
+      return;
+    }
     if (stage.cause() == Stage.OperatorCause.GATEWAY_CANNOT_START
         && !cell.loginOrdered()
         && CedingRules.cedeForHealth(cell, cell.reason().code(), cell.reason().sentence())) {
@@ -32,6 +35,7 @@ final class OperatorRules {
     boolean acted =
         switch (stage.cause()) {
           case LOGINS_LOCKED -> unlocked(cell);
+          case SECRET_OUTDATED -> SecretRules.outdated(cell).isEmpty();
           case ADDRESS_NOT_CONFIRMED -> cell.loginOrdered() || AddressRules.confirmed(cell);
           case COMPETING_SESSION, GATEWAY_CANNOT_START, LOGIN_NOT_POSSIBLE, CODE_NEEDED ->
               cell.loginOrdered();

@@ -93,7 +93,10 @@ final class VerdictRules {
         Optional.of(loginLine(cell, result)));
   }
 
-  /** The ledger with the verdict, locked where that spends the budget or IBKR says locked. */
+  /**
+   * The ledger with the verdict. It is locked where that spends the budget, IBKR says locked, or
+   * IBKR has refused a password that never worked.
+   */
   static LoginLedger settled(
       CellPass cell, LoginLedger before, String attempt, LoginResult result) {
     LoginLedger verdict = before.withVerdict(attempt, result.kind().verdict(), cell.now.wall());
@@ -104,6 +107,12 @@ final class VerdictRules {
     if (result.kind() == LoginResult.Kind.LOCKED_OUT) {
       return ledger.locked(
           result.lockedUntil().orElse(Instant.MAX), "IBKR says: " + result.detail());
+    }
+    if (result.kind() == LoginResult.Kind.CREDENTIALS_REFUSED
+        && SecretRules.held(cell).passwordNeverWorked(ledger)) {
+      return ledger.locked(
+          Instant.MAX,
+          "this password has never worked, so it is not tried again: " + result.detail());
     }
     if (ledger.failuresInRow() >= cell.settings.loginBudget().failuresMax()) {
       return ledger.locked(

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param lockReason why it is locked; empty when it is not
  * @param lastSuccess when a login last succeeded
  * @param logins how IBKR answered the logins of each node, at most {@link #NODES_MAX}
+ * @param secrets the newest value of each secret, at most {@link #SECRETS_MAX}
  */
 @Immutable
 public record LoginLedger(
@@ -27,9 +28,13 @@ public record LoginLedger(
     Optional<Instant> lockedUntil,
     String lockReason,
     Optional<Instant> lastSuccess,
-    ImmutableList<NodeLogin> logins) {
+    ImmutableList<NodeLogin> logins,
+    ImmutableList<SecretMark> secrets) {
   public static final int ATTEMPTS_MAX = 32;
   public static final int NODES_MAX = 16;
+
+  /** Far more than all nodes hold together, or they would push each other's marks out. */
+  public static final int SECRETS_MAX = 64;
 
   /** The number of such logins within {@link #IN_VAIN_WITHIN} that stops further ones. */
   public static final int IN_VAIN_MAX = 3;
@@ -43,6 +48,7 @@ public record LoginLedger(
           Optional.empty(),
           "",
           Optional.empty(),
+          ImmutableList.of(),
           ImmutableList.of());
 
   /**
@@ -93,7 +99,8 @@ public record LoginLedger(
         lockedUntil,
         lockReason,
         lastSuccess,
-        logins);
+        logins,
+        secrets);
   }
 
   public Optional<LoginAttempt> attempt(String id) {
@@ -110,7 +117,8 @@ public record LoginLedger(
         lockedUntil,
         lockReason,
         lastSuccess,
-        withSuccesses(attempts, logins));
+        withSuccesses(attempts, logins),
+        secrets);
   }
 
   /** When a login from that node last succeeded, as far as the ledger knows. */
@@ -133,13 +141,13 @@ public record LoginLedger(
   public LoginLedger withUnconfirmed(NodeId node, Instant since) {
     NodeLogin login = new NodeLogin(node, lastLogin(node), Optional.of(since));
     return new LoginLedger(
-        attempts, lastStep, lockedUntil, lockReason, lastSuccess, with(logins, login));
+        attempts, lastStep, lockedUntil, lockReason, lastSuccess, with(logins, login), secrets);
   }
 
   /** An operator has confirmed the addresses, or tries whether that is needed. */
   public LoginLedger withAddressesConfirmed() {
     return new LoginLedger(
-        attempts, lastStep, lockedUntil, lockReason, lastSuccess, confirmed(logins));
+        attempts, lastStep, lockedUntil, lockReason, lastSuccess, confirmed(logins), secrets);
   }
 
   private static ImmutableList<NodeLogin> confirmed(ImmutableList<NodeLogin> logins) {
@@ -214,17 +222,38 @@ public record LoginLedger(
         attempt(id)
             .filter(_ -> succeeded)
             .map(attempt -> with(logins, NodeLogin.succeeded(attempt.node(), at)))
-            .orElse(logins));
+            .orElse(logins), secrets);
+  }
+
+  public Optional<SecretMark> secret(String series) {
+    return secrets.stream().filter(mark -> mark.series().equals(series)).findFirst();
+  }
+
+  /** Replaces the mark of that series; beyond the limit the oldest mark is dropped. */
+  public LoginLedger withSecret(SecretMark mark) {
+    ImmutableList<SecretMark> all =
+        Stream.concat(
+                secrets.stream().filter(other -> !other.series().equals(mark.series())),
+                Stream.of(mark))
+            .collect(ImmutableList.toImmutableList());
+    return new LoginLedger(
+        attempts,
+        lastStep,
+        lockedUntil,
+        lockReason,
+        lastSuccess,
+        logins,
+        all.subList(Math.max(0, all.size() - SECRETS_MAX), all.size()));
   }
 
   /** With the step used up, before its code is submitted. */
   public LoginLedger withStep(TotpStep step) {
     return new LoginLedger(
-        attempts, Optional.of(step), lockedUntil, lockReason, lastSuccess, logins);
+        attempts, Optional.of(step), lockedUntil, lockReason, lastSuccess, logins, secrets);
   }
 
   public LoginLedger locked(Instant until, String reason) {
-    return new LoginLedger(attempts, lastStep, Optional.of(until), reason, lastSuccess, logins);
+    return new LoginLedger(attempts, lastStep, Optional.of(until), reason, lastSuccess, logins, secrets);
   }
 
   /** Why logins are locked, and until when. */
@@ -253,7 +282,7 @@ public record LoginLedger(
         Optional.empty(),
         "",
         lastSuccess,
-        confirmed(logins));
+        confirmed(logins), secrets);
   }
 
   /**

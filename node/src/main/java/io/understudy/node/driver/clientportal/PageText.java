@@ -19,7 +19,7 @@ final class PageText {
   static final String SUCCESS = "Client login succeeds";
 
   private static final String CODE_REFUSED =
-      "IBKR refused the one-time code: check the secret file and this machine's clock";
+      "IBKR refused the one-time code: check this machine's clock";
 
   private record Phrase(Pattern pattern, LoginResult.Kind kind, String meaning) {
     static Phrase of(String pattern, LoginResult.Kind kind, String meaning) {
@@ -51,7 +51,7 @@ final class PageText {
               "^failed$|(invalid|incorrect|wrong) (username|user name|password|credentials)"
                   + "|username or password|login failed|authentication failed",
               LoginResult.Kind.CREDENTIALS_REFUSED,
-              "IBKR refused username or password: check both secret files"),
+              "IBKR refused username or password"),
           Phrase.of(
               "maintenance|server restart|servers? not ready|not available|unavailable"
                   + "|login has expired",

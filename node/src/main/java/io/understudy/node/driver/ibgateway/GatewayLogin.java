@@ -452,7 +452,7 @@ final class GatewayLogin {
       return Optional.of(
           LoginResult.of(
               Kind.CODE_REFUSED,
-              "IBKR refused the one-time code: check the secret file and this machine's clock"));
+              "IBKR refused the one-time code: check this machine's clock"));
     }
     try (Secret code = granted) {
       conversation.progress("Submitting the one-time code");

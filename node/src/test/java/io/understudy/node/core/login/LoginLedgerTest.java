@@ -74,6 +74,7 @@ final class LoginLedgerTest {
             Optional.empty(),
             "",
             Optional.empty(),
+            ImmutableList.of(),
             ImmutableList.of());
 
     assertThat(ledger.lastLogin(B)).contains(AT);

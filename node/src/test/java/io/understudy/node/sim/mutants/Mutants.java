@@ -109,6 +109,16 @@ final class Mutants {
               "withFailure(Optional.empty())"),
           // ---- the login
           new Mutant(
+              "a node logs in with an outdated secret",
+              "core/failover/SecretRules.java",
+              "return held(cell).outdated(",
+              "return HeldSecrets.NONE.outdated("),
+          new Mutant(
+              "a password that never worked is tried again",
+              "core/failover/VerdictRules.java",
+              "SecretRules.held(cell).passwordNeverWorked(ledger)",
+              "ledger.attempts().isEmpty()"),
+          new Mutant(
               "a permit is written without the leadership check",
               ImmutableList.of(
                   new Mutant.Edit(
