@@ -179,6 +179,16 @@ case_secrets_reach_the_daemon_in_private_files() {
   expect not said "$PASSWORD"
 }
 
+case_a_changed_secret_reaches_the_daemon_with_its_time() {
+  start_node
+  echo corrected >"$BOX/secrets/.new"
+  touch -d @1700000000 "$BOX/secrets/.new"
+  mv "$BOX/secrets/.new" "$BOX/secrets/live-password"
+  await grep -qx corrected "$(inside /run/credentials/understudyd.service/live-password)"
+  expect has_rights /run/credentials/understudyd.service/live-password '400 10001:10001'
+  expect test "$(stat -c %Y "$(inside /run/credentials/understudyd.service/live-password)")" = 1700000000
+}
+
 case_a_secret_in_a_variable_is_refused() {
   start "LIVE_PASSWORD=$PASSWORD" understudy-init node
   refuses 'LIVE_PASSWORD is set: every process of the container could read it'

@@ -18,6 +18,7 @@ record SecretSearch(Secrets secrets, ImmutableList<String> unread) {
   private static final String STORED = "/etc/understudy/credentials";
   private static final String HANDED_OVER = "/run/credentials/";
   private static final ImmutableList<String> UNITS = ImmutableList.of("understudyd.service");
+  private static final String RENEWED = "/run/understudy-secrets";
   private static final String SEALED = ".cred";
 
   /** Where our own private files lie, on a host whose manifest is lost too. */
@@ -39,6 +40,7 @@ record SecretSearch(Secrets secrets, ImmutableList<String> unread) {
     }
     whole.addAll(stored);
     whole.addAll(handedOver);
+    whole.addAll(below(files, RENEWED, unread));
     stored.stream()
         .filter(path -> path.endsWith(SEALED))
         .filter(path -> isUnknown(path, handedOver))

@@ -5,24 +5,19 @@ import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.understudy.bundle.doctor.HostManifest;
-import io.understudy.bundle.doctor.ManifestJson;
 import io.understudy.bundle.doctor.check.Doctor;
 import io.understudy.bundle.doctor.check.Finding;
 import io.understudy.bundle.doctor.check.Severity;
 import io.understudy.bundle.doctor.machine.LocalMachine;
 import io.understudy.controller.client.ExitCode;
-import io.understudy.controller.client.Failure;
 import io.understudy.controller.output.FindingList;
 import io.understudy.controller.output.OutputFormat;
 import io.understudy.controller.output.Style;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** Compares the host that it runs on with what its bundle says. */
 @Command(
@@ -37,12 +32,7 @@ import picocli.CommandLine.Option;
 final class ClusterDoctorVerb implements Callable<Integer> {
   private final Understudy root;
 
-  @Option(
-      names = "--host-file",
-      paramLabel = "FILE",
-      defaultValue = HostManifest.TARGET,
-      description = "What the host should be (default: " + HostManifest.TARGET + ").")
-  private Path hostFile = Path.of(HostManifest.TARGET);
+  @Mixin private final HostFileOption hostFile = new HostFileOption();
 
   ClusterDoctorVerb(Understudy root) {
     this.root = root;
@@ -50,7 +40,7 @@ final class ClusterDoctorVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    HostManifest manifest = manifest();
+    HostManifest manifest = hostFile.manifest();
     ImmutableList<Finding> findings =
         new Doctor(new LocalMachine(Path.of("/"), root.environment().clock())).examine(manifest);
     if (root.output() == OutputFormat.table) {
@@ -59,25 +49,6 @@ final class ClusterDoctorVerb implements Callable<Integer> {
       root.printer().fact("", data(manifest, findings));
     }
     return (healthy(findings) ? ExitCode.DONE : ExitCode.DEGRADED).number();
-  }
-
-  private HostManifest manifest() {
-    try {
-      return ManifestJson.read(Files.readString(hostFile));
-    } catch (NoSuchFileException _) {
-      throw Failure.usage(
-          "This is not a host of a cluster: "
-              + hostFile
-              + " does not exist (run the install.sh of this host's bundle first).");
-    } catch (IOException e) {
-      throw Failure.usage(hostFile + " cannot be read: " + e.getMessage() + ".");
-    } catch (IllegalArgumentException e) {
-      throw Failure.usage(
-          hostFile
-              + " is not a valid host manifest: "
-              + e.getMessage()
-              + " (install the bundle again, with an understudy of the same version).");
-    }
   }
 
   private static boolean healthy(ImmutableList<Finding> findings) {

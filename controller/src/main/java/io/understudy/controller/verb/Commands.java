@@ -99,6 +99,7 @@ final class Commands {
     verbs.put("events", () -> new EventsVerb(root));
     verbs.put("drill", () -> DrillVerb.line(root));
     verbs.put("cluster", () -> ClusterVerb.line(root));
+    verbs.put("secret", () -> SecretVerb.line(root));
     verbs.put("webapi", () -> new WebApiVerb(root));
     verbs.put("support-bundle", () -> new SupportBundleVerb(root));
     verbs.put(

@@ -6,6 +6,7 @@ umask 022
 BUNDLE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 INSTALLED=/etc/understudy/host.json
 CREDENTIALS=/etc/understudy/credentials
+RENEWED=/run/understudy-secrets # What `understudy secret set` has handed to the running daemon.
 UNITS=/etc/systemd/system
 DROP_IN=$UNITS/understudyd.service.d/credentials.conf
 ALERT_DROP_IN=$UNITS/understudy-alertmanager.service.d/credentials.conf

@@ -1,8 +1,10 @@
 # shellcheck shell=bash disable=SC2154 # What is set in install.sh and host.sh is used here.
-# For install.sh beside it. Sourced, not run. Secrets of gateways and of channels for alerts: only those that a unit of the bundle needs.
+# For install.sh beside it, and for `understudy secret set`. Sourced, not run. Secrets of gateways and of channels for alerts: only those that a unit of the bundle needs.
 
 declare -A SECRET_VALUES=()
 READER='' UNPACKED=''
+# The daemon may see when a secret was changed, but cannot read it.
+CREDENTIALS_MODE=0710 CREDENTIALS_OWNER=root:understudy
 
 secrets_of() { # UNIT
   local unit=$BUNDLE/files$UNITS/$1
@@ -14,6 +16,16 @@ read_secret_names() {
   SECRET_NAMES=("${DAEMON_SECRETS[@]}" "${ALERT_SECRETS[@]}")
 }
 has_secret() { [ -s "$CREDENTIALS/$1" ] || [ -s "$CREDENTIALS/$1.cred" ]; }
+stored_file() { if [ -e "$CREDENTIALS/$1.cred" ]; then echo "$CREDENTIALS/$1.cred"; else echo "$CREDENTIALS/$1"; fi; } # NAME
+# secrets_read_at_start: the files of the daemon's secrets, except those that `understudy secret set` has handed to it.
+secrets_read_at_start() {
+  local name file copy
+  for name in "${DAEMON_SECRETS[@]}"; do
+    file=$(stored_file "$name")
+    for copy in "$RENEWED"/*."$name"; do [ "$file" -nt "$copy" ] || continue 2; done
+    echo "$file"
+  done
+}
 
 # find_reader: the daemon's program, which knows the valid forms of secrets; from the packages to be installed, else the installed one.
 find_reader() {
@@ -122,13 +134,21 @@ check_usernames() {
   done
 }
 
-write_secret() { # NAME: never in an argument of a program or in the environment
-  (umask 077 && printf '%s\n' "${SECRET_VALUES[$1]}" >"$CREDENTIALS/.$1")
-  mv -f "$CREDENTIALS/.$1" "$CREDENTIALS/$1"
+# put_secret FILE COMMAND...: what the command prints replaces the file, completely or not at all.
+put_secret() {
+  local file=$1 new
+  shift
+  new=$(mktemp "$CREDENTIALS/.$file.XXXXXX")
+  if "$@" >"$new" && sync "$new" && mv -fT "$new" "$CREDENTIALS/$file"; then return 0; fi
+  rm -f "$new"
+  return 1
 }
+write_secret() { put_secret "$1" printf '%s\n' "${SECRET_VALUES[$1]}"; } # NAME: never in an argument of a program or in the environment
+write_sealed() { put_secret "$1.cred" systemd-creds encrypt --name="$1" - -; } # NAME, from standard input
 seal_secret() { # NAME
-  (umask 077 && printf '%s' "$(<"$CREDENTIALS/$1")" | systemd-creds encrypt --name="$1" - - >"$CREDENTIALS/.$1.cred")
-  mv -f "$CREDENTIALS/.$1.cred" "$CREDENTIALS/$1.cred"
+  printf '%s' "$(<"$CREDENTIALS/$1")" | write_sealed "$1"
+  # Its time says when the value was stored, and the value is the same.
+  touch -r "$CREDENTIALS/$1" "$CREDENTIALS/$1.cred"
   rm -f "$CREDENTIALS/$1"
 }
 drop_in_text() { # UNIT: all of its credentials again, the sealed ones as such
@@ -151,7 +171,7 @@ hand_over() { # UNIT DROP-IN SEALED NAME...: a unit's drop-in, where its secrets
 store_secrets() {
   local name sealed=$SEAL
   [ ${#SECRET_NAMES[@]} -gt 0 ] || return 0
-  ensure_folder 0700 root:root "$CREDENTIALS"
+  ensure_folder "$CREDENTIALS_MODE" "$CREDENTIALS_OWNER" "$CREDENTIALS"
   for name in "${SECRET_NAMES[@]}"; do [ ! -e "$CREDENTIALS/$name.cred" ] || sealed=true; done
   for name in "${SECRET_NAMES[@]}"; do
     has_secret "$name" || change "secret $name" write_secret "$name"

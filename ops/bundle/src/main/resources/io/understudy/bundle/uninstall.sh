@@ -109,6 +109,7 @@ remove_folders() {
 }
 purge() {
   local folder
+  [ ! -e "$RENEWED" ] || change "folder $RENEWED is gone" rm -rf "$RENEWED"
   for folder in "$CREDENTIALS" /etc/understudy/viewer-token /var/lib/understudy /var/lib/understudy-zookeeper /var/lib/{,private/}understudy-{prometheus,alertmanager,drills}; do
     [ -e "$folder" ] || continue
     if $PURGE; then change "folder $folder is gone" rm -rf "$folder"; else echo "kept: $folder; --purge removes it"; fi

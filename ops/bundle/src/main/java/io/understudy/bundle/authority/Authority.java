@@ -2,6 +2,7 @@ package io.understudy.bundle.authority;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableTable;
+import com.google.common.hash.Hashing;
 import io.understudy.bundle.cluster.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,7 +173,8 @@ public final class Authority implements AutoCloseable {
             made.row(Kind.RELAY),
             after.revokedAtApi(),
             after.ensemble().serverIds(),
-            after.ensemble().late());
+            after.ensemble().late(),
+            fingerprintKey());
     return new Kept<>(after, material);
   }
 
@@ -229,6 +231,13 @@ public final class Authority implements AutoCloseable {
   @Override
   public void close() {
     folder.close();
+  }
+
+  /** Derived, so that the folder needs no further file, and a rotation of authorities renews it. */
+  private String fingerprintKey() {
+    int generation = memory.state().authorities().issuing();
+    byte[] key = certificates.authority(Scope.API, generation).own().key().getEncoded();
+    return Hashing.hmacSha256(key).hashUnencodedChars("fingerprints of secrets").toString();
   }
 
   private String trust(Scope scope) {

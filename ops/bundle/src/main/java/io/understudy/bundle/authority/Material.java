@@ -28,6 +28,7 @@ import com.google.errorprone.annotations.Immutable;
  *     permanently
  * @param lateServers host ids of ZooKeeper servers that do not vote before they have copied the
  *     data of the others
+ * @param fingerprintKey with which nodes compare their passwords; no other host may have it
  */
 @Immutable
 public record Material(
@@ -41,7 +42,8 @@ public record Material(
     ImmutableMap<String, Identity> relays,
     ImmutableList<String> revoked,
     ImmutableMap<String, Integer> serverIds,
-    ImmutableSet<String> lateServers) {
+    ImmutableSet<String> lateServers,
+    String fingerprintKey) {
   @Override
   public String toString() {
     return "Material[" + tunnels + ", nodes=" + nodes.keySet() + "]";

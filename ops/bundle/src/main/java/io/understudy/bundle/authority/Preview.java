@@ -49,7 +49,8 @@ public record Preview(Material material, ImmutableList<String> made, Optional<St
         material.relays(),
         material.revoked(),
         material.serverIds(),
-        material.lateServers());
+        material.lateServers(),
+        material.fingerprintKey());
   }
 
   private static TunnelKeys hidden(TunnelKeys tunnel, ImmutableSet<String> keys) {

@@ -70,7 +70,8 @@ final class Materials {
         relays.buildOrThrow(),
         ImmutableList.of("1f", "2a"),
         ImmutableMap.of("alpha", 1, "beta", 2, "gamma", 3),
-        late);
+        late,
+        "f1".repeat(32));
   }
 
   private static TunnelKeys tunnel(String name, int portOffset, boolean preferred) {

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Each fault on an otherwise healthy node is found, and nothing else. */
 final class FaultTest {
+  private static final String PASSWORD_AT_START =
+      CredentialCheck.HANDED_OVER + "understudyd.service/live-password";
   private static final HostManifest ALPHA = Hosts.alpha();
   private static final String UFW_DENIES =
       "Status: active\nDefault: deny (incoming), allow (outgoing), disabled (routed)\n\n";
@@ -311,7 +313,29 @@ final class FaultTest {
                 machine.files.put(
                     CredentialCheck.DIRECTORY + "live-totp",
                     Answer.known(new FileFacts(false, 0600, "root:root", 0))),
-            Symptom.CREDENTIAL_EMPTY));
+            Symptom.CREDENTIAL_EMPTY),
+        new Fault(
+            "a credential is newer than the daemon",
+            FaultTest::changesPassword,
+            Symptom.CREDENTIAL_NOT_IN_USE),
+        new Fault(
+            "a newer credential was handed to the daemon",
+            machine -> {
+              String copy = CredentialCheck.RENEWED + "/run.live-password";
+              machine.file(copy, 0600, "understudy:root");
+              changesPassword(machine);
+              machine.output(findNewer().add("-newer", copy).build(), "");
+            }));
+  }
+
+  private static ImmutableList.Builder<String> findNewer() {
+    return ImmutableList.<String>builder()
+        .add("find", CredentialCheck.DIRECTORY + "live-password", "-newer", PASSWORD_AT_START);
+  }
+
+  private static void changesPassword(StagedMachine machine) {
+    machine.file(PASSWORD_AT_START, 0400, "root:root");
+    machine.output(findNewer().build(), CredentialCheck.DIRECTORY + "live-password\n");
   }
 
   private static ImmutableList<Fault> programs() {

@@ -33,6 +33,9 @@ final class NodeConfigFile {
     identify(config.section("coordination.tls"), world.coordinationIdentity(node));
     config.set("api.listen", endpoints.apiAddress());
     identify(config.section("api"), world.identity(node));
+    var _ =
+        PrivateFiles.write(
+            world.identity(node).key().resolveSibling("fingerprint.key"), "lab ".repeat(8));
     config.replace("api.revoked", PrivateFiles.write(world.home(node).resolve("revoked"), ""));
     config.set("http.listen", ImmutableList.of(endpoints.httpAddress()));
     config.set("page.listen", endpoints.pageAddress());

@@ -40,6 +40,10 @@ public final class HostStories {
               "no gateway secret but on nodes, and there for root alone",
               HostsSecrets::segmented),
           HostStory.of(
+              "secret-corrected",
+              "secret set on one node after the other: no restart, and no login with the old one",
+              HostsSecrets::corrected),
+          HostStory.of(
               "tunnel-only",
               "the API answers through the tunnel and nowhere else",
               HostsAccess::tunnelOnly),

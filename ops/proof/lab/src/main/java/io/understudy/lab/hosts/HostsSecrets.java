@@ -11,6 +11,11 @@ import java.security.SecureRandom;
 
 /** The brokerage user of the hosts' lab: its secrets, and the story of where they are. */
 final class HostsSecrets {
+  private static final String UNIT = "understudyd.service";
+  private static final String PASSWORD = "/etc/understudy/credentials/live-password";
+  private static final String KEPT = "/run/right-password";
+  private static final String SET = "understudy secret set live-password";
+
   private HostsSecrets() {}
 
   /** Draws the secrets, and writes them as the broker and install.sh want them. */
@@ -56,6 +61,48 @@ final class HostsSecrets {
     }
     expectUnreadable(world);
     return files + " files, all on nodes, 0600 root:root";
+  }
+
+  /** Ends with the right password on both nodes, as it began. */
+  static String corrected(HostsScene scene) {
+    var _ = scene.settled();
+    DebianHost leader = scene.leader();
+    DebianHost standby = scene.world().other(leader);
+    String daemon = leader.property(UNIT, "MainPID");
+    int logins = scene.logins();
+    var _ = leader.shell("cp %s %s".formatted(PASSWORD, KEPT));
+    try {
+      String told = leader.shell("echo another | " + SET);
+      if (!told.contains(standby.id())) {
+        throw new LabException("secret set does not name the other node: " + told);
+      }
+      awaitNotReady(scene, standby);
+    } finally {
+      var _ = leader.shell("%s <%s; rm %2$s".formatted(SET, KEPT));
+    }
+    var _ = scene.settled();
+    var _ = standby.shell("touch " + PASSWORD);
+    awaitNotReady(scene, standby);
+    String findings = standby.shell("understudy cluster doctor || true");
+    var _ = standby.shell("%s <%s".formatted(SET, PASSWORD));
+    var _ = scene.settled();
+    if (!findings.contains("CredentialNotInUse")) {
+      throw new LabException("The doctor overlooks a password that was edited: " + findings);
+    }
+    if (!daemon.equals(leader.property(UNIT, "MainPID")) || scene.logins() != logins) {
+      throw new LabException("secret set has cost a restart or a login");
+    }
+    return "the standby was not ready while its password was outdated; no restart, no login";
+  }
+
+  private static void awaitNotReady(HostsScene scene, DebianHost standby) {
+    var _ =
+        scene
+            .operator()
+            .waits(
+                HostsScene.SERVICE_LIMIT,
+                "A standby that is not ready with an outdated password",
+                view -> !view.standsBy(standby.id()));
   }
 
   /** The daemon's user reads them while the daemon runs, from memory, and by no other way. */

@@ -1,0 +1,115 @@
+package io.understudy.bundle.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.testing.SystemTier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code understudy secret set} does on a host, in a folder and with systemd played. */
+@SystemTier
+class SecretSetScriptTest {
+  private static final String HOST =
+      """
+      cd "$1"
+      CREDENTIALS=stored RENEWED=renewed HANDED_OVER=at-start NODE_PACKAGE=package READER=reader
+      DROP_IN=drop-in ALERT_DROP_IN=drop-in CREDENTIALS_OWNER=$(id -u):$(id -g) DAEMON_USER=$(id -u)
+      check_root() { :; }
+      reader() { if grep -q ^bad; then echo 'has a fault'; return 1; fi; }
+      systemctl() { echo "$*" >>systemctl; [ "$1" != show ] || echo run2; }
+      systemd-creds() { echo "sealed $(cat)"; [ ! -e no-key ]; }
+      set_on_host "$2" live-password live-username paper-username < <(printf '%s\\n' "$3")
+      secrets_read_at_start >read-at-start
+      """;
+
+  @TempDir private Path host;
+
+  @BeforeEach
+  void installed() throws IOException {
+    Tool.assumeInstalled("bash", "bash");
+    write("stored/live-password", "old\n");
+    write("at-start/live-password", "old\n");
+  }
+
+  private Path write(String path, String text) throws IOException {
+    Path file = host.resolve(path);
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, text);
+  }
+
+  private Tool.Ended set(String name, String value) {
+    String script =
+        Resource.text("host.sh") + Resource.text("secrets.sh") + Resource.text("secret-set.sh");
+    return Tool.run("bash", "-c", script + HOST, "understudy", host.toString(), name, value);
+  }
+
+  @Test
+  void itIsStoredAndHandedToTheDaemonWithoutARestart() throws IOException {
+    Path earlier = write("renewed/run1.live-password", "older\n");
+
+    assertThat(set("live-password", "new")).extracting(Tool.Ended::status).isEqualTo(0);
+
+    Path stored = host.resolve("stored/live-password");
+    Path renewed = host.resolve("renewed/run2.live-password");
+    for (Path file : new Path[] {stored, renewed}) {
+      assertThat(file).hasContent("new");
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .isEqualTo("rw-------");
+    }
+    assertThat(Files.getLastModifiedTime(renewed)).isEqualTo(Files.getLastModifiedTime(stored));
+    assertThat(earlier).doesNotExist();
+    assertThat(host.resolve("systemctl")).content().doesNotContain("restart");
+    assertThat(host.resolve("read-at-start")).content().doesNotContain("live-password");
+  }
+
+  @Test
+  void aBadOneChangesNothing() {
+    assertThat(set("live-password", "bad"))
+        .isEqualTo(
+            new Tool.Ended(1, "understudy: live-password: has a fault; nothing was changed\n"));
+    assertThat(host.resolve("stored/live-password")).hasContent("old");
+  }
+
+  @Test
+  void theUserOfAnotherGatewayIsRefused() throws IOException {
+    write("stored/live-username", "anna\n");
+
+    assertThat(set("paper-username", "Anna").output()).contains("is the same user as");
+    assertThat(host.resolve("stored/paper-username")).doesNotExist();
+  }
+
+  @Test
+  void aSealedOneStaysSealedAlsoWhenSealingFails() throws IOException {
+    Files.delete(host.resolve("stored/live-password"));
+    Path sealed = write("stored/live-password.cred", "sealed old\n");
+    assertThat(set("live-password", "new").status()).isZero();
+    write("no-key", "");
+    assertThat(set("live-password", "newer").status()).isEqualTo(1);
+
+    assertThat(sealed).hasContent("sealed new");
+    assertThat(host.resolve("stored").toFile().list()).containsExactly("live-password.cred");
+  }
+
+  @Test
+  void aDaemonFromBeforeAnUpgradeIsNotSaidToUseIt() throws IOException {
+    Files.setLastModifiedTime(write("package", ""), FileTime.from(Instant.now().plusSeconds(60)));
+
+    Tool.Ended ended = set("live-password", "new");
+
+    assertThat(ended.status()).isEqualTo(3);
+    assertThat(ended.output()).contains("systemctl restart understudyd");
+  }
+
+  @Test
+  void alertmanagerIsRestarted() {
+    assertThat(set("alerts-smtp-password", "new").status()).isZero();
+    assertThat(host.resolve("systemctl")).content().contains("restart understudy-alertmanager");
+  }
+}
