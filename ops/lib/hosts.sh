@@ -19,6 +19,8 @@ PACKAGES=$ROOT/target/packages
 ROOT_PACKAGES=systemd,systemd-sysv,dbus,udev,iproute2,procps,iputils-ping,openssh-server,ca-certificates,kmod,nftables,wireguard-tools,wireguard-go
 # Debian starts services of their own with these, which the lab does not need.
 ROOT_PACKAGES+=,prometheus,prometheus-alertmanager,prometheus-node-exporter
+# For IB Gateway. They are large, so only a lab that may run the story halt-holds has them.
+WINDOW_PACKAGES=xvfb,x11-utils
 WORLD_SECONDS=20
 
 # Prints a line for everything that is missing on this machine.
@@ -53,6 +55,8 @@ make_packages() {
 # An archive, because a folder below target/ would hold programs with the set-user-id bit, and modes that other programs might correct. Another list of packages is
 # another root.
 root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES" | cut -d' ' -f1).tar"; }
+
+with_windows() { ROOT_PACKAGES+=,$WINDOW_PACKAGES; }
 
 # shellcheck disable=SC2016 # mmdebstrap's shell expands the root's folder
 make_root() {

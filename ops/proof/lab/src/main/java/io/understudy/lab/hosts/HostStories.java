@@ -124,6 +124,10 @@ public final class HostStories {
               "doctor-finds", "what is broken on purpose is found and named", HostsDoctor::finds),
           HostStory.of("uninstall", "uninstall.sh leaves a clean host", HostsSetup::uninstall),
           HostStory.of(
+              "halt-holds",
+              "one machine with each driver: during a halt no user's order arrives, at any port",
+              HostsHalt::holds),
+          HostStory.of(
               "one-to-three",
               "a cluster of one machine grows to three hosts, then survives a power cut",
               HostsGrowth::grow));

@@ -16,13 +16,15 @@ final class HostsDoctor {
   /** Nothing to find on any host of a cluster that serves. */
   static String healthy(HostsScene scene) {
     var _ = scene.settled();
-    for (DebianHost host : scene.world().hosts()) {
-      if (!Waiting.until(HEALING_LIMIT, Duration.ofSeconds(2), () -> look(host).exitCode() == 0)) {
-        throw new LabException(
-            "The doctor finds something on " + host.id() + ": " + look(host).output().strip());
-      }
-    }
+    scene.world().hosts().forEach(HostsDoctor::expectHealth);
     return scene.world().hosts().size() + " hosts";
+  }
+
+  static void expectHealth(DebianHost host) {
+    if (!Waiting.until(HEALING_LIMIT, Duration.ofSeconds(2), () -> look(host).exitCode() == 0)) {
+      throw new LabException(
+          "The doctor finds something on " + host.id() + ": " + look(host).output().strip());
+    }
   }
 
   /** What is broken is found and named, and nothing is found once it is fixed. */
@@ -46,6 +48,11 @@ final class HostsDoctor {
             .formatted(scene.relayPort(), node.publicAddress()),
         "systemctl stop careless",
         Integer.toString(scene.relayPort()));
+    finds(
+        node,
+        "nft flush table inet understudy_gate",
+        "systemctl reload understudy-firewall",
+        "nobody reaches port");
     DebianHost witness = scene.world().host("witness");
     finds(
         witness,
@@ -60,8 +67,8 @@ final class HostsDoctor {
         "systemctl start wg-quick@%s.service".formatted(tunnel),
         tunnel);
     var _ = scene.settled();
-    return "an open key, a stopped timer, a relay's port open to all, a stopped server, a tunnel"
-        + " that is down";
+    return "an open key, a stopped timer, a relay's port open to all, a program's port open to"
+        + " all users, a stopped server, a tunnel that is down";
   }
 
   private static void finds(DebianHost host, String breaking, String fixing, String named) {

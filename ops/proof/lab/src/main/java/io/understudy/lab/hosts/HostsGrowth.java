@@ -2,7 +2,6 @@ package io.understudy.lab.hosts;
 
 import io.understudy.lab.cluster.ClusterView;
 import io.understudy.lab.cluster.Operator;
-import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Pace;
@@ -34,14 +33,7 @@ final class HostsGrowth {
       return "left out: the hosts belong to a cluster; run it with the story uninstall";
     }
     begin(world, alpha);
-    Operator operator =
-        new Operator(
-            new CommandLine(
-                alpha.prefix(),
-                Path.of("/usr/bin/understudy"),
-                Path.of("/etc/understudy/operators", HostsScene.OPERATOR, "config.yaml"),
-                Path.of("/nonexistent")),
-            Narrator.silent());
+    Operator operator = scene.operatorOn(alpha);
     var _ =
         operator.waits(LIMIT, "The election of " + alpha.id(), view -> view.leader().isPresent());
     var _ = operator.types(0, LIMIT, "login", "--reason", FIRST_DAY, "--yes");

@@ -79,11 +79,20 @@ final class HostsInstall {
   }
 
   static void copyTree(Path from, Path to) {
+    copy("-a", from, to);
+  }
+
+  /** For a folder whose links lead out of it. */
+  static void copyFollowingLinks(Path from, Path to) {
+    copy("-aL", from, to);
+  }
+
+  private static void copy(String options, Path from, Path to) {
     Finished finished =
         Finished.run(
             INSTALL_LIMIT,
             "cp",
-            ImmutableList.of("cp", "-a", "--", from.toString(), to.toString()));
+            ImmutableList.of("cp", options, "--", from.toString(), to.toString()));
     if (finished.exitCode() != 0) {
       throw new LabException(finished.output().strip());
     }

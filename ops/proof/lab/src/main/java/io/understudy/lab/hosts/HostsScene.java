@@ -58,6 +58,17 @@ final class HostsScene implements AutoCloseable {
     return new Operator(commandLine(world, OPERATOR), narrator);
   }
 
+  /** The operator of a cluster that began on this machine alone. */
+  Operator operatorOn(DebianHost host) {
+    return new Operator(
+        new CommandLine(
+            host.prefix(),
+            Path.of("/usr/bin/understudy"),
+            Path.of("/etc/understudy/operators", OPERATOR, "config.yaml"),
+            Path.of("/nonexistent")),
+        narrator);
+  }
+
   /** They start with the first question. */
   HostsTrading trading() {
     if (trading.isEmpty()) {

@@ -23,8 +23,8 @@ final class HostsSecrets {
     Path folder = PrivateFiles.directory(world.folder().resolve("secrets"));
     LabSecrets secrets =
         LabSecrets.write(folder, 1, LabSettings.SecondFactor.TOTP, new SecureRandom());
-    var _ =
-        PrivateFiles.write(world.folder().resolve("users.json"), LabPositions.users(secrets, 1));
+    String users = LabPositions.users(secrets, 1 + EveryDriver.GATEWAYS.size());
+    var _ = PrivateFiles.write(world.folder().resolve("users.json"), users);
     Path credentials = credentials(world);
     var _ = PrivateFiles.write(credentials.resolve("live-username"), LabCluster.USER + "\n");
     var _ = PrivateFiles.write(credentials.resolve("live-password"), secrets.password() + "\n");

@@ -6,7 +6,6 @@ import com.google.common.collect.Streams;
 import io.understudy.lab.cluster.ClusterView;
 import io.understudy.lab.cluster.LabPositions;
 import io.understudy.lab.process.Finished;
-import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Pace;
 import io.understudy.lab.process.PrivateFiles;
@@ -71,7 +70,7 @@ final class HostsSetup {
     for (DebianHost host : world.hosts()) {
       HostsInstall.copyTree(world.packages(), host.disk(HostsInstall.PACKAGES));
       if (host.node()) {
-        installGateway(world, host);
+        world.simulates("InstallGateway", host.disk("/opt/clientportal.gw").toString(), "name=" + host.id());
         HostsInstall.copyTree(HostsSecrets.credentials(world), host.disk(HostsInstall.SECRETS));
       }
       HostsInstall.carry(world, host);
@@ -159,22 +158,6 @@ final class HostsSetup {
     HostsInstall.carry(world, host);
     if (foreign.exitCode() == 0) {
       throw new LabException(host.id() + " took the bundle of another host");
-    }
-  }
-
-  private static void installGateway(HostsWorld world, DebianHost node) {
-    Finished finished =
-        Finished.run(
-            Duration.ofSeconds(60),
-            "InstallGateway",
-            JavaCommand.of()
-                .classPath(world.installation().classPath(world.installation().broker()))
-                .main(
-                    "io.understudy.simulator.InstallGateway",
-                    node.disk("/opt/clientportal.gw").toString(),
-                    "name=" + node.id()));
-    if (finished.exitCode() != 0) {
-      throw new LabException("InstallGateway failed: " + finished.output().strip());
     }
   }
 

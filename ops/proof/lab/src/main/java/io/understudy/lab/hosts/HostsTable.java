@@ -107,7 +107,7 @@ final class HostsTable {
     Path folder = output.resolve("hosts-failed").resolve(story.name());
     try {
       Files.createDirectories(folder);
-      for (DebianHost host : world.built() ? world.hosts() : List.<DebianHost>of()) {
+      for (DebianHost host : world.built() ? world.machines().values() : List.<DebianHost>of()) {
         Files.writeString(
             folder.resolve(host.id() + ".journal"),
             host.run(Duration.ofSeconds(30), "journalctl", "--boot", "--no-pager").output());

@@ -8,6 +8,7 @@ import com.google.common.collect.Maps;
 import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Installation;
+import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.PrivateFiles;
 import java.io.IOException;
@@ -127,6 +128,20 @@ final class HostsWorld {
             .addAll(List.of(arguments))
             .build();
     return Finished.run(VERB_LIMIT, "understudy " + String.join(" ", arguments), command);
+  }
+
+  /** Runs a tool of the simulator, such as {@code InstallGateway}; it has to succeed. */
+  void simulates(String tool, String... arguments) {
+    Finished finished =
+        Finished.run(
+            VERB_LIMIT,
+            tool,
+            JavaCommand.of()
+                .classPath(installation.classPath(installation.broker()))
+                .main("io.understudy.simulator." + tool, arguments));
+    if (finished.exitCode() != 0) {
+      throw new LabException(tool + " failed: " + finished.output().strip());
+    }
   }
 
   /** Calls a function of {@code world.sh}; it has to succeed. */
