@@ -81,6 +81,36 @@ case_a_manifest_cannot_name_files_elsewhere() {
   refuses 'manifest names /etc/understudy/../passwd'
 }
 
+# ---- The gate
+
+its_nft() { nsenter --target "$(first_process)" --net nft "$@"; }
+gate_is_guarded() { [[ $(its_nft --numeric list table inet understudy_gate 2>&1) == *'dport 5000 meta skuid != 10001 reject'* ]]; }
+
+case_only_the_daemon_may_reach_its_programs_also_after_a_flush() {
+  start_node
+  expect gate_is_guarded
+  its_nft flush ruleset
+  await gate_is_guarded
+}
+
+case_rules_that_cannot_be_loaded_keep_the_daemon_from_starting() {
+  echo nonsense >>"$BOX/bundle/files/etc/understudy/gate.nft"
+  start understudy-init node
+  refuses 'gate.nft cannot be loaded'
+}
+
+case_an_operator_can_start_without_the_rules() {
+  echo nonsense >>"$BOX/bundle/files/etc/understudy/gate.nft"
+  start_node UNDERSTUDY_FIREWALL=none
+  expect said 'every user can reach the gateway programs'
+}
+
+case_a_bundle_without_the_rules_still_starts() {
+  sed -i /gate.nft/d "$BOX/bundle/manifest"
+  start_node
+  expect said 'render it again'
+}
+
 # ---- The stop
 
 case_a_stop_lets_the_daemon_log_its_gateways_out() {

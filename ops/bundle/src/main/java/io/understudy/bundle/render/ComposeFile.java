@@ -169,6 +169,7 @@ final class ComposeFile {
         """
             .formatted(host.id(), host.address()));
     if (host.role().node()) {
+      text.append("    # Before version 28, Docker lets neighbours of this machine reach these too.\n");
       text.append("    ports: [%s]\n".formatted(published(index)));
     }
   }
@@ -213,7 +214,7 @@ final class ComposeFile {
                 name));
   }
 
-  /** Chromium's sandbox changes its root, and needs the right to do so. */
+  /** Chromium's sandbox changes its root, and the first process loads {@link GateTable}. */
   private void node(String name, String bundle, String secrets, String network, String after) {
     text.append(
         """
@@ -222,7 +223,7 @@ final class ComposeFile {
             command: [node]
             network_mode: "%s"
             depends_on: [%s]
-            cap_add: [%s, SYS_CHROOT]
+            cap_add: [%s, SYS_CHROOT, NET_ADMIN]
             mem_limit: %dm
             pids_limit: %d
             stop_grace_period: %ds
