@@ -41,6 +41,7 @@ set -Eeuo pipefail
 . "$(dirname "$0")/monitoring.sh"
 
 OWN_FIREWALL=/etc/understudy/own-firewall.sh
+GATE=/etc/understudy/gate.nft
 PLACES='^(/etc/(understudy|understudy-zookeeper|wireguard|systemd/system)|/var/lib/understudy-zookeeper)/.'
 
 START=true PACKAGES=true ADOPT=false FORCE=false FORCE_SSH=false RESTART=false RESTART_ZOOKEEPER=false SEAL=false
@@ -349,6 +350,7 @@ remove_former() {
     esac
     if [ -n "$unit" ] && [ -e "$target" ]; then change "unit $unit is stopped" stop_unit "$unit"; fi
     remove_file "$target"
+    [ "$target" != "$GATE" ] || $CHECK || ! $START || delete_table understudy_gate
   done
 }
 
@@ -380,12 +382,16 @@ choose_firewall() {
   [ -z "$FIREWALL" ] || return 0
   if [ -e "$FIREWALL_DROP_INS/ufw.conf" ]; then FIREWALL=ufw; elif [ -e "$FIREWALL_DROP_INS/none.conf" ]; then FIREWALL=none; else FIREWALL=nftables; fi
 }
-open_table() { ! nft list table inet understudy >/dev/null 2>&1 || nft delete table inet understudy; }
+has_table() { nft list table inet "$1" >/dev/null 2>&1; }
+delete_table() { ! has_table "$1" || nft delete table inet "$1"; }
+is_stale() { active "$FIREWALL_UNIT" && { newer_than "$FIREWALL_UNIT" StateChangeTimestamp "$2" || ! has_table "$1"; }; } # TABLE RULES
 put_firewall_into_force() {
-  local rules=/etc/understudy/firewall.nft
+  local rules=/etc/understudy/firewall.nft command=/usr/bin/true
+  # Also with none, a node loads the rules of its gate. It starts without them if its kernel has no nftables; the doctor then reports that.
+  [ ! -e "$BUNDLE/files$GATE" ] || command="-/usr/sbin/nft -f $GATE"
   [ "$FIREWALL" = ufw ] || remove_file "$FIREWALL_DROP_INS/ufw.conf"
   if [ "$FIREWALL" = none ]; then
-    put_text "$FIREWALL_DROP_INS/none.conf" $'# Written by install.sh: another firewall guards this host.\n[Service]\nExecStart=\nExecStart=/usr/bin/true\nExecReload=\nExecReload=/usr/bin/true'
+    put_text "$FIREWALL_DROP_INS/none.conf" $'# Written by install.sh: another firewall guards this host.\n[Service]\n'"$(printf '%s\n' ExecStart= "ExecStart=$command" ExecReload= "ExecReload=$command")"
   else
     remove_file "$FIREWALL_DROP_INS/none.conf"
   fi
@@ -394,12 +400,12 @@ put_firewall_into_force() {
   $START || return 0
   case $FIREWALL in
     ufw) put_ufw_into_force ;;
-    none) ! $CHECK && open_table ;;
-    nftables)
-      if active "$FIREWALL_UNIT" && { newer_than "$FIREWALL_UNIT" StateChangeTimestamp "$rules" || ! nft list table inet understudy >/dev/null 2>&1; }; then
-        change "firewall has its rules" systemctl reload "$FIREWALL_UNIT"
-      fi ;;
+    none) ! $CHECK && delete_table understudy ;;
+    nftables) ! is_stale understudy "$rules" || change "firewall has its rules" systemctl reload "$FIREWALL_UNIT" ;;
   esac
+  if [ -e "$BUNDLE/files$GATE" ] && is_stale understudy_gate "$GATE"; then
+    change "only the daemon reaches the gateway programs" systemctl reload "$FIREWALL_UNIT"
+  fi
   active "$FIREWALL_UNIT" || change "unit $FIREWALL_UNIT runs" systemctl start "$FIREWALL_UNIT"
 }
 put_ufw_into_force() {

@@ -4,7 +4,8 @@
 #
 #   own-firewall.sh versions      prints the IP versions that have such a firewall
 #   own-firewall.sh watch RULES   keeps the set own_firewall of the table inet understudy equal to them, and loads RULES, a
-#                                 firewall.nft, when that table is gone
+#                                 firewall.nft, when that table is gone. It does the same as keep, too
+#   own-firewall.sh keep          on a node, loads /etc/understudy/gate.nft whenever the table inet understudy_gate is gone
 #   own-firewall.sh close         empties that set
 #   own-firewall.sh check RULES   prints what such a firewall seems to block of that which RULES lets in: for each
 #                                 obstacle a sentence, a tab, and the rule that is missing
@@ -13,6 +14,7 @@ export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 
 SET='inet understudy own_firewall'
 DROP_INS=/etc/systemd/system/understudy-firewall.service.d
+GATE=/etc/understudy/gate.nft
 SECONDS_BETWEEN_LOOKS=5
 
 # Without the elements of named sets, of which a block list has very many, and without nft's warning about each table of iptables-nft.
@@ -41,11 +43,12 @@ versions() {
   ruleset | firewalls | awk '$1 != "ip6" { print "ipv4" } $1 != "ip" { print "ipv6" }' | sort -u | paste -sd,
 }
 
-# Files of rules often begin with "flush ruleset". A drop-in says that the host shall not have the table.
-restore() { # RULES
-  if nft list table inet understudy >/dev/null 2>&1 || [[ -e $DROP_INS/ufw.conf || -e $DROP_INS/none.conf ]]; then return 0; fi
-  if nft -f "$1"; then echo "Loaded the table inet understudy again, because it was gone"; fi
+# Files of rules often begin with "flush ruleset".
+restore() { # TABLE RULES
+  if nft list table inet "$1" >/dev/null 2>&1; then return 0; fi
+  if nft -f "$2"; then echo "Loaded the table inet $1 again, because it was gone"; fi
 }
+restore_gate() { [ ! -e "$GATE" ] || restore understudy_gate "$GATE"; }
 
 # Rules that cannot be read count as none. Without the set, as with ufw, there is nothing to do.
 follow() {
@@ -60,11 +63,10 @@ follow() {
 }
 
 # It also looks without an event, because the monitor misses what happens while it starts, and each second when the monitor has ended.
-watch() { # RULES
+on_changes() { # COMMAND...
   exec 3< <(exec nft monitor)
   while :; do
-    restore "$1"
-    follow
+    "$@"
     if read -r -t "$SECONDS_BETWEEN_LOOKS" -u 3 _; then
       # One change has many lines.
       read -r -t 0.05 -N 1000000 -u 3 _ || true
@@ -73,6 +75,15 @@ watch() { # RULES
     fi
   done
 }
+
+look() { # RULES
+  restore_gate
+  # A drop-in says that the host shall not have the table.
+  [[ -e $DROP_INS/ufw.conf || -e $DROP_INS/none.conf ]] || restore understudy "$1"
+  follow
+}
+watch() { on_changes look "$1"; } # RULES
+keep() { on_changes restore_gate; }
 
 close() { ! nft "list set $SET" >/dev/null 2>&1 || nft "flush set $SET"; }
 
@@ -114,9 +125,9 @@ check() { # RULES
 }
 
 case ${1:-}:$# in
-  versions:1 | watch:2 | close:1 | check:2) "$@" ;;
+  versions:1 | watch:2 | keep:1 | close:1 | check:2) "$@" ;;
   *)
-    echo "own-firewall.sh: expected versions, watch RULES, close, or check RULES" >&2
+    echo "own-firewall.sh: expected versions, watch RULES, keep, close, or check RULES" >&2
     exit 2
     ;;
 esac

@@ -78,7 +78,7 @@ remove_firewall() {
   if [ -d /run/systemd/system ] && systemctl is-active --quiet "$FIREWALL_UNIT"; then allow_stop; fi
   stop_unit "$FIREWALL_UNIT"
   rm -rf "$STOP_ALLOWED"
-  for table in understudy understudy_drill; do
+  for table in understudy understudy_gate understudy_drill; do
     if command -v nft >/dev/null && nft list table inet "$table" >/dev/null 2>&1; then
       change "table inet $table is gone" nft delete table inet "$table"
     fi

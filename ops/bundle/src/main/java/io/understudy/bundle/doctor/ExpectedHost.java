@@ -162,7 +162,7 @@ record ExpectedHost(
                 "tcp",
                 DriverNeeds.of(gateway).hasProgram() ? any : "127.0.0.1",
                 gateway.programPort(),
-                "program of gateway " + gateway.name(),
+                ExpectedSocket.GATEWAY_PROGRAM + gateway.name(),
                 false));
       }
     }

@@ -95,6 +95,9 @@ public record HostManifest(
   public record ExpectedSocket(
       String protocol, String address, int port, String program, boolean always) {
     public static final String ANY_ADDRESS = "*";
+
+    /** How {@code program} begins for the port that only the daemon may reach. */
+    public static final String GATEWAY_PROGRAM = "program of gateway ";
   }
 
   /** The ensemble of ZooKeeper servers and the times that the lease is calculated from. */

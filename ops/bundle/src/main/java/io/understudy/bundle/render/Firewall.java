@@ -5,9 +5,12 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.bundle.cluster.Alerts.MonitoringPorts;
 import io.understudy.bundle.cluster.Gateway;
+import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
+import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.cluster.Ports;
 import io.understudy.settings.gateway.Driver;
+import java.util.function.Predicate;
 
 /**
  * The connections that a host accepts through the tunnel: port, purpose and sources. Apart from
@@ -47,17 +50,8 @@ final class Firewall {
       doors.add(Door.tcp("API", ports.api(), callers));
       doors.add(Door.tcp("health and metrics", ports.http(), callers));
       doors.add(Door.tcp("status page", ports.page(), place.operatorAddresses()));
-      boolean probes = place.cluster().drills().probes();
-      // The relay of a standby passes its clients on to that of the serving node.
       for (Gateway gateway : place.cluster().gateways().values()) {
-        doors.add(
-            Door.tcp(
-                "relay of " + gateway.name(),
-                gateway.relayPort(),
-                place.addresses(each ->
-                    each == HostRole.TRADING
-                        || each.node()
-                        || (probes && each == HostRole.OPERATOR))));
+        doors.add(Door.tcp("relay of " + gateway.name(), gateway.relayPort(), traders(place)));
       }
     }
     if (role.node() && place.cluster().alerts().wanted()) {
@@ -78,6 +72,38 @@ final class Firewall {
         .map(door ->
             new Door(door.purpose(), door.protocol(), door.port(), without(door.from(), own)))
         .filter(door -> !door.from().isEmpty())
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** The relay of a standby passes its clients on to that of the serving node. */
+  private static ImmutableList<String> traders(Place place) {
+    boolean probes = place.cluster().drills().probes();
+    return addresses(
+        place,
+        host ->
+            host.role() == HostRole.TRADING
+                || host.role().node()
+                || (probes
+                    && host.role() == HostRole.OPERATOR
+                    && !host.device()
+                    && !onlyViews(place, host)));
+  }
+
+  /** The devices of viewers, and the operators' hosts on which only viewers work. */
+  static ImmutableList<String> viewers(Place place) {
+    return addresses(place, host -> host.role() == HostRole.OPERATOR && onlyViews(place, host));
+  }
+
+  private static boolean onlyViews(Place place, Host host) {
+    ImmutableList<Operator> operators = place.cluster().operatorsAt(host);
+    return !operators.isEmpty()
+        && operators.stream().allMatch(operator -> operator.role() == Operator.Role.VIEWER);
+  }
+
+  private static ImmutableList<String> addresses(Place place, Predicate<Host> wanted) {
+    return place.cluster().hosts().values().stream()
+        .filter(wanted)
+        .map(Host::address)
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -130,9 +156,11 @@ final class Firewall {
     return all.build();
   }
 
-  /** Both variants; {@code install.sh} applies one of them. */
+  /** Both variants, of which {@code install.sh} applies one, and what a node has with either. */
   static ImmutableList<RenderedFile> of(Place place) {
-    return ImmutableList.of(NftablesRules.of(place), UfwRules.of(place));
+    return place.host().role().node()
+        ? ImmutableList.of(NftablesRules.of(place), UfwRules.of(place), GateTable.of(place))
+        : ImmutableList.of(NftablesRules.of(place), UfwRules.of(place));
   }
 
   private static ImmutableList<String> without(ImmutableList<String> addresses, String own) {

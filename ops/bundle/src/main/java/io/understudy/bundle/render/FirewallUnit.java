@@ -1,6 +1,8 @@
 package io.understudy.bundle.render;
 
 import com.google.common.collect.ImmutableList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code understudy-firewall.service}: loads the rules before any interface comes up. The daemon
@@ -27,6 +29,17 @@ final class FirewallUnit {
 
   static ImmutableList<RenderedFile> of(Place place) {
     return ImmutableList.of(unit(place), afterNftables(place));
+  }
+
+  /** The unit's commands with this one for the firewall. A node loads its gate's table first. */
+  static String commands(Place place, String firewall) {
+    ImmutableList<String> commands =
+        place.host().role().node()
+            ? ImmutableList.of(GateTable.LOAD, firewall)
+            : ImmutableList.of(firewall);
+    return Stream.of("ExecStart=", "ExecReload=")
+        .flatMap(key -> commands.stream().map(command -> key + command + "\n"))
+        .collect(Collectors.joining());
   }
 
   private static RenderedFile afterNftables(Place place) {
@@ -61,10 +74,9 @@ final class FirewallUnit {
             [Service]
             Type=oneshot
             RemainAfterExit=yes
-            ExecStart=/usr/sbin/nft -f %3$s
-            ExecReload=/usr/sbin/nft -f %3$s
             """
-                .formatted(place.host().id(), place.cluster().name(), NftablesRules.TARGET)
+                .formatted(place.host().id(), place.cluster().name())
+            + commands(place, "/usr/sbin/nft -f " + NftablesRules.TARGET)
             + UnitFile.hardening(
                 "CapabilityBoundingSet=CAP_NET_ADMIN",
                 "DevicePolicy=closed",

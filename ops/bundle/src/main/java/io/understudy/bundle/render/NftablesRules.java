@@ -68,10 +68,6 @@ final class NftablesRules {
             ip saddr %2$s drop comment "tunnel addresses from elsewhere"
             ct original ip daddr %2$s drop comment "tunnel addresses from elsewhere"
           }
-
-          chain output {
-            type filter hook output priority filter; policy accept;
-          }
         }
         """
             .formatted(

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
  *
  * <p>Rules are written as {@code ufw show added} prints them, because they are compared with its
  * output. The script removes the table of {@link NftablesRules}: otherwise a packet would have to
- * pass both.
+ * pass both. That of {@link GateTable} stays, because ufw has no rules for users.
  */
 final class UfwRules {
   static final String TARGET = "/etc/understudy/firewall-ufw.sh";
@@ -77,10 +77,8 @@ final class UfwRules {
 
             [Service]
             ExecStart=
-            ExecStart=/usr/bin/systemctl is-active --quiet ufw.service
             ExecReload=
-            ExecReload=/usr/bin/systemctl is-active --quiet ufw.service
-            RestrictAddressFamilies=AF_UNIX
+            %sRestrictAddressFamilies=AF_UNIX
             UNIT
               [ ! -d /run/systemd/system ] || systemctl daemon-reload
               if command -v nft >/dev/null && nft list table inet understudy >/dev/null 2>&1; then
@@ -95,7 +93,8 @@ final class UfwRules {
             ufw --force enable
             replace_table
             """
-                .formatted(rules),
+                .formatted(
+ rules, FirewallUnit.commands(place, "/usr/bin/systemctl is-active --quiet ufw.service")),
         "0755",
         "root:root");
   }

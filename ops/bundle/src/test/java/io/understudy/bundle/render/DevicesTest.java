@@ -84,6 +84,19 @@ final class DevicesTest {
   }
 
   @Test
+  void noDeviceAndNoViewersHostReachesARelayNotEvenForDrills() throws Exception {
+    render(
+        HOSTS.replace("gateways:", "  lobby: {role: operator, address: 10.77.0.11}\ngateways:")
+            + ANNA
+            + "  guest: {role: viewer, host: lobby}\ndrills: {probes: true}\n");
+
+    assertThat(read("alpha/files/etc/understudy/firewall.nft"))
+        .contains("ip saddr { 10.77.0.2 } tcp dport 4001 accept");
+    assertThat(read("alpha/files/etc/understudy/gate.nft"))
+        .contains("ip saddr { 10.77.0.11, 10.77.0.22 } tcp dport { 4001 } drop");
+  }
+
+  @Test
   void thePictureHoldsTheTunnel() throws Exception {
     render(HOSTS + ANNA);
 

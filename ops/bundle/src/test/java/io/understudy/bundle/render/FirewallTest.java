@@ -30,6 +30,15 @@ class FirewallTest {
     assertThat(relayDoor(probing)).containsExactly("10.77.0.2", "10.77.0.10", "10.77.0.20");
   }
 
+  @Test
+  void aNodeLoadsTheRulesOfItsGateWithNftablesAndWithUfw() {
+    for (String file : ImmutableList.of("/etc/systemd/system/" + FirewallUnit.NAME, UfwRules.TARGET)) {
+      assertThat(Rendered.file(Rendered.bundle(Clusters.ALPHA), file))
+          .contains("ExecStart=" + GateTable.LOAD + "\n", "ExecReload=" + GateTable.LOAD + "\n");
+      assertThat(Rendered.file(Rendered.bundle(Clusters.GAMMA), file)).doesNotContain("gate.nft");
+    }
+  }
+
   private static ImmutableList<String> relayDoor(ClusterFile cluster) {
     return Firewall.doors(new Place(cluster, Materials.STEADY, Clusters.ALPHA)).stream()
         .filter(door -> door.purpose().equals("relay of live"))

@@ -34,7 +34,8 @@ public final class Doctor {
           new SpaceCheck(),
           new UnitCheck(),
           new PortCheck(),
-          new FirewallCheck());
+          new FirewallCheck(),
+          new GateCheck());
 
   private final Machine machine;
 

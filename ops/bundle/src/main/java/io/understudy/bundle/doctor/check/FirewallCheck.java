@@ -91,7 +91,7 @@ final class FirewallCheck implements Check {
           Symptom.FIREWALL_MISSING,
           "firewall",
           "The table inet understudy is not loaded: ports that programs bind to all addresses are"
-              + " open, including IBKR's gateway, which requires no password.",
+              + " open.",
           LOAD);
     }
     return Unanswered.command("firewall", unknown, "nftables", "nft list table inet understudy");

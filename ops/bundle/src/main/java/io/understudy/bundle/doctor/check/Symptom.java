@@ -69,6 +69,7 @@ public enum Symptom {
   FIREWALL_MISSING(Severity.ERROR),
   FIREWALL_OPEN(Severity.ERROR),
   OWN_FIREWALL_BLOCKS(Severity.WARNING),
+  GATE_BYPASSED(Severity.ERROR),
 
   NOT_PERMITTED(Severity.WARNING),
   TOOL_MISSING(Severity.WARNING),

@@ -445,6 +445,27 @@ final class FaultTest {
                     FirewallCheck.COMMAND, Answer.Cause.FAILED, "Error: No such file or directory"),
             Symptom.FIREWALL_MISSING),
         new Fault(
+            "nobody reaches a gateway program",
+            machine -> machine.output(GateCheck.knock("root", GateCheck.ports(ALPHA)), "5000\n"),
+            Symptom.GATE_BYPASSED),
+        new Fault(
+            "the user who asks reaches a gateway program",
+            machine -> {
+              machine.output(GateCheck.USER, "anna\n");
+              machine.output(GateCheck.knock("anna", GateCheck.ports(ALPHA)), "5000\n");
+            },
+            Symptom.GATE_BYPASSED),
+        new Fault(
+            "no gateway program listens yet, and no rule will guard it",
+            machine ->
+                machine.output(
+                    GateCheck.TABLE, Answer.Cause.FAILED, "Error: No such file or directory"),
+            Symptom.GATE_BYPASSED),
+        new Fault(
+            "the rules guard a former port",
+            machine -> machine.edit(GateCheck.TABLE, "5000", "15000"),
+            Symptom.GATE_BYPASSED),
+        new Fault(
             "the firewall lets in by default",
             machine -> machine.edit(FirewallCheck.COMMAND, "policy drop", "policy accept"),
             Symptom.FIREWALL_OPEN),

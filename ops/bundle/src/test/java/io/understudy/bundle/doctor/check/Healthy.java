@@ -152,6 +152,12 @@ final class Healthy {
     machine.output(UnitCheck.VERSION, "systemd 252 (252.39-1~deb12u2)\n+PAM +AUDIT\n");
     machine.output(ClockCheck.COMMAND, "yes\n");
     machine.output(SpaceCheck.COMMAND, "      Avail\n 8000000000\n");
+    machine.output(GateCheck.USER, "root\n");
+    machine.output(GateCheck.knock("root", GateCheck.ports(manifest)), "");
+    machine.output(
+        GateCheck.TABLE,
+        "oif \"lo\" tcp dport { %s } meta skuid != 999 reject with tcp reset\n"
+            .formatted(String.join(", ", GateCheck.ports(manifest))));
     machine.output(FirewallCheck.OWN, "");
     machine.output(
         FirewallCheck.COMMAND,
