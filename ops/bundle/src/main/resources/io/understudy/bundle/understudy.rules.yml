@@ -526,10 +526,17 @@ groups:
           now: *now
           runbook_url: runbooks/alerts/NotificationsFailing.md
       # The dead-man's switch: it fires while any node's daemon answers. The service that receives it warns an operator when it stops.
+      # It also stops while a channel fails on every node, and did so 5 minutes ago. Alertmanager repeats a failed message each minute at
+      # least, and NotificationsFailing is such a message, so a dead channel keeps failing. The heartbeat's own failures count as those of
+      # the webhook: they end when it stops, so it starts again 3 minutes later.
       - alert: Watchdog
-        expr: sum by (cluster) (up{job="understudy"}) > 0
+        expr: >-
+          sum by (cluster) (up{job="understudy"}) > 0
+          unless on (cluster) (
+          min by (cluster, integration) (sum by (cluster, node, integration) (increase(alertmanager_notifications_failed_total[3m]))) > 0
+          and sum by (cluster, integration) (increase(alertmanager_notifications_failed_total[15m] offset 5m)) > 0)
         labels: {severity: none}
         annotations:
           summary: The monitoring of cluster {{ $labels.cluster }} works
-          description: This alert fires while any node answers. When it stops, monitoring or the nodes themselves are down.
+          description: This alert fires while any node answers. When it stops, the nodes or their monitoring are down, or alerts cannot be delivered.
           runbook_url: runbooks/alerts/Watchdog.md

@@ -135,14 +135,50 @@ tests:
         eval_time: 30s
       - alertname: Watchdog
         eval_time: 5m
-        exp_alerts:
+        exp_alerts: &beating
           - exp_labels: {cluster: main, severity: none}
             exp_annotations:
               summary: "The monitoring of cluster main works"
-              description: "This alert fires while any node answers. When it stops, monitoring or the nodes themselves are down."
+              description: "This alert fires while any node answers. When it stops, the nodes or their monitoring are down, or alerts cannot be delivered."
               runbook_url: "runbooks/alerts/Watchdog.md"
       - alertname: Watchdog
         eval_time: 7m
+
+  # Telegram fails on both nodes from minute 2 to minute 20: the heartbeat stops, and goes on soon after.
+  - interval: 30s
+    input_series:
+      - {series: 'up{cluster="main", node="alpha", job="understudy"}', values: '1x60'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="alpha", integration="telegram"}', values: '0x4 1+1x35 36x20'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="beta", integration="telegram"}', values: '0x4 1+1x35 36x20'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="alpha", integration="email"}', values: '0x60'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="beta", integration="email"}', values: '0x60'}
+    alert_rule_test:
+      - {alertname: Watchdog, eval_time: 6m, exp_alerts: *beating}
+      - {alertname: Watchdog, eval_time: 8m}
+      - {alertname: Watchdog, eval_time: 20m}
+      - {alertname: Watchdog, eval_time: 24m, exp_alerts: *beating}
+
+  # Telegram fails for a minute on both nodes, and mail all the time on one: the alerts arrive, so the heartbeat goes on.
+  - interval: 30s
+    input_series:
+      - {series: 'up{cluster="main", node="alpha", job="understudy"}', values: '1x60'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="alpha", integration="telegram"}', values: '0x4 1 2x55'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="beta", integration="telegram"}', values: '0x4 1 2x55'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="alpha", integration="email"}', values: '0+1x60'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="beta", integration="email"}', values: '0x60'}
+    alert_rule_test:
+      - {alertname: Watchdog, eval_time: 4m, exp_alerts: *beating}
+      - {alertname: Watchdog, eval_time: 8m, exp_alerts: *beating}
+      - {alertname: Watchdog, eval_time: 15m, exp_alerts: *beating}
+
+  # The heartbeat's own receiver fails until the heartbeat stops. Its earlier failures do not keep it from trying again.
+  - interval: 30s
+    input_series:
+      - {series: 'up{cluster="main", node="alpha", job="understudy"}', values: '1x60'}
+      - {series: 'alertmanager_notifications_failed_total{cluster="main", node="alpha", integration="webhook"}', values: '0x4 1+1x10 11x45'}
+    alert_rule_test:
+      - {alertname: Watchdog, eval_time: 8m}
+      - {alertname: Watchdog, eval_time: 11m, exp_alerts: *beating}
 
   # A drill fails, is made again (nothing is known meanwhile), and passes. Another gateway's has passed all along.
   - interval: 1m
