@@ -306,13 +306,13 @@ final class ClusterVerbTest {
     assertThat(people.out()).isEmpty();
     assertThat(people.err())
         .startsWith("understudy: " + file + ": 5 problems\n")
-        .contains("  tunnel.mtu (line 2): 1 (expected: 1280 to 9000)\n");
+        .contains("  tunnel.mtu (line 2): 1 (expected: 1200 to 9000)\n");
     assertThat(programs.exitCode()).isEqualTo(1);
     assertThat(programs.out())
         .contains(
             "\"line\": 2,",
             "\"key\": \"tunnel.mtu\"",
-            "\"sentence\": \"1 (expected: 1280 to 9000)\"");
+            "\"sentence\": \"1 (expected: 1200 to 9000)\"");
   }
 
   @Test

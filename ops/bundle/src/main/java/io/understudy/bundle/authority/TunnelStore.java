@@ -74,13 +74,10 @@ final class TunnelStore {
         .build();
   }
 
-  /** Each node talks to every host; the others talk to nodes alone. */
   private static Iterable<String> pairs(ClusterFile cluster) {
-    return cluster.nodes().stream()
-        .flatMap(node ->
-            cluster.hosts().keySet().stream()
-                .filter(host -> !host.equals(node.id()))
-                .map(host -> TunnelKeys.pair(node.id(), host)))
+    return cluster.hosts().values().stream()
+        .flatMap(host ->
+            cluster.peersOf(host).stream().map(peer -> TunnelKeys.pair(host.id(), peer.id())))
         .distinct()
         .sorted()
         .toList();

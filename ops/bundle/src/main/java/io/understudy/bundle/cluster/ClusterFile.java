@@ -69,12 +69,15 @@ public record ClusterFile(
   }
 
   /**
-   * The hosts that it has a tunnel to, in the file's order: nodes have one to every host, all
-   * others only to the nodes.
+   * The hosts that it has a tunnel to, in the file's order: nodes have one to every host, and any
+   * two voters have one, because ZooKeeper needs a majority whose members all reach each other.
    */
   public ImmutableList<Host> peersOf(Host host) {
-    return hosts(
-        other -> !other.id().equals(host.id()) && (host.role().node() || other.role().node()));
+    return hosts(other -> !other.id().equals(host.id()) && talk(host.role(), other.role()));
+  }
+
+  private static boolean talk(HostRole one, HostRole other) {
+    return one.node() || other.node() || (one.votes() && other.votes());
   }
 
   /** The operators whose certificates belong on that host. */

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param subnet IPv4, e.g. {@code 10.77.0.0/24}
  * @param keepalive 10 s at least: low equal values on both ends can keep a tunnel down permanently;
  *     what is above {@link #KEEPALIVE_USED_MAX} counts as that
- * @param mtu bytes, 1280 to 9000
+ * @param mtu bytes, 1200 to 9000
  */
 @Immutable
 public record Tunnel(Subnet subnet, Duration keepalive, int mtu) {
@@ -26,8 +26,8 @@ public record Tunnel(Subnet subnet, Duration keepalive, int mtu) {
 
   public static final int MTU_DEFAULT = 1420;
 
-  /** The minimum that IPv6 requires of every link. */
-  public static final int MTU_MIN = 1280;
+  /** What fits into a link of 1280 bytes, such as another VPN. The tunnel carries only IPv4. */
+  public static final int MTU_MIN = 1200;
 
   public static final int MTU_MAX = 9000;
   public static final int PORT_DEFAULT = 51820;

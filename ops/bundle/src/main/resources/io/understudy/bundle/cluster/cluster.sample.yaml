@@ -13,7 +13,7 @@ cluster: main                       # required; 1 to 32 of a-z 0-9 -, beginning 
 tunnel:
   subnet: 10.77.0.0/24              # required; IPv4, a network that no host uses for anything else
   keepalive: 25s                    # whole seconds, 10s to 2m
-  mtu: 1420                         # 1280 to 9000; 80 less than the network below
+  mtu: 1420                         # 1200 to 9000; 80 less than the network below
 
 # The machines; the name is a DNS label. Roles:
 #   primary   a node and a ZooKeeper server; exactly one. Any node can lead

@@ -1,5 +1,5 @@
 cluster: main
-tunnel: {subnet: 10.77.0.0/24, mtu: 1200}
+tunnel: {subnet: 10.77.0.0/24, mtu: 1199}
 hosts:
   alpha: {role: primary, endpoint: "198.51.100.1:51820", address: 10.77.0.1}
   beta: {role: standby, endpoint: "198.51.100.2:51820", address: 10.77.0.2}
@@ -10,4 +10,4 @@ gateways:
 operators:
   anna: {role: operator, host: desk}
 # expected:
-#   tunnel.mtu (line 2): 1200 (expected: 1280 to 9000)
+#   tunnel.mtu (line 2): 1199 (expected: 1200 to 9000)
