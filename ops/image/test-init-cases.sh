@@ -294,6 +294,18 @@ case_the_tunnel_is_up_until_the_stop() {
   expect happened 'wg-quick down wg0'
 }
 
+case_the_tunnel_follows_names_and_starts_that_again_after_an_end_and_with_new_files() {
+  local script=$BOX/bundle/files/etc/understudy/tunnel-names.sh
+  echo '[ -e /run/once ] || { touch /run/once; exit 1; }; wg set first; exec sleep 60' >"$script"
+  start understudy-init tunnel
+  await happened 'wg set first'
+  echo 'wg set second; exec sleep 60' >"$script"
+  signal HUP
+  await happened 'wg set second'
+  signal TERM
+  ends_with 0
+}
+
 case_the_network_container_waits_for_its_stop() {
   start understudy-init network
   await catches_sigterm

@@ -13,7 +13,7 @@ write_host_json() { # BUNDLE
   local target separator=''
   sed -i '\|/etc/understudy/host.json|d' "$1/manifest"
   {
-    printf '{\n  "version" : 1,\n  "cluster" : "main",\n  "host" : "alpha",\n  "files" : [\n'
+    printf '{\n  "version" : 1,\n  "cluster" : "main",\n  "host" : "alpha",\n  "subnet" : "10.77.0.0/24",\n  "files" : [\n'
     while read -r _ _ target; do
       printf '%s    {\n      "target" : "%s"\n    }' "$separator" "$target"
       separator=$',\n'

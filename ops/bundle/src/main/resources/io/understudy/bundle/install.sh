@@ -18,6 +18,7 @@
 #   --adopt               installs the bundle even if the host has another name, or a foreign WireGuard interface of the same name
 #   --force               prefers or removes a tunnel even if not all peers were heard on the remaining one, and changes the session timeout
 #   --force-ssh           applies the firewall's rules even if they may close ssh's port
+#   --force-subnet        installs the bundle even if the tunnel's subnet overlaps a network of this host
 #
 # Exit status
 #   0   the host matches the bundle; pending restarts are listed
@@ -44,7 +45,7 @@ OWN_FIREWALL=/etc/understudy/own-firewall.sh
 GATE=/etc/understudy/gate.nft
 PLACES='^(/etc/(understudy|understudy-zookeeper|wireguard|systemd/system)|/var/lib/understudy-zookeeper)/.'
 
-START=true PACKAGES=true ADOPT=false FORCE=false FORCE_SSH=false RESTART=false RESTART_ZOOKEEPER=false SEAL=false
+START=true PACKAGES=true ADOPT=false FORCE=false FORCE_SSH=false FORCE_SUBNET=false RESTART=false RESTART_ZOOKEEPER=false SEAL=false
 DEBS='' SECRETS='' FIREWALL=''
 declare -A OS_USERS=()
 TARGETS=() MODES=() OWNERS=() FORMER=() SECRET_NAMES=() DAEMON_SECRETS=() ALERT_SECRETS=() CHANGED=()
@@ -63,6 +64,7 @@ read_options() {
       --adopt) ADOPT=true ;;
       --force) FORCE=true ;;
       --force-ssh) FORCE_SSH=true ;;
+      --force-subnet) FORCE_SUBNET=true ;;
       --debs | --secrets | --firewall | --user) [ $# -gt 1 ] || wrong "$1 needs a value"; read_value "$1" "$2"; shift ;;
       *) wrong "unknown option $1" ;;
     esac
@@ -186,7 +188,7 @@ kernel_lacks_wireguard() {
   if ip link add dev "$try" type wireguard 2>/dev/null; then ip link del dev "$try"; return 1; fi
 }
 wanted_packages() {
-  printf '%s\n' iproute2 wireguard-tools nftables
+  printf '%s\n' iproute2 iputils-ping wireguard-tools nftables
   [ "$FIREWALL" != ufw ] || echo ufw
   # What the gateways' drivers need.
   json_texts "$BUNDLE/files$INSTALLED" debian-package | sort -u
@@ -481,6 +483,7 @@ check_identity
 choose_firewall
 check_ssh
 check_foreign_tunnels
+check_subnet
 check_handshakes
 check_session_timeout
 check_packages
@@ -498,6 +501,7 @@ reload_units
 put_firewall_into_force
 run_unit understudy-own-firewall.service true "$OWN_FIREWALL"
 put_tunnels_into_force
+run_unit understudy-tunnel-names.service true /etc/understudy/tunnel-names.sh /etc/wireguard/wg{0,1}.conf
 remove_former
 reload_units
 announce_login

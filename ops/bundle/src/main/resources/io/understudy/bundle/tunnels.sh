@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # For install.sh beside it: it changes WireGuard interfaces in place, and removes none before the remaining one carries its traffic. Sourced,
-# not run; needs host.sh, and of install.sh TARGETS, FORMER, CHANGED, START, FORCE and enable.
+# not run; needs host.sh, and of install.sh TARGETS, FORMER, CHANGED, START, FORCE, FORCE_SUBNET and enable.
 
 # The last handshake of a healthy tunnel is never older.
 HANDSHAKE_MAX=180
@@ -18,6 +18,7 @@ conf_peers() {
   awk 'function flush() { if (key != "") print key, shared, allowed, alive, endpoint, name; key = ""; shared = "(none)"; alive = "off"; endpoint = "-" }
     /^# / { comment = $2 } /^\[/ { flush(); name = comment }
     /^PublicKey/ { key = $3 } /^PresharedKey/ { shared = $3 } /^AllowedIPs/ { allowed = $3 } /^PersistentKeepalive/ { alive = $3 } /^Endpoint/ { endpoint = $3 }
+    /^# Endpoint = / { endpoint = $4 }
     END { flush() }' "$1"
 }
 # heard INTERFACE FIELD VALUE: whether a peer with that key (1) or address (4) was heard lately.
@@ -26,14 +27,54 @@ heard() {
     'NR > 1 && $field == value && now - $5 <= max { found = 1 } END { exit !found }'
 }
 
+# all_routes: those of all tables, where each address of the host has one too. A host that lacks ip has no tunnel of ours yet.
+all_routes() {
+  if command -v ip >/dev/null; then
+    ip -4 -o route show table all
+  else
+    awk '$1 == "|--" { network = $2 } $1 ~ /^\// && $3 ~ /^(UNICAST|LOCAL)$/ { print network $1 }' /proc/net/fib_trie
+  fi
+}
+# overlap SUBNET INTERFACE...: prints the first address or route that overlaps the subnet and belongs to none of these interfaces. A prefix
+# of less than 8 bits is a default route, or a part of one as VPNs set them. The doctor's SubnetCheck has the same rule.
+overlap() {
+  all_routes | awk -v subnet="$1" -v own=" ${*:2} " '
+    function bits(network, parts) { return split(network, parts, "/") == 2 ? parts[2] + 0 : 32 }
+    function prefix(network, kept, parts) {
+      split(network, parts, "[./]")
+      return int((((parts[1] * 256 + parts[2]) * 256 + parts[3]) * 256 + parts[4]) / 2 ^ (32 - kept))
+    }
+    {
+      network = $1 == "local" ? $2 : $1; device = ""
+      for (i = 1; i < NF; i++) if ($i == "dev") device = $(i + 1)
+      if (found || network !~ /^[0-9]/ || bits(network) < 8 || (device != "" && index(own, " " device " "))) next
+      shared = bits(network) < bits(subnet) ? bits(network) : bits(subnet)
+      if (prefix(network, shared) == prefix(subnet, shared)) found = network (device == "" ? "" : " on " device)
+    }
+    END { if (found) print found }'
+}
+# The firewall drops the subnet's addresses on all other interfaces, ssh included. Where it does so already, a refusal would only hold up
+# an upgrade or new keys.
+check_subnet() {
+  local subnet own found sentence
+  subnet=$(json_text "$BUNDLE/files$INSTALLED" subnet)
+  mapfile -t own < <(tunnels "${TARGETS[@]}" "${FORMER[@]}")
+  found=$(overlap "$subnet" "${own[@]}")
+  [ -n "$found" ] || return 0
+  sentence="the tunnel's subnet $subnet overlaps this host's $found, and the firewall drops these addresses outside the tunnel, also for ssh; choose another tunnel.subnet in cluster.yaml and render again"
+  $FORCE_SUBNET || { [ -e "$INSTALLED" ] && [ "$(json_text "$INSTALLED" subnet)" = "$subnet" ]; } ||
+    fail "$sentence, or add --force-subnet if nothing there uses an address of $subnet"
+  echo "warning: $sentence"
+}
+
 # Before another interface is preferred, or one removed, the remaining one must reach the same peers.
 check_handshakes() {
-  local now next kept installed key allowed endpoint name silent=()
-  mapfile -t installed < <(tunnels "${FORMER[@]}")
+  local now next kept former key allowed endpoint name silent=()
+  mapfile -t former < <(tunnels "${FORMER[@]}")
   mapfile -t kept < <(tunnels "${TARGETS[@]}")
-  now=$(preferred '' "${installed[@]}") next=$(preferred "$BUNDLE/files" "${kept[@]}")
+  now=$(preferred '' "${former[@]}") next=$(preferred "$BUNDLE/files" "${kept[@]}")
   if $FORCE || [ -z "$now" ] || ! is_up "$now"; then return 0; fi
-  if [ "$now" = "$next" ] && [ -z "$(comm -23 <(printf '%s\n' "${installed[@]}" | sort) <(printf '%s\n' "${kept[@]}" | sort))" ]; then return 0; fi
+  if [ "$now" = "$next" ] && [ -z "$(comm -23 <(printf '%s\n' "${former[@]}" | sort) <(printf '%s\n' "${kept[@]}" | sort))" ]; then return 0; fi
   is_up "$next" || fail "$next, which this bundle prefers, is not up here; install the bundle of the previous stage first, or add --force"
   while read -r key _ allowed _ endpoint name; do
     # An operator's device, OPERATOR.DEVICE, can have only one of the two tunnels.

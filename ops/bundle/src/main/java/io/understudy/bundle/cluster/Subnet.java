@@ -46,6 +46,15 @@ public record Subnet(int network, int prefixLength) {
   }
 
   /**
+   * Whether it shares an address with another network.
+   *
+   * @param bits of that network's prefix, 1 to 32
+   */
+  public boolean overlaps(String address, int bits) {
+    return ((number(address) ^ network) & mask(Math.min(bits, prefixLength))) == 0;
+  }
+
+  /**
    * The host's address with that number, from 1.
    *
    * @throws IllegalArgumentException when the network has no room for it

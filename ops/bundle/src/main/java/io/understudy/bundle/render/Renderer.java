@@ -32,6 +32,7 @@ public final class Renderer {
     HostRole role = place.host().role();
     ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
     files.addAll(WireGuardConf.of(place));
+    files.addAll(TunnelNames.of(place));
     files.addAll(Firewall.of(place));
     files.addAll(FirewallUnit.of(place));
     files.addAll(OwnFirewall.of(place));

@@ -17,6 +17,9 @@ import io.understudy.bundle.cluster.Host;
  * <p>Answers may then arrive on the interface that this host does not send over, which a strict
  * reverse path filter (ufw sets one) would drop: the interface's own filter is set to loose. The
  * firewall refuses tunnel addresses on all other interfaces.
+ *
+ * <p>An endpoint that is a name stands in a comment, because {@code wg-quick} gives up the whole
+ * interface when one name does not resolve. {@link TunnelNames} sets it.
  */
 final class WireGuardConf {
   private static final int PREFERRED_METRIC = 100;
@@ -89,9 +92,13 @@ final class WireGuardConf {
     text.append("PublicKey = %s\n".formatted(key(keys, peer).publicKey()));
     text.append("PresharedKey = %s\n".formatted(keys.preSharedKey(place.host().id(), peer.id())));
     text.append("AllowedIPs = %s/32\n".formatted(peer.address()));
+    String line =
+        TunnelNames.follows(place.host(), peer)
+            ? "# Endpoint = %s is set by " + TunnelNames.SCRIPT + "\n"
+            : "Endpoint = %s\n";
     peer.endpoint()
         .map(at -> HostAndPort.fromParts(at.getHost(), at.getPort() + keys.portOffset()))
-        .ifPresent(endpoint -> text.append("Endpoint = %s\n".formatted(endpoint)));
+        .ifPresent(endpoint -> text.append(line.formatted(endpoint)));
     // A device connects when it is used. Keepalives would only wake it up.
     if (!peer.device() && !place.host().device()) {
       text.append(

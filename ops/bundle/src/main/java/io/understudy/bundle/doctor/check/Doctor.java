@@ -25,6 +25,8 @@ public final class Doctor {
       ImmutableList.of(
           new TunnelCheck(),
           new RouteCheck(),
+          new SubnetCheck(),
+          new PacketSizeCheck(),
           new ClockCheck(),
           new CoordinationCheck(),
           new CertificateCheck(),

@@ -1,7 +1,5 @@
 package io.understudy.bundle.doctor.check;
 
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.understudy.bundle.doctor.HostManifest;
@@ -9,14 +7,14 @@ import io.understudy.bundle.doctor.HostManifest.Peer;
 import io.understudy.bundle.doctor.HostManifest.TunnelInterface;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
-import java.util.Comparator;
-import java.util.List;
+import io.understudy.bundle.doctor.machine.RouteFacts;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Whether packets to each peer leave through the preferred interface. */
+/**
+ * Whether packets to each peer leave through the preferred interface. It asks the kernel for each
+ * peer, because a rule may put another table before the one with our routes.
+ */
 final class RouteCheck implements Check {
-  static final ImmutableList<String> COMMAND = ImmutableList.of("ip", "-4", "-o", "route", "show");
   private static final String FILTERS = "/proc/sys/net/ipv4/conf/";
   private static final int STRICT = 1;
 
@@ -24,7 +22,9 @@ final class RouteCheck implements Check {
   private static final String REMEDY =
       "run the bundle's install.sh, which repairs routes while the interface stays up";
 
-  private static final Splitter WORDS = Splitter.on(CharMatcher.whitespace()).omitEmptyStrings();
+  static ImmutableList<String> command(String address) {
+    return ImmutableList.of("ip", "-4", "-o", "route", "get", address);
+  }
 
   @Override
   public String subject() {
@@ -34,73 +34,70 @@ final class RouteCheck implements Check {
   @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
-    findings.addAll(
-        switch (machine.output(COMMAND)) {
-          case Answer.Known<String>(String output) -> judge(manifest, routes(output));
-          case Answer.Unknown<String> unknown ->
-              ImmutableList.of(Unanswered.command("routes", unknown, "iproute2", "ip route show"));
-        });
+    manifest.tunnels().stream()
+        .filter(tunnel -> tunnel.preferred() && !tunnel.peers().isEmpty())
+        .forEach(tunnel -> findings.addAll(routes(manifest, tunnel, machine)));
     manifest.tunnels().forEach(tunnel -> findings.add(filter(tunnel, machine)));
     return findings.build();
   }
 
-  /** One line of the routing table; without a metric it is 0, the strongest. */
-  record Route(String target, String device, int metric) {}
-
-  static ImmutableList<Route> routes(String output) {
-    return output
-        .lines()
-        .map(WORDS::splitToList)
-        .filter(words -> !words.isEmpty())
-        .map(words ->
-            new Route(
-                words.getFirst().replaceFirst("/32$", ""),
-                after(words, "dev").orElse(""),
-                after(words, "metric").map(Ints::tryParse).orElse(0)))
-        .collect(ImmutableList.toImmutableList());
-  }
-
-  private static Optional<String> after(List<String> words, String word) {
-    int at = words.indexOf(word);
-    return at < 0 || at + 1 == words.size() ? Optional.empty() : Optional.of(words.get(at + 1));
-  }
-
-  private static ImmutableList<Finding> judge(HostManifest manifest, List<Route> routes) {
-    return manifest.tunnels().stream()
-        .filter(TunnelInterface::preferred)
-        .flatMap(tunnel -> routes(tunnel, routes))
-        .collect(ImmutableList.toImmutableList());
-  }
-
   /** An interface without any route is one finding: most likely it is down. */
-  private static Stream<Finding> routes(TunnelInterface tunnel, List<Route> routes) {
-    if (routes.stream().noneMatch(route -> route.device().equals(tunnel.name()))) {
-      return Stream.of(
-          new Finding(
-              Symptom.ROUTE_ASTRAY,
-              "routes of " + tunnel.name(),
-              "No route uses " + tunnel.name() + ".",
-              REMEDY));
-    }
-    return tunnel.peers().stream().map(peer -> route(tunnel, peer, routes));
+  private static ImmutableList<Finding> routes(
+      HostManifest manifest, TunnelInterface tunnel, Machine machine) {
+    return switch (machine.output(RouteFacts.ALL)) {
+      case Answer.Unknown<String> unknown ->
+          ImmutableList.of(Unanswered.command("routes", unknown, "iproute2", "ip route show"));
+      case Answer.Known<String>(String all) when unused(tunnel, all) ->
+          ImmutableList.of(
+              new Finding(
+                  Symptom.ROUTE_ASTRAY,
+                  "routes of " + tunnel.name(),
+                  "No route uses " + tunnel.name() + ".",
+                  REMEDY));
+      case Answer.Known<String> _ ->
+          tunnel.peers().stream()
+              .map(peer -> route(manifest, tunnel, peer, machine.output(command(peer.address()))))
+              .collect(ImmutableList.toImmutableList());
+    };
   }
 
-  private static Finding route(TunnelInterface tunnel, Peer peer, List<Route> routes) {
-    Optional<Route> best =
-        routes.stream()
-            .filter(route -> route.target().equals(peer.address()))
-            .min(Comparator.comparingInt(Route::metric));
-    if (best.isPresent() && best.get().device().equals(tunnel.name())) {
-      return Finding.healthy("route to " + peer.host(), "It uses " + tunnel.name() + ".");
+  private static boolean unused(TunnelInterface tunnel, String all) {
+    return RouteFacts.parse(all).stream()
+        .noneMatch(route -> !route.local() && route.device().equals(tunnel.name()));
+  }
+
+  private static Finding route(
+      HostManifest manifest, TunnelInterface tunnel, Peer peer, Answer<String> answer) {
+    String subject = "route to " + peer.host();
+    if (answer instanceof Answer.Unknown<String> unknown
+        && unknown.cause() == Answer.Cause.TIMED_OUT) {
+      return Unanswered.command(subject, unknown, "iproute2", "ip route get " + peer.address());
+    }
+    // The command fails when the kernel has no route, or one that refuses.
+    Optional<RouteFacts> taken =
+        answer instanceof Answer.Known<String>(String output)
+            ? RouteFacts.parse(output).stream().findFirst()
+            : Optional.empty();
+    if (taken.isEmpty()) {
+      return new Finding(
+          Symptom.ROUTE_ASTRAY, subject, "No route leads to " + peer.address() + ".", REMEDY);
+    }
+    RouteFacts route = taken.get();
+    if (route.device().equals(tunnel.name())) {
+      return Finding.healthy(subject, "It uses " + tunnel.name() + ".");
+    }
+    String astray =
+        "Packets to %s leave through %s instead of %s"
+            .formatted(peer.address(), route.device(), tunnel.name());
+    if (route.local() || route.table().equals(RouteFacts.MAIN)) {
+      return new Finding(Symptom.ROUTE_ASTRAY, subject, astray + ".", REMEDY);
     }
     return new Finding(
         Symptom.ROUTE_ASTRAY,
-        "route to " + peer.host(),
-        best.map(route ->
-                "Packets to %s leave through %s instead of %s."
-                    .formatted(peer.address(), route.device(), tunnel.name()))
-            .orElse("No route of its own leads to " + peer.address() + " through the tunnel."),
-        REMEDY);
+        subject,
+        astray + ", because a rule prefers the routing table " + route.table() + ".",
+        "sudo ip rule add to %s lookup main priority 1 (again after each boot)"
+            .formatted(manifest.subnet()));
   }
 
   /** The kernel uses the larger one of the two settings. */

@@ -3,6 +3,7 @@ package io.understudy.bundle.doctor.check;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.net.HostAndPort;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.HostManifest.Peer;
 import io.understudy.bundle.doctor.HostManifest.TunnelInterface;
@@ -146,6 +147,9 @@ final class TunnelCheck implements Check {
       if (seconds == 0 && peer.endpoint().isEmpty()) {
         return Finding.healthy(subject, peer.host() + " has not connected yet.");
       }
+      if (found.get().endpoint().isEmpty() && !peer.endpoint().isEmpty()) {
+        return unresolved(peer, subject);
+      }
       Duration age = Duration.between(Instant.ofEpochSecond(seconds), now);
       if (seconds != 0 && age.compareTo(AGE_MAX) <= 0) {
         return Finding.healthy(
@@ -155,6 +159,15 @@ final class TunnelCheck implements Check {
       return peer.endpoint().isEmpty()
           ? Finding.healthy(subject, since + "; " + peer.host() + " connects only when needed.")
           : silent(peer, subject, since);
+    }
+
+    private Finding unresolved(Peer peer, String subject) {
+      String name = HostAndPort.fromString(peer.endpoint()).getHost();
+      return new Finding(
+          expected.preferred() ? Symptom.TUNNEL_SILENT : Symptom.TUNNEL_UNUSED_SILENT,
+          subject,
+          "The interface has no address for %s: %s was not resolved.".formatted(peer.host(), name),
+          "getent hosts " + name + "; sudo journalctl -u understudy-tunnel-names -n 20");
     }
 
     private Finding silent(Peer peer, String subject, String since) {

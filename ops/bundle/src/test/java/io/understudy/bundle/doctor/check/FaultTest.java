@@ -10,6 +10,7 @@ import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine.ClockOffset;
 import io.understudy.bundle.doctor.machine.Machine.FileFacts;
 import io.understudy.bundle.doctor.machine.Machine.ServerReport;
+import io.understudy.bundle.doctor.machine.RouteFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -90,7 +91,7 @@ final class FaultTest {
             Symptom.NOT_PERMITTED),
         new Fault(
             "no route leads through the interface",
-            machine -> machine.output(RouteCheck.COMMAND, "default via 198.51.100.254 dev eth0\n"),
+            machine -> machine.output(RouteFacts.ALL, "default via 198.51.100.254 dev eth0\n"),
             Symptom.ROUTE_ASTRAY),
         new Fault(
             "interface has another key",
@@ -128,19 +129,15 @@ final class FaultTest {
                     "10.77.0.10/32\t" + (Healthy.NOW.getEpochSecond() - 604_800))),
         new Fault(
             "a route leads elsewhere",
-            machine ->
-                machine.edit(
-                    RouteCheck.COMMAND,
-                    "10.77.0.2 dev wg0 scope link src 10.77.0.1 metric 100",
-                    "10.77.0.2 dev eth0 scope link metric 50"),
+            machine -> machine.edit(RouteCheck.command("10.77.0.2"), "dev wg0", "dev eth0"),
             Symptom.ROUTE_ASTRAY),
         new Fault(
             "a route is missing",
             machine ->
-                machine.edit(
-                    RouteCheck.COMMAND,
-                    "10.77.0.3 dev wg0 scope link src 10.77.0.1 metric 100",
-                    ""),
+                machine.output(
+                    RouteCheck.command("10.77.0.3"),
+                    Answer.Cause.FAILED,
+                    "RTNETLINK answers: Network is unreachable"),
             Symptom.ROUTE_ASTRAY),
         new Fault(
             "reverse path filter is strict",

@@ -12,6 +12,7 @@ import io.understudy.bundle.doctor.TestAuthority;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine.ClockOffset;
 import io.understudy.bundle.doctor.machine.Machine.ServerReport;
+import io.understudy.bundle.doctor.machine.RouteFacts;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -30,6 +31,13 @@ final class Healthy {
     files(manifest, machine);
     certificates(manifest, machine);
     system(manifest, machine);
+    return machine;
+  }
+
+  /** Only with its tunnels and routes, which needs no certificates. */
+  static StagedMachine tunnelsOnly(HostManifest manifest) {
+    StagedMachine machine = new StagedMachine(NOW);
+    tunnels(manifest, machine);
     return machine;
   }
 
@@ -57,12 +65,27 @@ final class Healthy {
                     tunnel.name(),
                     manifest.address(),
                     tunnel.preferred() ? 100 : 200));
+        if (tunnel.preferred()) {
+          path(tunnel, peer, machine);
+        }
       }
+      routes.append(
+          "local %s dev %s table local proto kernel scope host\n"
+              .formatted(manifest.address(), tunnel.name()));
       machine.text("/proc/sys/net/ipv4/conf/" + tunnel.name() + "/rp_filter", "2\n");
     }
     machine.text("/proc/sys/net/ipv4/conf/all/rp_filter", "0\n");
     machine.output(TunnelCheck.COMMAND, dump.toString());
-    machine.output(RouteCheck.COMMAND, routes + "default via 198.51.100.254 dev eth0 \n");
+    machine.output(RouteFacts.ALL, routes + "default via 198.51.100.254 dev eth0 \n");
+  }
+
+  private static void path(TunnelInterface tunnel, Peer peer, StagedMachine machine) {
+    machine.output(
+        RouteCheck.command(peer.address()),
+        "%s dev %s src %s uid 0 \\    cache \n"
+            .formatted(peer.address(), tunnel.name(), tunnel.address()));
+    machine.output(PacketSizeCheck.command(peer.address(), PacketSizeCheck.SMALL), "");
+    machine.output(PacketSizeCheck.command(peer.address(), tunnel.mtu()), "");
   }
 
   private static void network(HostManifest manifest, StagedMachine machine) {
