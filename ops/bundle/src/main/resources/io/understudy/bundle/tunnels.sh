@@ -69,12 +69,12 @@ check_subnet() {
 
 # Before another interface is preferred, or one removed, the remaining one must reach the same peers.
 check_handshakes() {
-  local now next kept former key allowed endpoint name silent=()
-  mapfile -t former < <(tunnels "${FORMER[@]}")
+  local now next kept present key allowed endpoint name silent=()
+  mapfile -t present < <(tunnels "${FORMER[@]}")
   mapfile -t kept < <(tunnels "${TARGETS[@]}")
-  now=$(preferred '' "${former[@]}") next=$(preferred "$BUNDLE/files" "${kept[@]}")
+  now=$(preferred '' "${present[@]}") next=$(preferred "$BUNDLE/files" "${kept[@]}")
   if $FORCE || [ -z "$now" ] || ! is_up "$now"; then return 0; fi
-  if [ "$now" = "$next" ] && [ -z "$(comm -23 <(printf '%s\n' "${former[@]}" | sort) <(printf '%s\n' "${kept[@]}" | sort))" ]; then return 0; fi
+  if [ "$now" = "$next" ] && [ -z "$(comm -23 <(printf '%s\n' "${present[@]}" | sort) <(printf '%s\n' "${kept[@]}" | sort))" ]; then return 0; fi
   is_up "$next" || fail "$next, which this bundle prefers, is not up here; install the bundle of the previous stage first, or add --force"
   while read -r key _ allowed _ endpoint name; do
     # An operator's device, OPERATOR.DEVICE, can have only one of the two tunnels.
