@@ -42,7 +42,7 @@ record Leaf(
       leaves.add(of(cluster, Kind.CLIENT, node, "nodes", "coordination"));
     }
     if (cluster.gateways().values().stream()
-        .anyMatch(gateway -> gateway.driver() == Driver.CLIENT_PORTAL)) {
+        .anyMatch(gateway -> gateway.driver() != Driver.IB_GATEWAY)) {
       for (Host node : cluster.nodes()) {
         leaves.add(
             new Leaf(Kind.RELAY, node.id(), node.id(), "relay", cluster.name(), relays(cluster)));

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What trading programs verify, whichever relay they use and whichever node serves. */
 final class RelayCertificateTest {
@@ -28,9 +30,10 @@ final class RelayCertificateTest {
 
   @TempDir private Path temporary = Path.of("");
 
-  @Test
-  void eachNodeHasOneThatIsValidForTheRelaysOfAll() throws Exception {
-    ClusterFile cluster = cluster(Driver.CLIENT_PORTAL, "beta=198.51.100.2");
+  @ParameterizedTest
+  @EnumSource(names = {"CLIENT_PORTAL", "WEB_API"})
+  void eachNodeHasOneThatIsValidForTheRelaysOfAll(Driver driver) throws Exception {
+    ClusterFile cluster = cluster(driver, "beta=198.51.100.2");
     try (Authority authority = Authority.create(temporary.resolve("a"), "main", CLOCK)) {
       Material material = authority.material(cluster);
 
