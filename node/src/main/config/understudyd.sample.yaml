@@ -286,7 +286,13 @@ gateways:
     relay:
       # The address for trading programs.
       listen: 10.77.0.1:4001  # required
-      # How many connections a relay accepts at a time. Values: 1 to 1000.
+      # Whether the relay also listens on that port of 127.0.0.1.
+      loopback: false
+      # The relays of the other nodes. Without them, a standby sends trading programs wherever a
+      # record in ZooKeeper says.
+      peers: {b: "10.77.0.2:4001"}
+      # How many connections a relay accepts at a time. With ib-gateway, 31 at most. Values: 1 to
+      # 1000.
       connections-max: 64
 
     # How long each step may take.

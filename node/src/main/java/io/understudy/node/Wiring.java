@@ -381,15 +381,7 @@ final class Wiring {
     ImmutableList.Builder<CellDrivers> cells = ImmutableList.builder();
     for (GatewayConfig gateway : config.gateways().values()) {
       TradingRelay relay =
-          made.relay(
-              gateway.id(),
-              gateway.get(GatewayKeys.RELAY_LISTEN),
-              HostAndPort.fromParts("127.0.0.1", gateway.programPort()),
-              gateway.get(GatewayKeys.RELAY_CONNECTIONS_MAX),
-              () -> gatewayDrivers.heldBack(gateway),
-              gatewayDrivers.tap(gateway),
-              gateway.driver() == Driver.WEB_API,
-              gateway.dialect());
+          made.relay(gateway, () -> gatewayDrivers.heldBack(gateway), gatewayDrivers.tap(gateway));
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }

@@ -27,6 +27,9 @@ import java.util.Optional;
  */
 @Immutable
 public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect) {
+  /** IB Gateway takes 32 clients, and the daemon's own is one of them. */
+  private static final int IB_GATEWAY_PLACES = 31;
+
   /** The value of a key that this gateway uses, and that is required or has a default. */
   public <T> T get(Key<T> key) {
     return values.get(key);
@@ -51,6 +54,12 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
   /** The port of the program's API on this machine, to which the relay leads. */
   public int programPort() {
     return get(GatewayKeys.listenPort(driver()));
+  }
+
+  /** How many trading clients the relay admits at a time. */
+  public int relayPlaces() {
+    int wanted = get(GatewayKeys.RELAY_CONNECTIONS_MAX);
+    return driver() == Driver.IB_GATEWAY ? Math.min(wanted, IB_GATEWAY_PLACES) : wanted;
   }
 
   /** The pair of files that these keys name, if they are set. */

@@ -102,7 +102,16 @@ final class GatewayReader {
     listeners.add(
         gateway.around(port), port.name(), HostAndPort.fromParts(host, gateway.values().get(port)));
     Key<HostAndPort> relay = GatewayKeys.RELAY_LISTEN;
-    listeners.add(gateway.around(relay), relay.name(), gateway.values().get(relay));
+    HostAndPort listen = gateway.values().get(relay);
+    listeners.add(gateway.around(relay), relay.name(), listen);
+    Key<Boolean> loopback = GatewayKeys.RELAY_LOOPBACK;
+    HostAndPort local = HostAndPort.fromParts("127.0.0.1", listen.getPort());
+    if (gateway.sound(relay)
+        && gateway.values().get(loopback)
+        && !listen.equals(local)
+        && !Listeners.wildcard(listen.getHost())) {
+      listeners.add(gateway.around(loopback), loopback.name(), local);
+    }
   }
 
   private static void checkPair(GatewaySection gateway, Key<String> certificate, Key<String> key) {

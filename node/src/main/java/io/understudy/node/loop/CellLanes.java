@@ -59,6 +59,8 @@ final class CellLanes implements AutoCloseable {
   /** What may keep the gateway busy; none once something else is asked of it. */
   private volatile @Nullable EffectId patient;
 
+  private final RefusalWatch refusals;
+
   /** Whether trading programs may be connected. */
   private volatile boolean relayOpened;
 
@@ -98,6 +100,7 @@ final class CellLanes implements AutoCloseable {
     this.mailbox = mailbox;
     this.progress = progress;
     this.reopenFrom = clocks.monotonic();
+    refusals = new RefusalWatch(clocks.monotonic());
     action = new Lane("gateway-" + cell.id(), mailbox);
     probe = new Lane("probe-" + cell.id(), mailbox);
     fence = new Lane("fence-" + cell.id(), mailbox);
@@ -386,6 +389,9 @@ final class CellLanes implements AutoCloseable {
    */
   void passOn(Optional<Route> next) {
     reopen();
+    refusals
+        .news(cell.relay().traffic(), clocks.monotonic())
+        .ifPresent(recent -> mailbox.post(new Observation.RefusalsCounted(cell.id(), recent)));
     boolean again = passOnAgainAt.filter(at -> !clocks.monotonic().isBefore(at)).isPresent();
     if (next.equals(route) && !routeForgotten && !again) {
       return;

@@ -306,6 +306,12 @@ public enum MeterName {
       "",
       by("gateway"),
       "Connections of trading clients that a standby passes on to the serving node now"),
+  RELAY_REFUSALS(
+      "understudy.relay.refusals",
+      Kind.COUNTER,
+      "",
+      by("gateway", "reason"),
+      "Connections refused although a gate was open: full (no place) or silent (sent nothing)"),
   RELAY_BYTES(
       "understudy.relay",
       Kind.COUNTER,

@@ -139,6 +139,16 @@ public final class NodeMetrics implements AutoCloseable {
     meters.gauge(
         MeterName.RELAY_OPEN_CONNECTIONS, tags, relay, r -> (double) r.get().openConnections());
     meters.gauge(MeterName.RELAY_PASSED_ON, tags, relay, r -> (double) r.get().passedOn());
+    meters.counter(
+        MeterName.RELAY_REFUSALS,
+        tags.and("reason", "full"),
+        relay,
+        r -> (double) r.get().refusedAsFull());
+    meters.counter(
+        MeterName.RELAY_REFUSALS,
+        tags.and("reason", "silent"),
+        relay,
+        r -> (double) r.get().refusedAsSilent());
   }
 
   private void registerCertificate(String certificate, Supplier<Instant> ends) {

@@ -9,7 +9,8 @@ import java.util.Optional;
  * The port that trading clients connect to. On a node that serves it leads to the gateway, and on a
  * standby to the relay of the node that serves. Closed (nothing listens, connections reset) until
  * opened under an epoch; while open it asks the {@link LeaseGuard} between each read and the write
- * that follows, and resets every connection the moment it says no.
+ * that follows, and resets every connection the moment it says no. A client takes a place, and is
+ * connected onward, only when it has sent something.
  */
 public interface TradingRelay extends AutoCloseable {
   /** Listens and forwards to the gateway's port under the epoch. Idempotent for the same epoch. */
@@ -47,14 +48,19 @@ public interface TradingRelay extends AutoCloseable {
   void close();
 
   /**
-   * Counters since start; bytes both ways. They cover what this node's gateway received.
+   * Counters since start. Connections and bytes cover what this node's gateway received. A client
+   * that finds the gate shut does not count as refused.
    *
    * @param passedOn connections that lead to another node now, which counts them
+   * @param refusedAsFull connections that found all places taken
+   * @param refusedAsSilent connections that were closed because their client sent nothing
    */
   record Traffic(
       long connections,
       long bytesToGateway,
       long bytesToClients,
       int openConnections,
-      int passedOn) {}
+      int passedOn,
+      long refusedAsFull,
+      long refusedAsSilent) {}
 }

@@ -8,6 +8,7 @@ import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeRecord.Access;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.RelayRecord;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Claim;
@@ -95,7 +96,15 @@ final class FromStored {
             ? Optional.of(reconciliation(message.getReconciliation()))
             : Optional.empty(),
         access(message),
-        Optional.of(message.getRelay()).filter(relay -> !relay.isEmpty()));
+        relay(message));
+  }
+
+  private static RelayRecord relay(Cell message) {
+    return new RelayRecord(
+        Optional.of(message.getRelay()).filter(relay -> !relay.isEmpty()),
+        message.getRelayReadsClientAddress(),
+        new RelayRecord.Refusals(
+            message.getRelayRefusals().getFull(), message.getRelayRefusals().getSilent()));
   }
 
   private static Access access(Cell message) {

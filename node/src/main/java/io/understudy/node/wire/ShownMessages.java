@@ -2,6 +2,7 @@ package io.understudy.node.wire;
 
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.RelayRecord;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Custody;
@@ -20,6 +21,7 @@ import io.understudy.v1.Cell;
 import io.understudy.v1.GatewayProcess;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Reconciliation;
+import io.understudy.v1.RelayRefusals;
 
 /**
  * The core's records as the messages of {@code cluster.proto}, which people and programs outside
@@ -50,8 +52,19 @@ public final class ShownMessages {
     cell.access().shutOutUntil().map(WireTimes::timestamp).ifPresent(message::setShutOutUntil);
     cell.access().lastLogin().map(WireTimes::timestamp).ifPresent(message::setLastLoginHere);
     message.setUntried(cell.access().untried());
-    cell.relay().ifPresent(message::setRelay);
+    addRelay(message, cell.relay());
     return message.build();
+  }
+
+  private static void addRelay(Cell.Builder message, RelayRecord relay) {
+    relay.address().ifPresent(message::setRelay);
+    message.setRelayReadsClientAddress(relay.readsClientAddress());
+    if (!relay.refusals().equals(RelayRecord.Refusals.NONE)) {
+      message.setRelayRefusals(
+          RelayRefusals.newBuilder()
+              .setFull(relay.refusals().full())
+              .setSilent(relay.refusals().silent()));
+    }
   }
 
   public static io.understudy.v1.Reason reason(Reason reason) {

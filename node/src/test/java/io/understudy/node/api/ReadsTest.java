@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableList;
 import io.grpc.Status;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.RelayRecord;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginLedger;
@@ -148,7 +149,7 @@ class ReadsTest {
             "seen",
             Optional.empty(),
             new NodeRecord.Access(Optional.of(shutOutUntil), Optional.of(lastLogin), true),
-            Optional.empty()));
+            RelayRecord.LOCAL));
     control.publish(script.status());
 
     Condition untried =

@@ -49,6 +49,17 @@ final class IbGatewayConfigTest {
   }
 
   @Test
+  void theRelayLeavesOneOfItsPlacesToTheDaemon() throws Exception {
+    assertThat(places(IB_GATEWAY)).isEqualTo(31);
+    assertThat(places(IB_GATEWAY.replace(":4101", ":4101\n      connections-max: 5"))).isEqualTo(5);
+    assertThat(places(MINIMAL)).isEqualTo(64);
+  }
+
+  private int places(String yaml) throws Exception {
+    return fixture.load(yaml).gateways().values().iterator().next().relayPlaces();
+  }
+
+  @Test
   void refusesTheSectionOfTheOtherDriver() throws Exception {
     assertThat(fixture.problemsOf(IB_GATEWAY + "    client-portal:\n      program: gateway\n"))
         .containsExactly(

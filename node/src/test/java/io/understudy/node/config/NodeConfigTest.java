@@ -408,6 +408,27 @@ final class NodeConfigTest {
                 + " (expected: a port of its own)");
   }
 
+  @Test
+  void aRelayOnLoopbackNeedsThePortThereToo() throws Exception {
+    String both = MINIMAL.replace("127.0.0.1:4001", "10.77.0.1:7443\n      loopback: true");
+
+    assertThat(fixture.problemsOf(both))
+        .singleElement()
+        .asString()
+        .contains("relay.loopback", "port 7443 is that of api.listen");
+    assertThat(fixture.load(both.replace("10.77.0.1:7443", "127.0.0.1:4001")).gateways())
+        .hasSize(1);
+  }
+
+  @Test
+  void theRelaysOfOtherNodesAreNamedByNodeAndAddress() {
+    String peers = ":4001\n      peers: {b: \"beta.example:4001\", C: \"10.77.0.3:4001\"}";
+
+    assertThat(String.join("\n", fixture.problemsOf(MINIMAL.replace(":4001", peers))))
+        .contains("relay.peers.b", "an IP address with a port")
+        .contains("relay.peers.C", "the name of a node");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"trader", " Trader ", "\uFEFFtrader\r\n", "trader\u200B"})
   void twoGatewaysWithOneUsernameAreRefused(String spelling) throws Exception {
@@ -530,6 +551,7 @@ final class NodeConfigTest {
             gateways.live.client-portal.orders-pause=5s
             gateways.live.client-portal.count-orders=auto
             gateways.live.relay.listen=127.0.0.1:4001
+            gateways.live.relay.loopback=false
             gateways.live.relay.connections-max=64
             gateways.live.timings.start-timeout=30s
             gateways.live.timings.login-timeout=90s

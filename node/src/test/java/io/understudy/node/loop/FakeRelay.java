@@ -19,6 +19,7 @@ final class FakeRelay implements TradingRelay {
   private Optional<Route> route = Optional.empty();
   private long openedNanos;
   private long shutNanos;
+  private volatile long refused;
 
   @Override
   public synchronized void open(Epoch epoch) {
@@ -45,6 +46,10 @@ final class FakeRelay implements TradingRelay {
       shutNanos = System.nanoTime();
     }
     open = Optional.empty();
+  }
+
+  void refusedSoFar(long clients) {
+    refused = clients;
   }
 
   synchronized boolean isOpen() {
@@ -76,7 +81,7 @@ final class FakeRelay implements TradingRelay {
 
   @Override
   public Traffic traffic() {
-    return new Traffic(0, 0, 0, 0, 0);
+    return new Traffic(0, 0, 0, 0, 0, refused, 0);
   }
 
   @Override

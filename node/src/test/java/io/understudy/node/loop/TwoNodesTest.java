@@ -93,11 +93,23 @@ class TwoNodesTest extends LivePair {
     assertThat(b.relay.isOpen()).isTrue();
   }
 
+  @Test
+  void theRefusalsOfOneRelayReachTheStatusOfTheOtherNode() {
+    a.relay.refusedSoFar(3);
+
+    await("b knows of them")
+        .until(() ->
+            b.loop.status().cluster().stream()
+                .flatMap(cluster -> cluster.nodes().values().stream())
+                .anyMatch(node -> node.cells().getFirst().relay().refusals().full() == 3));
+  }
+
   private static boolean leadsTo(TestNode standby, TestNode leader) {
     return standby
         .relay
         .route()
-        .equals(Optional.of(new Route(leader.id, leader.cell().epoch(), leader.id + ":4001")));
+        .equals(
+            Optional.of(new Route(leader.id, leader.cell().epoch(), leader.id + ":4001", true)));
   }
 
   @Test

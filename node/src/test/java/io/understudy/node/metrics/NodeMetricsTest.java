@@ -35,7 +35,7 @@ class NodeMetricsTest {
       new NodeMetrics(
           control,
           ImmutableList.of(ClusterScript.SETTINGS),
-          ImmutableMap.of(LIVE, () -> new Traffic(3, 1_000, 2_000, 1, 2)),
+          ImmutableMap.of(LIVE, () -> new Traffic(3, 1_000, 2_000, 1, 2, 4, 5)),
           ImmutableMap.of("api", this::certificateEnds),
           Path.of("/"),
           cluster::now);
@@ -185,6 +185,8 @@ class NodeMetricsTest {
   void theRelaysTrafficIsCounted() {
     shows("understudy_relay_bytes_total{direction=\"to_gateway\",gateway=\"live\"} 1000.0");
     shows("understudy_relay_bytes_total{direction=\"to_clients\",gateway=\"live\"} 2000.0");
+    shows("understudy_relay_refusals_total{gateway=\"live\",reason=\"full\"} 4.0");
+    shows("understudy_relay_refusals_total{gateway=\"live\",reason=\"silent\"} 5.0");
     shows("understudy_relay_connections_total{gateway=\"live\"} 3.0");
     shows("understudy_relay_open_connections{gateway=\"live\"} 1.0");
   }

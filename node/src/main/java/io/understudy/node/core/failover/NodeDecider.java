@@ -252,6 +252,6 @@ public final class NodeDecider {
         status.detail(),
         cell.report(),
         AddressRules.access(cell),
-        cell.settings.relay());
+        RouteRules.announcement(cell));
   }
 }

@@ -32,8 +32,7 @@ public record NodeRecord(
 
   /**
    * One cell of the node. {@code ready}: it could take over now; otherwise {@code reason} says why
-   * not. {@code gateOpen}: until its shutting is confirmed. {@code relay}: host:port where other
-   * nodes reach its relay, if they do.
+   * not. {@code gateOpen}: until its shutting is confirmed.
    */
   @Immutable
   public record CellRecord(
@@ -49,7 +48,7 @@ public record NodeRecord(
       String gatewayDetail,
       Optional<ReconciliationReport> reconciliation,
       Access access,
-      Optional<String> relay) {
+      RelayRecord relay) {
     /**
      * A cell on a node that IBKR neither refuses nor distrusts, with a relay for this node alone.
      */
@@ -78,7 +77,7 @@ public record NodeRecord(
           gatewayDetail,
           reconciliation,
           Access.PLAIN,
-          Optional.empty());
+          RelayRecord.LOCAL);
     }
 
     public CellRecord withReason(Reason value) {

@@ -112,6 +112,10 @@ public sealed interface Observation {
       EffectId effect, GatewayId gateway, Optional<AccountReading> reading, String sentence)
       implements Observation {}
 
+  /** The number of connections that a relay has lately refused has changed. */
+  @Immutable
+  record RefusalsCounted(GatewayId gateway, RelayRecord.Refusals refusals) implements Observation {}
+
   /** The files that the configuration refers to were checked; these cannot be used now. */
   @Immutable
   record InputsChecked(ImmutableList<UnusableInput> unusable) implements Observation {}

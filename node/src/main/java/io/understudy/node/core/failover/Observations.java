@@ -34,6 +34,7 @@ import java.util.function.Predicate;
  * @param gateways the last look at each gateway
  * @param accounts the last look at each account that was answered
  * @param secrets what each gateway's logins would submit
+ * @param refusals per gateway: what its relay has lately refused
  * @param outcomes ends of effects that the core still waits for
  * @param codeRequests per login effect: how many one-time codes its page has asked for
  * @param operatorCodes per gateway: how many codes operators handed in
@@ -53,6 +54,7 @@ public record Observations(
     ImmutableMap<GatewayId, Look> gateways,
     ImmutableMap<GatewayId, AccountLook> accounts,
     ImmutableMap<GatewayId, HeldSecrets> secrets,
+    ImmutableMap<GatewayId, RelayRecord.Refusals> refusals,
     ImmutableMap<EffectId, Observation> outcomes,
     ImmutableMap<EffectId, Integer> codeRequests,
     ImmutableMap<GatewayId, Integer> operatorCodes,
@@ -83,6 +85,7 @@ public record Observations(
         Optional.empty(),
         start,
         ImmutableSortedMap.of(),
+        ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
@@ -122,6 +125,8 @@ public record Observations(
       case Observation.PositionsCompared compared ->
           edit().outcome(compared.effect(), compared).build();
       case Observation.AccountRead read -> withAccount(read, now);
+      case Observation.RefusalsCounted counted ->
+          edit().refusals(put(refusals, counted.gateway(), counted.refusals())).build();
       case Observation.GatewayProbed probed ->
           edit()
               .gateways(
@@ -275,6 +280,7 @@ public record Observations(
     private ImmutableMap<GatewayId, Look> gateways;
     private ImmutableMap<GatewayId, AccountLook> accounts;
     private ImmutableMap<GatewayId, HeldSecrets> secrets;
+    private ImmutableMap<GatewayId, RelayRecord.Refusals> refusals;
     private ImmutableMap<EffectId, Observation> outcomes;
     private ImmutableMap<EffectId, Integer> codeRequests;
     private ImmutableMap<GatewayId, Integer> operatorCodes;
@@ -293,6 +299,7 @@ public record Observations(
       gateways = from.gateways;
       accounts = from.accounts;
       secrets = from.secrets;
+      refusals = from.refusals;
       outcomes = from.outcomes;
       codeRequests = from.codeRequests;
       operatorCodes = from.operatorCodes;
@@ -338,6 +345,11 @@ public record Observations(
 
     Editor gateways(ImmutableMap<GatewayId, Look> value) {
       gateways = value;
+      return this;
+    }
+
+    Editor refusals(ImmutableMap<GatewayId, RelayRecord.Refusals> value) {
+      refusals = value;
       return this;
     }
 
@@ -398,6 +410,7 @@ public record Observations(
           gateways,
           accounts,
           secrets,
+          refusals,
           outcomes,
           codeRequests,
           operatorCodes,

@@ -10,7 +10,8 @@ import io.understudy.node.core.model.NodeId;
  * <p>It entitles nobody to anything. The serving node's own gate decides about every byte, so a
  * route that is out of date leads to a relay that refuses, never past a gate.
  *
- * @param relay host:port as that node has announced it
+ * @param relay host:port as that node has announced it; the relay prefers its own configuration
+ * @param readsClientAddress see {@link RelayRecord}
  */
 @Immutable
-public record Route(NodeId node, Epoch epoch, String relay) {}
+public record Route(NodeId node, Epoch epoch, String relay, boolean readsClientAddress) {}

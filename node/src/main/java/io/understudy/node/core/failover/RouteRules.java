@@ -26,6 +26,14 @@ final class RouteRules {
         : Optional.empty();
   }
 
+  /** What this cell's record says of its relay. */
+  static RelayRecord announcement(CellPass cell) {
+    return new RelayRecord(
+        cell.settings.relay(),
+        /* readsClientAddress= */ true,
+        cell.seen.refusals().getOrDefault(cell.gateway(), RelayRecord.Refusals.NONE));
+  }
+
   private static Optional<Route> to(CellPass cell, NodeId leader) {
     return cell.seen
         .snapshot()
@@ -36,6 +44,9 @@ final class RouteRules {
   }
 
   private static Optional<Route> to(NodeId leader, CellRecord serving) {
-    return serving.relay().map(relay -> new Route(leader, serving.epoch(), relay));
+    RelayRecord relay = serving.relay();
+    return relay
+        .address()
+        .map(address -> new Route(leader, serving.epoch(), address, relay.readsClientAddress()));
   }
 }

@@ -1,11 +1,17 @@
 package io.understudy.node.driver.relay;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What has passed. Written by the event loop, read by any thread. */
+/** What has passed, and what was refused. Written by the event loop, read by any thread. */
 final class Counters {
   final AtomicLong accepted = new AtomicLong();
+  final AtomicLong refusedAsFull = new AtomicLong();
+  final AtomicLong refusedAsSilent = new AtomicLong();
   final AtomicLong bytesToGateway = new AtomicLong();
   final AtomicLong bytesToClients = new AtomicLong();
   volatile int openConnections;
+
+  /** When the last connection ended, on the nano clock. */
+  volatile Optional<Long> lastEnd = Optional.empty();
 }

@@ -5,13 +5,31 @@ import java.time.Duration;
 /**
  * The limits of a relay.
  *
- * @param connectionsMax clients at once; further ones are reset
+ * @param connectionsMax clients at once that have sent something; further ones are reset
  * @param checkInterval how soon a connection without traffic is closed when the lease ends
  * @param halfClosedMax how long one side may continue to send after the other has finished
- * @param firstWordMax how long a client that is to be passed on to another node may say nothing
+ * @param firstByteMax how long a client may send nothing after it has connected
+ * @param waitingMax clients at once that have sent nothing yet
  */
 record Limits(
-    int connectionsMax, Duration checkInterval, Duration halfClosedMax, Duration firstWordMax) {
+    int connectionsMax,
+    Duration checkInterval,
+    Duration halfClosedMax,
+    Duration firstByteMax,
+    int waitingMax) {
+  private static final int WAITING_MIN = 256;
+
+  Limits(
+      int connectionsMax, Duration checkInterval, Duration halfClosedMax, Duration firstByteMax) {
+    // After a takeover, all clients may connect in the same moment.
+    this(
+        connectionsMax,
+        checkInterval,
+        halfClosedMax,
+        firstByteMax,
+        Math.max(WAITING_MIN, connectionsMax));
+  }
+
   static Limits of(int connectionsMax) {
     return new Limits(
         connectionsMax, Duration.ofMillis(20), Duration.ofSeconds(30), Duration.ofSeconds(10));

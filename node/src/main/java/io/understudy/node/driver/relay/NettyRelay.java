@@ -1,17 +1,13 @@
 package io.understudy.node.driver.relay;
 
 import com.google.common.net.HostAndPort;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.SingleThreadEventLoop;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.understudy.node.core.failover.Route;
@@ -28,13 +24,11 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A TCP forwarder that passes bytes only while its gate permits. It leads to this node's gateway
- * while the node serves, and otherwise to the relay of the node that does, whose gate decides.
+ * while the node serves, and otherwise to the relay of the node that does, whose gate decides. This
+ * class opens and shuts the ports; an {@link Opening} has the clients.
  *
  * <p>The lease is checked in three places: before bytes that were read are passed on, before each
  * write to a socket ({@link GuardedSocketChannel}), and by a timer, which also closes connections
@@ -57,28 +52,23 @@ import org.slf4j.LoggerFactory;
 final class NettyRelay implements TradingRelay {
   private static final Logger log = LoggerFactory.getLogger(NettyRelay.class);
   private static final Duration LOOP_ANSWER_MAX = Duration.ofSeconds(5);
-  private static final int CONNECT_MILLIS_MAX = 3_000;
-  private static final int ACCEPT_BACKLOG = 128;
+  private static final int ACCEPT_BACKLOG = 1_024;
+
+  /** How many checks of the gate pass between two attempts to get a port that was taken. */
+  private static final int CHECKS_PER_BIND = 50;
 
   /** For connections that another node's relay, or the gateway's endpoint, admits or refuses. */
   private static final LeaseGuard OTHER_DECIDES = (_, _) -> true;
 
-  private static final RelayTap.Conversation NO_TAP = RelayTap.NONE.begin();
   private static final int ADDRESS_SHOWN_MAX = 100;
 
-  /** A client that returns within this time is not new: some programs connect for each request. */
-  private static final Duration AWAY_MAX = Duration.ofMinutes(1);
-
+  private final RelaySettings settings;
   private final GatewayId gateway;
-  private final HostAndPort listen;
-  private final HostAndPort target;
-  private final Limits limits;
   private final LeaseGuard guard;
   private final Supplier<Duration> heldBack;
   private final RelayTap tap;
-  private final boolean explains;
-  private final Dialect dialect;
   private final SingleThreadEventLoop loop;
+  private final ClientLog clients;
 
   private final AtomicLong shuts = new AtomicLong();
   private final AtomicLong openings = new AtomicLong();
@@ -88,106 +78,92 @@ final class NettyRelay implements TradingRelay {
   /** Of clients that are told that this node does not serve. */
   private final Counters turnedAway = new Counters();
 
-  private volatile Optional<Long> lastEnd = Optional.empty();
   private volatile @Nullable Opening opening;
 
   /** While it opens, the port is taken before there is an opening. */
   private volatile boolean binding;
 
+  private volatile boolean peersMissed;
+
+  // The ports and timers of the current opening.
+  private final List<Channel> servers = new ArrayList<>();
+  private @Nullable Future<?> timer;
+  private @Nullable Future<?> nextBind;
+
+  private boolean loopbackTaken;
+
   NettyRelay(
-      GatewayId gateway,
-      HostAndPort listen,
-      HostAndPort target,
-      Limits limits,
+      RelaySettings settings,
       LeaseGuard guard,
       Supplier<Duration> heldBack,
       RelayTap tap,
-      boolean explains,
-      Dialect dialect,
       SingleThreadEventLoop loop) {
-    this.gateway = gateway;
-    this.listen = listen;
-    this.target = target;
-    this.limits = limits;
+    this.settings = settings;
+    this.gateway = settings.gateway();
     this.guard = guard;
     this.heldBack = heldBack;
     this.tap = tap;
-    this.explains = explains;
-    this.dialect = dialect;
     this.loop = loop;
-  }
-
-  /**
-   * Where an opening leads.
-   *
-   * @param route to another node; empty for this node's gateway
-   */
-  private record Way(InetSocketAddress target, Optional<Route> route, Counters counters) {}
-
-  /** The state of an open relay. Event loop only, except for the gate and the way. */
-  private static final class Opening {
-    final long number;
-    final Gate gate;
-    final Way way;
-    final Channel server;
-    final Set<Connection> connections = new LinkedHashSet<>();
-    @Nullable Future<?> timer;
-    boolean refusalLogged;
-
-    /** Until when clients wait, on the nano clock. */
-    long free = System.nanoTime();
-
-    Optional<Long> lastEnd = Optional.empty();
-
-    Opening(long number, Gate gate, Way way, Channel server) {
-      this.number = number;
-      this.gate = gate;
-      this.way = way;
-      this.server = server;
-    }
+    clients =
+        new ClientLog(
+            gateway,
+            task -> {
+              var _ = loop.schedule(task, ClientLog.PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+            });
   }
 
   @Override
   public void open(Epoch epoch) throws DriverException {
-    if (isOpen(Optional.empty(), epoch)) {
-      return;
+    Opening.Way way = new Opening.ToGateway(program(), served, heldBack, tap);
+    if (!isOpen(way, epoch)) {
+      open(new Gate(gateway, epoch, guard), way);
     }
-    open(new Gate(gateway, epoch, guard), new Way(program(), Optional.empty(), served));
   }
 
   private InetSocketAddress program() {
-    return new InetSocketAddress(target.getHost(), target.getPort());
+    return new InetSocketAddress(settings.target().getHost(), settings.target().getPort());
   }
 
   @Override
   public void passOn(Optional<Route> route) throws DriverException {
     if (route.isEmpty()) {
-      Opening before = opening;
-      if (before != null && before.way.route().isPresent()) {
-        shut();
-      }
-      if (explains && opening == null) {
-        open(
-            new Gate(gateway, Epoch.NONE, OTHER_DECIDES),
-            new Way(program(), Optional.empty(), turnedAway));
-      }
+      passOnNoLonger();
       return;
     }
     Route next = route.orElseThrow();
-    if (!isOpen(route, next.epoch())) {
-      open(new Gate(gateway, next.epoch(), OTHER_DECIDES), new Way(relayOf(next), route, passedOn));
+    Opening.Way way;
+    try {
+      way = new Opening.ToNode(relayOf(next), passedOn, next);
+    } catch (DriverException e) {
+      passOnNoLonger();
+      throw e;
+    }
+    if (!isOpen(way, next.epoch())) {
+      open(new Gate(gateway, next.epoch(), OTHER_DECIDES), way);
     }
   }
 
-  private boolean isOpen(Optional<Route> route, Epoch epoch) {
+  private void passOnNoLonger() throws DriverException {
+    Opening before = opening;
+    if (before != null && before.way instanceof Opening.ToNode) {
+      shut();
+    }
+    if (settings.explains() && opening == null) {
+      open(
+          new Gate(gateway, Epoch.NONE, OTHER_DECIDES),
+          new Opening.ToExplanation(program(), turnedAway));
+    }
+  }
+
+  private boolean isOpen(Opening.Way way, Epoch epoch) {
     Opening now = opening;
     return now != null
-        && now.way.route().equals(route)
+        && now.way.equals(way)
         && now.gate.epoch().equals(epoch)
         && now.gate.permits();
   }
 
-  private void open(Gate gate, Way way) throws DriverException {
+  private void open(Gate gate, Opening.Way way) throws DriverException {
     shut();
     long shutsSeen = shuts.get();
     if (!gate.permits()) {
@@ -206,17 +182,19 @@ final class NettyRelay implements TradingRelay {
     }
   }
 
-  private void bind(Gate gate, Way way, long shutsSeen) throws DriverException {
-    ChannelFuture bound = server(gate).bind(resolved(listen));
+  private void bind(Gate gate, Opening.Way way, long shutsSeen) throws DriverException {
+    InetSocketAddress address = resolved(settings.listen());
+    Opening next = new Opening(openings.incrementAndGet(), gate, way, settings, clients);
+    ChannelFuture bound = server(next).bind(address);
     if (!bound.awaitUninterruptibly(LOOP_ANSWER_MAX.toMillis()) || !bound.isSuccess()) {
       gate.close();
       bound.channel().close().awaitUninterruptibly(LOOP_ANSWER_MAX.toMillis());
-      throw DriverException.transientError(bindSentence(bound.cause()), bound.cause());
+      throw DriverException.transientError(
+          "Relay of gateway " + gateway + ": " + bindProblem(settings.listen(), bound.cause()),
+          bound.cause());
     }
     Promise<Boolean> begun = loop.newPromise();
-    loop.execute(() ->
-        begun.setSuccess(
-            begin(new Opening(openings.incrementAndGet(), gate, way, bound.channel()), shutsSeen)));
+    loop.execute(() -> begin(next, bound.channel(), shutsSeen, begun));
     await(begun);
     if (!begun.getNow()) {
       throw DriverException.transientError(
@@ -259,7 +237,7 @@ final class NettyRelay implements TradingRelay {
   @Override
   public boolean usedWithin(Duration time) {
     return served.openConnections > 0
-        || lastEnd.filter(end -> System.nanoTime() - end < time.toNanos()).isPresent();
+        || served.lastEnd.filter(end -> System.nanoTime() - end < time.toNanos()).isPresent();
   }
 
   @Override
@@ -269,38 +247,88 @@ final class NettyRelay implements TradingRelay {
         served.bytesToGateway.get(),
         served.bytesToClients.get(),
         served.openConnections,
-        passedOn.openConnections);
+        passedOn.openConnections,
+        served.refusedAsFull.get() + passedOn.refusedAsFull.get(),
+        served.refusedAsSilent.get() + passedOn.refusedAsSilent.get());
   }
 
   @Override
   public void close() {
     shut();
+    try {
+      await(loop.submit(clients::endPeriod));
+    } catch (RejectedExecutionException _) {
+      // The event loop has ended.
+    }
   }
 
   // ---- on the event loop
 
   /** Starts to accept, unless the relay was shut since {@link #open} was called. */
-  private boolean begin(Opening next, long shutsSeen) {
+  private void begin(Opening next, Channel server, long shutsSeen, Promise<Boolean> begun) {
     if (shuts.get() != shutsSeen) {
-      end(next);
-      return false;
+      next.gate.close();
+      Connection.close(server);
+      begun.setSuccess(false);
+      return;
     }
     opening = next;
-    next.timer =
-        loop.scheduleAtFixedRate(
-            () -> check(next),
-            limits.checkInterval().toMillis(),
-            limits.checkInterval().toMillis(),
-            TimeUnit.MILLISECONDS);
-    next.server.config().setAutoRead(true);
-    return true;
+    long interval = settings.limits().checkInterval().toMillis();
+    timer = loop.scheduleAtFixedRate(() -> check(next), interval, interval, TimeUnit.MILLISECONDS);
+    servers.add(server);
+    server.config().setAutoRead(true);
+    if (settings.loopback() && !coversLoopback((InetSocketAddress) server.localAddress())) {
+      listenOnLoopback(next, () -> begun.setSuccess(true));
+    } else {
+      begun.setSuccess(true);
+    }
   }
 
-  private void endCurrent() {
-    Opening current = opening;
-    if (current != null) {
-      end(current);
+  private static boolean coversLoopback(InetSocketAddress bound) {
+    return bound.getAddress().isAnyLocalAddress()
+        || bound.getAddress().getHostAddress().equals(RelaySettings.LOOPBACK);
+  }
+
+  /**
+   * Another program may have the port on loopback. That must not stop trading on the relay's own
+   * address, so the relay warns, and tries again for as long as it is open.
+   */
+  private void listenOnLoopback(Opening current, Runnable tried) {
+    int port = settings.listen().getPort();
+    ChannelFuture binds = server(current).bind(RelaySettings.LOOPBACK, port);
+    Channel server = binds.channel();
+    servers.add(server);
+    binds.addListener(bound -> {
+      if (opening == current && bound.isSuccess()) {
+        server.config().setAutoRead(true);
+        if (loopbackTaken) {
+          log.info("Opened the relay on 127.0.0.1 gateway={} port={}", gateway, port);
+        }
+        loopbackTaken = false;
+      } else if (opening == current) {
+        servers.remove(server);
+        Connection.close(server);
+        warnOfLoopback(bound.cause());
+        nextBind =
+            loop.schedule(
+                () -> listenOnLoopback(current, () -> {}),
+                settings.limits().checkInterval().toMillis() * CHECKS_PER_BIND,
+                TimeUnit.MILLISECONDS);
+      }
+      tried.run();
+    });
+  }
+
+  private void warnOfLoopback(Throwable cause) {
+    if (!loopbackTaken) {
+      log.warn(
+          "Could not open the relay on 127.0.0.1 gateway={} reason=\"{}. Local programs must connect to {}\"",
+          gateway,
+          bindProblem(
+              HostAndPort.fromParts(RelaySettings.LOOPBACK, settings.listen().getPort()), cause),
+          settings.listen());
     }
+    loopbackTaken = true;
   }
 
   private void check(Opening current) {
@@ -312,20 +340,28 @@ final class NettyRelay implements TradingRelay {
             gateway,
             current.gate.epoch());
       }
-      end(current);
+      endCurrent();
     }
   }
 
-  /** Closes everything of an opening. */
-  private void end(Opening current) {
-    current.gate.close();
-    if (current.timer != null) {
-      current.timer.cancel(false);
+  /** Closes everything of the opening, if there is one. */
+  private void endCurrent() {
+    Opening current = opening;
+    if (current == null) {
+      return;
     }
-    Connection.close(current.server);
-    new ArrayList<>(current.connections).forEach(Connection::reset);
-    if (opening == current) {
-      opening = null;
+    current.gate.close();
+    cancel(timer);
+    cancel(nextBind);
+    List.copyOf(servers).forEach(Connection::close);
+    servers.clear();
+    current.end();
+    opening = null;
+  }
+
+  private static void cancel(@Nullable Future<?> task) {
+    if (task != null) {
+      task.cancel(false);
     }
   }
 
@@ -337,202 +373,21 @@ final class NettyRelay implements TradingRelay {
     loop.executeAfterEventLoopIteration(() -> loop.execute(task));
   }
 
-  private void accept(Channel client, Gate gate) {
-    Opening current = opening;
-    if (current == null || current.gate != gate || !gate.permits()) {
-      Connection.close(client);
-      return;
-    }
-    if (current.connections.size() >= limits.connectionsMax()) {
-      if (!current.refusalLogged) {
-        current.refusalLogged = true;
-        log.warn(
-            "Refused a trading client gateway={} epoch={} reason=ConnectionsMax max={}",
-            gateway,
-            gate.epoch(),
-            limits.connectionsMax());
-      }
-      Connection.close(client);
-      return;
-    }
-    Counters counters = current.way.counters();
-    counters.accepted.incrementAndGet();
-    boolean isAtWork = isAtWork(current);
-    Connection connection = new Connection(gate, client, limits, ended -> forget(current, ended));
-    current.connections.add(connection);
-    counters.openConnections = current.connections.size();
-    if (current.way.route().isPresent()) {
-      passOn(current, connection, client);
-      return;
-    }
-    if (!isAtWork) {
-      // Asked only now: from here on, this node's own requests take the client into account.
-      current.free = System.nanoTime() + heldBack.get().toNanos();
-    }
-    connectWhenFree(current, connection, client);
-  }
-
-  private void forget(Opening current, Connection ended) {
-    current.connections.remove(ended);
-    current.way.counters().openConnections = current.connections.size();
-    current.lastEnd = Optional.of(System.nanoTime());
-    if (current.way.counters() == served) {
-      lastEnd = current.lastEnd;
-    }
-  }
-
-  /** This node's requests do not delay a program that is already at work. */
-  private static boolean isAtWork(Opening current) {
-    return !current.connections.isEmpty()
-        || current.lastEnd.filter(end -> System.nanoTime() - end < AWAY_MAX.toNanos()).isPresent();
-  }
-
-  private void connectWhenFree(Opening current, Connection connection, Channel client) {
-    long pause = current.free - System.nanoTime();
-    Runnable connect =
-        () -> {
-          if (current.connections.contains(connection)) {
-            connect(
-                current,
-                connection,
-                upstream -> serve(connection, client, upstream, current.way.counters()));
-          }
-        };
-    if (pause <= 0) {
-      connect.run();
-    } else {
-      var _ = loop.schedule(connect, pause, TimeUnit.NANOSECONDS);
-    }
-  }
-
-  /** To this node's gateway. */
-  private void serve(Connection connection, Channel client, Channel upstream, Counters counters) {
-    if (counters == turnedAway) {
-      // So that no other program on that port takes it for a client of its own.
-      var _ = upstream.writeAndFlush(Beginning.marked(new byte[0]));
-    }
-    RelayTap.Conversation talk = tap.begin();
-    upstream.closeFuture().addListener(closed -> talk.end());
-    client.pipeline().addLast(new Beginning(NettyRelay::withoutMark));
-    join(connection, client, upstream, counters, talk);
-    client.read();
-  }
-
-  private static void withoutMark(
-      ChannelHandlerContext context, Beginning.Sender sender, ByteBuf rest) {
-    if (rest.isReadable()) {
-      context.fireChannelRead(rest);
-    } else {
-      rest.release();
-      if (sender == Beginning.Sender.RELAY) {
-        var _ = context.channel().read();
-      }
-    }
-  }
-
-  /**
-   * To the relay of the node that serves, which hears of a client only when that has sent
-   * something. Both kinds of gateway programs wait for their client's first word, too.
-   */
-  private void passOn(Opening current, Connection connection, Channel client) {
-    Future<?> silence =
-        loop.schedule(connection::reset, limits.firstWordMax().toMillis(), TimeUnit.MILLISECONDS);
-    client
-        .closeFuture()
-        .addListener(closed -> {
-          silence.cancel(false);
-          connection.reset();
-        });
-    client.pipeline().addLast(new Brief(connection));
-    client
-        .pipeline()
-        .addLast(
-            new Beginning((_, sender, rest) -> {
-              silence.cancel(false);
-              byte[] first = ByteBufUtil.getBytes(rest);
-              rest.release();
-              if (sender != Beginning.Sender.CLIENT) {
-                connection.reset();
-                return;
-              }
-              connect(
-                  current,
-                  connection,
-                  upstream -> {
-                    join(connection, client, upstream, passedOn, NO_TAP);
-                    client.pipeline().fireChannelRead(Beginning.marked(first));
-                  });
-            }));
-    client.read();
-  }
-
-  /** A client that is gone before it has said anything, such as the check of a load balancer. */
-  private static final class Brief extends ChannelInboundHandlerAdapter {
-    private final Connection connection;
-
-    Brief(Connection connection) {
-      this.connection = connection;
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      connection.reset();
-    }
-  }
-
-  /** Leads each side's bytes to the other. */
-  private static void join(
-      Connection connection,
-      Channel client,
-      Channel upstream,
-      Counters counters,
-      RelayTap.Conversation talk) {
-    upstream
-        .pipeline()
-        .addLast(
-            new Forwarding(connection, upstream, client, counters.bytesToClients, talk::toClient));
-    client
-        .pipeline()
-        .addLast(
-            new Forwarding(connection, client, upstream, counters.bytesToGateway, talk::toGateway));
-    upstream.read();
-  }
-
-  private void connect(Opening current, Connection connection, Consumer<Channel> onConnected) {
-    Gate gate = current.gate;
-    ChannelFuture connecting =
-        new Bootstrap()
-            .group(loop)
-            .channelFactory(() -> new GuardedSocketChannel(gate))
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
-            .handler(new ChannelInboundHandlerAdapter())
-            .connect(current.way.target());
-    Channel upstream = connecting.channel();
-    connection.leadsTo(upstream);
-    connecting.addListener((ChannelFuture connected) -> {
-      if (!connected.isSuccess() || !gate.permits()) {
-        connection.reset();
-        return;
-      }
-      onConnected.accept(upstream);
-    });
-  }
-
   // ---- set-up
 
-  private ServerBootstrap server(Gate gate) {
+  private ServerBootstrap server(Opening owner) {
     return new ServerBootstrap()
         .group(loop)
-        .channelFactory(() -> new GuardedServerChannel(gate))
+        .channelFactory(() -> new GuardedServerChannel(owner.gate))
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
         // Accepts no client before the opening is complete.
         .option(ChannelOption.AUTO_READ, false)
         .childHandler(
-            new ChannelInitializer<Channel>() {
+            new ChannelInitializer<SocketChannel>() {
               @Override
-              protected void initChannel(Channel client) {
-                accept(client, gate);
+              protected void initChannel(SocketChannel client) {
+                owner.accept(client);
               }
             });
   }
@@ -546,7 +401,38 @@ final class NettyRelay implements TradingRelay {
     return socketAddress;
   }
 
+  /**
+   * Every voter can rewrite the records that a route comes from. So a route only chooses among the
+   * configured nodes, and the address in it counts only where none is configured.
+   */
   private InetSocketAddress relayOf(Route route) throws DriverException {
+    if (settings.peers().isEmpty()) {
+      return announced(route);
+    }
+    InetSocketAddress configured = settings.peers().get(route.node());
+    if (configured == null) {
+      throw DriverException.transientError(
+          "Relay of gateway %s: node %s serves, but is not among the nodes that this daemon was started with (%s, and restart the daemon)"
+              .formatted(
+                  gateway,
+                  route.node(),
+                  settings.dialect() == Dialect.CLUSTER
+                      ? "if it is yours, install the newest bundle"
+                      : "if it is yours, add it to " + GatewayKeys.RELAY_PEERS));
+    }
+    return configured;
+  }
+
+  private InetSocketAddress announced(Route route) throws DriverException {
+    if (!peersMissed) {
+      peersMissed = true;
+      log.warn(
+          "Followed a route without checking it gateway={} reason=\"The configuration names no other node, so trading clients go wherever a record in ZooKeeper says ({}, and restart the daemon)\"",
+          gateway,
+          settings.dialect() == Dialect.CLUSTER
+              ? "render and install the newest bundle"
+              : "set " + GatewayKeys.RELAY_PEERS);
+    }
     try {
       HostAndPort relay = HostAndPort.fromString(route.relay());
       InetSocketAddress address = new InetSocketAddress(relay.getHost(), relay.getPort());
@@ -568,9 +454,9 @@ final class NettyRelay implements TradingRelay {
             + " there)");
   }
 
-  private String bindSentence(@Nullable Throwable cause) {
-    String portKey = dialect.name(GatewayKeys.RELAY_LISTEN);
-    String where = "Relay of gateway " + gateway + ": port " + listen.getPort();
+  private String bindProblem(HostAndPort listen, @Nullable Throwable cause) {
+    String portKey = settings.dialect().name(GatewayKeys.RELAY_LISTEN);
+    String where = "port " + listen.getPort();
     String message = cause == null ? "" : String.valueOf(cause.getMessage());
     if (cause instanceof BindException && message.contains("in use")) {
       return where + " is in use by another program (stop it, or change " + portKey + ")";
@@ -588,9 +474,9 @@ final class NettyRelay implements TradingRelay {
 
   /** In a cluster, a relay listens on its host's address in the tunnel. */
   private String addressSetting() {
-    return dialect == Dialect.CLUSTER
+    return settings.dialect() == Dialect.CLUSTER
         ? "the tunnel and hosts.NAME.address"
-        : dialect.name(GatewayKeys.RELAY_LISTEN);
+        : settings.dialect().name(GatewayKeys.RELAY_LISTEN);
   }
 
   private void await(Future<?> done) {

@@ -202,7 +202,7 @@ final class OneNode implements CoordinationDriver.Listener {
                 "logged out",
                 Optional.empty(),
                 new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
-                Optional.empty())));
+                RelayRecord.LOCAL)));
   }
 
   Optional<MonotonicTime> leaseEnd() {

@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
@@ -50,6 +52,7 @@ final class NettyRelayTest {
   private static final Duration CHECK_SOON = Duration.ofMillis(20);
   private static final Duration CHECK_NEVER = Duration.ofHours(1);
   private static final int CONNECTIONS_MAX = 16;
+  private static final int GREETING = 'A';
   private static final int DEADLINE_MILLIS = 10_000;
   private static final ConditionFactory SOON = await().atMost(Duration.ofMillis(DEADLINE_MILLIS));
 
@@ -95,9 +98,8 @@ final class NettyRelayTest {
   void bytesPassBothWaysAndAreCounted() throws Exception {
     relay.open(SEVEN);
     Socket client = connect();
-    Socket server = gateway.nextConnection();
-
     client.getOutputStream().write("order".getBytes(UTF_8));
+    Socket server = gateway.nextConnection();
     assertThat(server.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("order");
     server.getOutputStream().write("filled".getBytes(UTF_8));
     assertThat(client.getInputStream().readNBytes(6)).asString(UTF_8).isEqualTo("filled");
@@ -133,8 +135,8 @@ final class NettyRelayTest {
     relay = relay(CHECK_SOON);
     relay.open(SEVEN);
     Socket client = connect();
-    Socket server = gateway.nextConnection();
     client.getOutputStream().write("order".getBytes(UTF_8));
+    Socket server = gateway.nextConnection();
     assertThat(server.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("order");
     server.getOutputStream().write("filled".getBytes(UTF_8));
     assertThat(client.getInputStream().readNBytes(6)).asString(UTF_8).isEqualTo("filled");
@@ -148,10 +150,10 @@ final class NettyRelayTest {
   void aNewClientWaitsWhileTheBrokerWouldRefuseIt() throws Exception {
     heldBack = Duration.ofHours(1);
     relay.open(SEVEN);
-    Socket first = connect();
+    Socket first = greeting();
     SOON.until(() -> heldBackAsked.get() == 1);
     heldBack = Duration.ZERO;
-    Socket second = connect();
+    Socket second = greeting();
     SOON.until(() -> relay.traffic().connections() == 2);
     relay.shut();
     assertReset(first);
@@ -169,8 +171,8 @@ final class NettyRelayTest {
   @Test
   void aProgramThatConnectsForEachRequestIsHeldBackOnceAtMost() throws Exception {
     relay.open(SEVEN);
-    connect().close();
-    try (Socket server = gateway.nextConnection()) {
+    greeting().close();
+    try (Socket server = greeted()) {
       assertThat(server.getInputStream().read()).isEqualTo(-1);
     }
     SOON.until(() -> relay.traffic().openConnections() == 0);
@@ -185,8 +187,8 @@ final class NettyRelayTest {
   @Test
   void aClientThatFinishedSendingStillGetsItsWholeAnswer() throws Exception {
     relay.open(SEVEN);
-    Socket client = connect();
-    Socket server = gateway.nextConnection();
+    Socket client = greeting();
+    Socket server = greeted();
     byte[] answer = randomBytes(1 << 20);
 
     client.getOutputStream().write("last request".getBytes(UTF_8));
@@ -203,8 +205,8 @@ final class NettyRelayTest {
   @Test
   void aBigStreamArrivesWhole() throws Exception {
     relay.open(SEVEN);
-    Socket client = connect();
-    Socket server = gateway.nextConnection();
+    Socket client = greeting();
+    Socket server = greeted();
     byte[] sent = randomBytes(32 << 20);
 
     CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> writeAndClose(client, sent));
@@ -218,8 +220,8 @@ final class NettyRelayTest {
   void aSlowGatewaySlowsItsClientDownAndLosesNothing() throws Exception {
     relay.open(SEVEN);
     try (SocketChannel client = SocketChannel.open(socketAddress())) {
-      Socket server = gateway.nextConnection();
       long sent = writeUntilStuck(client);
+      Socket server = gateway.nextConnection();
       long passed = relay.traffic().bytesToGateway();
       assertThat(passed).isLessThanOrEqualTo(sent);
 
@@ -231,8 +233,8 @@ final class NettyRelayTest {
   @Test
   void connectionsWithoutTrafficAreResetWhenTheLeaseEnds() throws Exception {
     relay.open(SEVEN);
-    Socket client = connect();
-    Socket server = gateway.nextConnection();
+    Socket client = greeting();
+    Socket server = greeted();
 
     entitled.set(0);
 
@@ -247,8 +249,8 @@ final class NettyRelayTest {
     relay = relay(CHECK_NEVER);
     relay.open(SEVEN);
     Socket client = connect();
-    Socket server = gateway.nextConnection();
     client.getOutputStream().write("before".getBytes(UTF_8));
+    Socket server = gateway.nextConnection();
     assertThat(server.getInputStream().readNBytes(6)).asString(UTF_8).isEqualTo("before");
 
     entitled.set(0);
@@ -263,8 +265,8 @@ final class NettyRelayTest {
   void nothingPassesToClientsAfterTheLeaseEnded() throws Exception {
     relay = relay(CHECK_NEVER);
     relay.open(SEVEN);
-    Socket client = connect();
-    Socket server = gateway.nextConnection();
+    Socket client = greeting();
+    Socket server = greeted();
 
     entitled.set(0);
     server.getOutputStream().write("after".getBytes(UTF_8));
@@ -278,8 +280,8 @@ final class NettyRelayTest {
     relay = relay(CHECK_NEVER);
     relay.open(SEVEN);
     try (SocketChannel client = SocketChannel.open(socketAddress())) {
-      Socket server = gateway.nextConnection();
       long sent = writeUntilStuck(client);
+      Socket server = gateway.nextConnection();
       long passed = relay.traffic().bytesToGateway();
 
       entitled.set(0);
@@ -292,8 +294,8 @@ final class NettyRelayTest {
   @Test
   void shuttingResetsEverybodyAndClosesThePort() throws Exception {
     relay.open(SEVEN);
-    Socket client = connect();
-    Socket server = gateway.nextConnection();
+    Socket client = greeting();
+    Socket server = greeted();
 
     relay.shut();
 
@@ -307,8 +309,8 @@ final class NettyRelayTest {
   @Test
   void nothingPassesOnceShuttingHasReturned() throws Exception {
     relay.open(SEVEN);
-    Socket client = connect();
-    Socket server = gateway.nextConnection();
+    Socket client = greeting();
+    Socket server = greeted();
     CompletableFuture<Void> sending =
         CompletableFuture.runAsync(() -> writeAndClose(client, new byte[64 << 20]));
     assertThat(server.getInputStream().readNBytes(1 << 20)).hasSize(1 << 20);
@@ -356,8 +358,8 @@ final class NettyRelayTest {
   @Test
   void openingTwiceUnderOneEpochDisturbsNobody() throws Exception {
     relay.open(SEVEN);
-    Socket client = connect();
-    Socket server = gateway.nextConnection();
+    Socket client = greeting();
+    Socket server = greeted();
 
     relay.open(SEVEN);
 
@@ -368,8 +370,8 @@ final class NettyRelayTest {
   @Test
   void aNewEpochResetsTheConnectionsOfTheOldOne() throws Exception {
     relay.open(SEVEN);
-    Socket old = connect();
-    var _ = gateway.nextConnection();
+    Socket old = greeting();
+    var _ = greeted();
     entitled.set(EIGHT.number());
 
     relay.open(EIGHT);
@@ -434,24 +436,23 @@ final class NettyRelayTest {
   void aThousandQuickConnectionsStayWithinTheLimit() throws Exception {
     relay.open(SEVEN);
     int most = 0;
-    int reset = 0;
     for (int i = 0; i < 1000; i++) {
       try (Socket client = new Socket()) {
         client.connect(socketAddress(), DEADLINE_MILLIS);
-      } catch (SocketException e) {
-        reset++;
+        client.getOutputStream().write(GREETING);
       }
       most = Math.max(most, relay.traffic().openConnections());
     }
     assertThat(most).isBetween(1, CONNECTIONS_MAX);
-    assertThat(reset).isLessThan(1000);
     SOON.until(() -> {
       gateway.closeAccepted();
-      return relay.traffic().openConnections() == 0;
+      Traffic traffic = relay.traffic();
+      return traffic.connections() + traffic.refusedAsFull() == 1000
+          && traffic.openConnections() == 0;
     });
 
     for (int i = 0; i < CONNECTIONS_MAX; i++) {
-      var _ = connect();
+      var _ = greeting();
     }
     SOON.until(() -> relay.traffic().openConnections() == CONNECTIONS_MAX);
     assertConnectionReset();
@@ -464,8 +465,8 @@ final class NettyRelayTest {
         relay(
             new Limits(CONNECTIONS_MAX, CHECK_SOON, Duration.ofMillis(50), Duration.ofMinutes(1)));
     relay.open(SEVEN);
-    connect().close();
-    Socket server = gateway.nextConnection();
+    greeting().close();
+    Socket server = greeted();
 
     assertThat(server.getInputStream().read()).isEqualTo(-1);
     SOON.until(() -> relay.traffic().openConnections() == 0);
@@ -478,18 +479,21 @@ final class NettyRelayTest {
 
   private NettyRelay relay(Limits limits) {
     return relays.relay(
-        LIVE,
-        listen,
-        gateway.address(),
-        limits,
+        new RelaySettings(
+            LIVE,
+            listen,
+            /* loopback= */ false,
+            gateway.address(),
+            ImmutableMap.of(),
+            limits,
+            /* explains= */ false,
+            dialect),
         () -> {
           Duration wait = heldBack;
           var _ = heldBackAsked.incrementAndGet();
           return wait;
         },
-        tap,
-        /* explains= */ false,
-        dialect);
+        tap);
   }
 
   private InetSocketAddress socketAddress() {
@@ -502,6 +506,20 @@ final class NettyRelayTest {
     client.setSoTimeout(DEADLINE_MILLIS);
     client.connect(socketAddress(), DEADLINE_MILLIS);
     return client;
+  }
+
+  /** A client that has sent its first byte. */
+  private Socket greeting() throws IOException {
+    Socket client = connect();
+    client.getOutputStream().write(GREETING);
+    return client;
+  }
+
+  /** The gateway's end of such a client, after that byte. */
+  private Socket greeted() throws IOException, InterruptedException {
+    Socket server = gateway.nextConnection();
+    assertThat(server.getInputStream().read()).isEqualTo(GREETING);
+    return server;
   }
 
   /** Sends as long as the other side accepts data; returns how many bytes it accepted. */
@@ -532,9 +550,8 @@ final class NettyRelayTest {
     }
   }
 
-  /** The reset may come so early that connecting itself notices. */
   private void assertConnectionReset() {
-    assertThatThrownBy(() -> assertThat(connect().getInputStream().read()).isGreaterThan(1000))
+    assertThatThrownBy(() -> assertThat(greeting().getInputStream().read()).isGreaterThan(1000))
         .isInstanceOf(SocketException.class)
         .hasMessageContaining("reset");
   }

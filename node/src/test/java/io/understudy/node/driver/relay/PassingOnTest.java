@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.model.Epoch;
@@ -16,11 +17,13 @@ import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,6 +50,7 @@ final class PassingOnTest {
   private final NettyRelays relays = new NettyRelays((gateway, epoch) -> aLeads.get());
   private final List<Socket> clients = new ArrayList<>();
   private final List<String> read = new CopyOnWriteArrayList<>();
+  private ImmutableMap<NodeId, InetSocketAddress> peers = ImmutableMap.of();
   private FakeGateway gateway;
   private HostAndPort atA;
   private HostAndPort atB;
@@ -174,6 +178,7 @@ final class PassingOnTest {
 
     assertReset(connect(atB));
     assertThat(a.traffic().connections()).isZero();
+    assertThat(b.traffic().refusedAsSilent()).isEqualTo(1);
   }
 
   @Test
@@ -185,6 +190,9 @@ final class PassingOnTest {
       assertReset(client);
     }
     SOON.until(() -> b.traffic().passedOn() == 0);
+    assertThat(b.traffic().refusedAsFull() + b.traffic().refusedAsSilent())
+        .as("a shut gate is no refusal")
+        .isZero();
   }
 
   @Test
@@ -192,11 +200,13 @@ final class PassingOnTest {
     a.open(SEVEN);
     b.passOn(to(atA));
     for (int i = 0; i < CONNECTIONS_MAX; i++) {
-      var _ = connect(atB);
+      connect(atB).getOutputStream().write(1);
     }
     SOON.until(() -> b.traffic().passedOn() == CONNECTIONS_MAX);
-    assertThatThrownBy(() -> assertThat(connect(atB).getInputStream().read()).isGreaterThan(1000))
-        .isInstanceOf(SocketException.class);
+    Socket surplus = connect(atB);
+    surplus.getOutputStream().write(1);
+    assertReset(surplus);
+    assertThat(b.traffic().refusedAsFull()).isEqualTo(1);
   }
 
   @Test
@@ -204,12 +214,12 @@ final class PassingOnTest {
     a.open(SEVEN);
     Socket client = connect(atA);
     client.setTcpNoDelay(true);
-    Socket server = gateway.nextConnection();
     for (byte part : MARK) {
       client.getOutputStream().write(part);
     }
     client.getOutputStream().write("order".getBytes(UTF_8));
     client.shutdownOutput();
+    Socket server = gateway.nextConnection();
     assertThat(server.getInputStream().readAllBytes()).asString(UTF_8).isEqualTo("order");
   }
 
@@ -217,18 +227,69 @@ final class PassingOnTest {
   void whatOnlyLooksLikeTheMarkReachesTheGateway() throws Exception {
     a.open(SEVEN);
     Socket client = connect(atA);
-    client.getOutputStream().write("\r\n\r".getBytes(UTF_8));
+    client.getOutputStream().write("\r\n\rx".getBytes(UTF_8));
     client.shutdownOutput();
     assertThat(gateway.nextConnection().getInputStream().readAllBytes())
         .asString(UTF_8)
-        .isEqualTo("\r\n\r");
+        .isEqualTo("\r\n\rx");
   }
 
   @Test
   void anAddressThatIsNoneIsNamed() {
-    assertThatThrownBy(() -> b.passOn(Optional.of(new Route(A, SEVEN, "nowhere"))))
+    assertThatThrownBy(() -> b.passOn(Optional.of(new Route(A, SEVEN, "nowhere", true))))
         .isInstanceOf(DriverException.class)
         .hasMessageContaining("node a announces its relay at 'nowhere'");
+  }
+
+  @Test
+  void aRouteLeadsToTheConfiguredAddressWhateverItsRecordSays() throws Exception {
+    peers = ImmutableMap.of(A, new InetSocketAddress(atA.getHost(), atA.getPort()));
+    b = relay(atB, Duration.ofMinutes(1), RelayTap.NONE);
+    a.open(SEVEN);
+    try (FakeGateway elsewhere = new FakeGateway()) {
+      b.passOn(to(elsewhere.address()));
+      connect(atB).getOutputStream().write("order".getBytes(UTF_8));
+
+      assertThat(gateway.nextConnection().getInputStream().readNBytes(5))
+          .asString(UTF_8)
+          .isEqualTo("order");
+      assertThat(elsewhere.accepted()).isZero();
+    }
+  }
+
+  @Test
+  void aRouteToANodeThatIsNotConfiguredLeadsNowhere() throws Exception {
+    peers = ImmutableMap.of(A, new InetSocketAddress(atA.getHost(), atA.getPort()));
+    b = relay(atB, Duration.ofMinutes(1), RelayTap.NONE);
+    b.passOn(to(atA));
+    Route strange = new Route(new NodeId("witness"), SEVEN, atA.toString(), true);
+
+    assertThatThrownBy(() -> b.passOn(Optional.of(strange)))
+        .isInstanceOf(DriverException.class)
+        .hasMessageContaining("node witness serves, but is not among the nodes");
+    assertThatThrownBy(() -> connect(atB)).isInstanceOf(ConnectException.class);
+  }
+
+  @Test
+  void theHeaderNamesBothEndsOfTheClientsConnection() throws Exception {
+    b.passOn(to(gateway.address()));
+    Socket client = connect(atB);
+    client.getOutputStream().write('A');
+
+    assertThat(HexFormat.of().formatHex(gateway.nextConnection().getInputStream().readNBytes(29)))
+        .isEqualTo(
+            "0d0a0d0a000d0a515549540a2111000c7f0000017f000001%04x%04x41"
+                .formatted(client.getLocalPort(), atB.getPort()));
+  }
+
+  @Test
+  void anOlderRelayGetsTheEmptyHeaderThatItKnows() throws Exception {
+    b.passOn(Optional.of(new Route(A, SEVEN, gateway.address().toString(), false)));
+    connect(atB).getOutputStream().write('A');
+
+    Socket older = gateway.nextConnection();
+    assertThat(older.getInputStream().readNBytes(MARK.length)).isEqualTo(MARK);
+    assertThat(older.getInputStream().read()).isEqualTo('A');
   }
 
   private RelayTap.Conversation readAlong() {
@@ -246,21 +307,24 @@ final class PassingOnTest {
     };
   }
 
-  private NettyRelay relay(HostAndPort listen, Duration firstWordMax, RelayTap tap) {
-    return relay(listen, firstWordMax, tap, /* explains= */ false);
+  private NettyRelay relay(HostAndPort listen, Duration firstByteMax, RelayTap tap) {
+    return relay(listen, firstByteMax, tap, /* explains= */ false);
   }
 
   private NettyRelay relay(
-      HostAndPort listen, Duration firstWordMax, RelayTap tap, boolean explains) {
+      HostAndPort listen, Duration firstByteMax, RelayTap tap, boolean explains) {
     return relays.relay(
-        LIVE,
-        listen,
-        gateway.address(),
-        new Limits(CONNECTIONS_MAX, Duration.ofMillis(20), Duration.ofMinutes(1), firstWordMax),
+        new RelaySettings(
+            LIVE,
+            listen,
+            /* loopback= */ false,
+            gateway.address(),
+            peers,
+            new Limits(CONNECTIONS_MAX, Duration.ofMillis(20), Duration.ofMinutes(1), firstByteMax),
+            explains,
+            Dialect.DAEMON),
         () -> Duration.ZERO,
-        tap,
-        explains,
-        Dialect.DAEMON);
+        tap);
   }
 
   @Test
@@ -291,7 +355,7 @@ final class PassingOnTest {
   }
 
   private static Optional<Route> to(HostAndPort relay) {
-    return Optional.of(new Route(A, SEVEN, relay.toString()));
+    return Optional.of(new Route(A, SEVEN, relay.toString(), true));
   }
 
   private Socket connect(HostAndPort relay) throws IOException {

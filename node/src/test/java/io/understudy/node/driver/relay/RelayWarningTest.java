@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -64,14 +65,17 @@ final class RelayWarningTest {
     int port = FreePorts.next();
     NettyRelay relay =
         relays.relay(
-            new GatewayId("live"),
-            HostAndPort.fromParts("127.0.0.1", port),
-            HostAndPort.fromParts("127.0.0.1", 1),
-            new Limits(1, Duration.ofMillis(20), Duration.ofSeconds(1), Duration.ofSeconds(1)),
+            new RelaySettings(
+                new GatewayId("live"),
+                HostAndPort.fromParts("127.0.0.1", port),
+                /* loopback= */ false,
+                HostAndPort.fromParts("127.0.0.1", 1),
+                ImmutableMap.of(),
+                Limits.of(1),
+                /* explains= */ false,
+                Dialect.DAEMON),
             () -> Duration.ZERO,
-            RelayTap.NONE,
-            /* explains= */ false,
-            Dialect.DAEMON);
+            RelayTap.NONE);
     relay.open(SEVEN);
     end.run();
     await("the relay has shut by itself").until(() -> !accepts(port));

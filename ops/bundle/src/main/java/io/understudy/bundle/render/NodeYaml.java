@@ -134,6 +134,8 @@ final class NodeYaml {
     Map<Key<?>, Object> values = new HashMap<>();
     GatewayCredential.of(gateway).forEach(each -> values.put(each.key(), each.readAt(gateway)));
     values.put(GatewayKeys.RELAY_LISTEN, place.host().address() + ":" + gateway.relayPort());
+    values.put(GatewayKeys.RELAY_LOOPBACK, true);
+    values.put(GatewayKeys.RELAY_PEERS, otherRelays(place, gateway));
     values.put(GatewayKeys.listenPort(gateway.driver()), gateway.programPort());
     values.putAll(
         switch (gateway.driver()) {
@@ -146,6 +148,14 @@ final class NodeYaml {
       publicAddress(place).ifPresent(own -> values.put(GatewayKeys.WEB_PUBLIC_ADDRESS, own));
     }
     return values;
+  }
+
+  private static ImmutableMap<String, String> otherRelays(Place place, Gateway gateway) {
+    return place.cluster().nodes().stream()
+        .filter(host -> !host.id().equals(place.host().id()))
+        .collect(
+            ImmutableMap.toImmutableMap(
+                Host::id, host -> host.address() + ":" + gateway.relayPort()));
   }
 
   /** IBKR names another session by its public address. */

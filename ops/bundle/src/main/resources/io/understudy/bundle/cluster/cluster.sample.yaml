@@ -73,7 +73,8 @@ gateways:
     # Whether the user name trades live or on paper. Values: live, paper.
     mode: live  # required
 
-    # The port for trading programs, on the tunnel address of each node. Values: 1024 to 65535.
+    # The port for trading programs, on the tunnel address of each node and on 127.0.0.1. Values:
+    # 1024 to 65535.
     relay-port: 4001  # required
 
     # The port of the gateway program on each node. Each gateway needs its own. Values: 1024 to
@@ -251,7 +252,8 @@ gateways:
 
     # Where trading programs connect.
     relay:
-      # How many connections a relay accepts at a time. Values: 1 to 1000.
+      # How many connections a relay accepts at a time. With ib-gateway, 31 at most. Values: 1 to
+      # 1000.
       connections-max: 64
 
     # How long each step may take.

@@ -76,6 +76,19 @@ final class NodeYamlTest {
   }
 
   @Test
+  void aRelayAlsoListensOnLoopbackAndKnowsThoseOfTheOtherNodes() {
+    assertThat(config(Clusters.MAIN))
+        .contains(
+            """
+                relay:
+                  listen: "10.77.0.1:4001"
+                  loopback: true
+                  peers:
+                    beta: "10.77.0.2:4001"
+            """);
+  }
+
+  @Test
   void aNodeNeverFallsBackToHtmlUnit() {
     assertThat(config(Clusters.withGateway("second-factor: totp")))
         .contains("\n      browser:\n        engine: chromium\n");

@@ -16,6 +16,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.settings.Format;
 import io.understudy.settings.Section;
@@ -78,7 +79,7 @@ public final class GatewayKeys {
       key(
               "relay-port",
               CLUSTER_PORT,
-              "The port for trading programs, on the tunnel address of each node.")
+              "The port for trading programs, on the tunnel address of each node and on 127.0.0.1.")
           .inClusterOnly()
           .mandatory()
           .shown("4001");
@@ -359,11 +360,30 @@ public final class GatewayKeys {
           .mandatory()
           .shown("10.77.0.1:4001")
           .derivedFrom(RELAY_PORT);
+  public static final Key<Boolean> RELAY_LOOPBACK =
+      key("relay.loopback", TRUTH, "Whether the relay also listens on that port of 127.0.0.1.")
+          .byDefault(false)
+          .derived("is derived by render (remove it; every relay also listens on 127.0.0.1)");
+  public static final Key<ImmutableMap<String, HostAndPort>> RELAY_PEERS =
+      key(
+              "relay.peers",
+              new Type.Named<>(
+                  new Type.Single<>(
+                      Format.ADDRESS.within(
+                          "an IP address with a port",
+                          address -> InetAddresses.isInetAddress(address.getHost())),
+                      Map.of("type", "string")),
+                  name -> name.matches("[a-z][a-z0-9-]{0,31}"),
+                  "the name of a node"),
+              "The relays of the other nodes. Without them, a standby sends trading programs wherever a record in ZooKeeper says.")
+          .byDefault(ImmutableMap.of())
+          .shown("{b: \"10.77.0.2:4001\"}")
+          .derived("is derived by render (remove it; it follows from hosts)");
   public static final Key<Integer> RELAY_CONNECTIONS_MAX =
       key(
               "relay.connections-max",
               integer(1, 1000),
-              "How many connections a relay accepts at a time.")
+              "How many connections a relay accepts at a time. With ib-gateway, 31 at most.")
           .byDefault(64);
 
   static {

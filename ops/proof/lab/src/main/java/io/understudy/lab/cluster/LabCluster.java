@@ -40,7 +40,10 @@ public final class LabCluster implements AutoCloseable {
             .collect(ImmutableList.toImmutableList());
     this.commandLine =
         CommandLine.of(world.installation(), world.writeContexts(endpoints)).at(world.pace());
-    this.nodes = endpoints.stream().map(this::startNode).collect(ImmutableList.toImmutableList());
+    this.nodes =
+        endpoints.stream()
+            .map(own -> startNode(own, endpoints))
+            .collect(ImmutableList.toImmutableList());
     this.differences = Differences.of(world, nodes);
     nodes.forEach(LabNode::awaitReady);
   }
@@ -208,8 +211,8 @@ public final class LabCluster implements AutoCloseable {
         && gateways.stream().allMatch(gateway -> gateway.elected() && !gateway.loggedOut());
   }
 
-  private LabNode startNode(LabNode.Endpoints endpoints) {
-    LabNode node = launchNode(endpoints);
+  private LabNode startNode(LabNode.Endpoints endpoints, ImmutableList<LabNode.Endpoints> all) {
+    LabNode node = launchNode(endpoints, all);
     if (settings().start() == LabSettings.Start.FIRST_LEADS
         && endpoints.host().equals(settings().nodes().getFirst())) {
       node.awaitReady();
@@ -219,11 +222,11 @@ public final class LabCluster implements AutoCloseable {
     return node;
   }
 
-  private LabNode launchNode(LabNode.Endpoints endpoints) {
+  private LabNode launchNode(LabNode.Endpoints endpoints, ImmutableList<LabNode.Endpoints> all) {
     Path config =
         PrivateFiles.write(
             world.home(endpoints.id()).resolve("understudyd.yaml"),
-            NodeConfigFile.of(world, NAME, endpoints));
+            NodeConfigFile.of(world, NAME, endpoints, all));
     return LabNode.start(
         world.processes(),
         daemons,

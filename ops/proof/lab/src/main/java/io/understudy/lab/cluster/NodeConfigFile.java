@@ -10,14 +10,28 @@ import io.understudy.lab.process.PrivateFiles;
 final class NodeConfigFile {
   private NodeConfigFile() {}
 
-  static String of(LabWorld world, String cluster, LabNode.Endpoints endpoints) {
+  /**
+   * @param nodes all nodes of the cluster
+   */
+  static String of(
+      LabWorld world,
+      String cluster,
+      LabNode.Endpoints endpoints,
+      ImmutableList<LabNode.Endpoints> nodes) {
     YamlTree config = world.installed().daemonConfig(endpoints.id());
     config.set("cluster", cluster);
     config.set(
         "state-directory", LabWorld.stateDirectory(world.directory(), endpoints.id(), cluster));
     relocateNode(config, world, endpoints);
     for (int i = 0; i < endpoints.gateways().size(); i++) {
-      relocateGateway(config.section(LabCluster.section(i)), world, endpoints, i);
+      YamlTree gateway = config.section(LabCluster.section(i));
+      relocateGateway(gateway, world, endpoints, i);
+      for (LabNode.Endpoints node : nodes) {
+        String peer = "relay.peers." + node.id();
+        if (gateway.get(peer).isPresent()) {
+          gateway.set(peer, node.at(node.relay(i)));
+        }
+      }
     }
     Overrides.of(world).apply(config);
     return config.text();

@@ -216,7 +216,8 @@ final class BadInputTest {
   /** A right configuration of node a in a cluster of its own, to be spoilt. */
   private String config() {
     endpoints = LabNode.Endpoints.choose(HOST, 1);
-    return NodeConfigFile.of(world(), "bad-input-" + clusters.incrementAndGet(), endpoints);
+    return NodeConfigFile.of(
+        world(), "bad-input-" + clusters.incrementAndGet(), endpoints, ImmutableList.of(endpoints));
   }
 
   private LabNode start(String config) {

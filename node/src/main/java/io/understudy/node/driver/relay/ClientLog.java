@@ -1,0 +1,92 @@
+package io.understudy.node.driver.relay;
+
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.NodeId;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Logs the clients of a relay with their addresses. In each period, the first connections of a
+ * machine get a line each, and one more line counts the rest. So a flood can neither fill the log
+ * nor hide the clients of another machine. Event loop only.
+ */
+final class ClientLog {
+  static final Duration PERIOD = Duration.ofMinutes(1);
+  static final int LINES_MAX = 5;
+  static final int SUBJECTS_MAX = 100;
+
+  private static final Logger log = LoggerFactory.getLogger(ClientLog.class);
+
+  private final GatewayId gateway;
+  private final Consumer<Runnable> afterPeriod;
+  private final Map<Subject, Long> counts = new LinkedHashMap<>();
+
+  /** What happened to the connections of one machine. */
+  private record Subject(Level level, String event, String machine) {}
+
+  /**
+   * @param afterPeriod runs a task on the event loop when {@link #PERIOD} has passed
+   */
+  ClientLog(GatewayId gateway, Consumer<Runnable> afterPeriod) {
+    this.gateway = gateway;
+    this.afterPeriod = afterPeriod;
+  }
+
+  void accepted(Epoch epoch, Client client) {
+    note(Level.INFO, "Accepted a trading client gateway=" + gateway + " epoch=" + epoch, client);
+  }
+
+  void passedOn(NodeId to, Client client) {
+    note(Level.INFO, "Passed a trading client on gateway=" + gateway + " to=" + to, client);
+  }
+
+  void turnedAway(Client client) {
+    note(Level.INFO, "Told a trading client that no node serves gateway=" + gateway, client);
+  }
+
+  void refusedAsFull(Epoch epoch, int max, Client client) {
+    refused(epoch, "ConnectionsMax max=" + max, client);
+  }
+
+  void refusedAsSilent(Epoch epoch, Client client) {
+    refused(epoch, "Silent", client);
+  }
+
+  private void refused(Epoch epoch, String reason, Client client) {
+    note(
+        Level.WARN,
+        "Refused a trading client gateway=" + gateway + " epoch=" + epoch + " reason=" + reason,
+        client);
+  }
+
+  private void note(Level level, String event, Client client) {
+    if (counts.isEmpty()) {
+      afterPeriod.accept(this::endPeriod);
+    }
+    Subject own = new Subject(level, event, client.machine());
+    Subject subject =
+        counts.size() < SUBJECTS_MAX || counts.containsKey(own)
+            ? own
+            : new Subject(level, event, "client=others");
+    if (counts.merge(subject, 1L, Long::sum) <= LINES_MAX) {
+      log.atLevel(level).log("{} {}", event, client.connection());
+    }
+  }
+
+  /** Counts the connections that got no line of their own. */
+  void endPeriod() {
+    counts.forEach((subject, count) -> {
+      if (count > LINES_MAX) {
+        log.atLevel(subject.level())
+            .log("{} {} more={}", subject.event(), subject.machine(), count - LINES_MAX);
+      }
+    });
+    counts.clear();
+  }
+}

@@ -1,0 +1,232 @@
+package io.understudy.node.driver.relay;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.SocketChannel;
+import io.understudy.node.core.failover.Route;
+import io.understudy.node.spi.RelayTap;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The clients of a relay from its opening until it is shut. A client waits in the {@link
+ * WaitingRoom} until it has sent something. Only then does it take a place, and only then does the
+ * gateway or the other node hear of it. Event loop only, except for the number, the gate and the
+ * way.
+ */
+final class Opening {
+  private static final int CONNECT_MILLIS_MAX = 3_000;
+
+  /** A client that returns within this time is not new: some programs connect for each request. */
+  private static final Duration AWAY_MAX = Duration.ofMinutes(1);
+
+  final long number;
+  final Gate gate;
+  final Way way;
+  private final RelaySettings settings;
+  private final ClientLog log;
+  private final WaitingRoom waiting;
+  private final Set<Connection> connections = new LinkedHashSet<>();
+
+  /** Until when clients wait, on the nano clock. */
+  private long free = System.nanoTime();
+
+  private Optional<Long> lastEnd = Optional.empty();
+
+  /** Where an opening leads. */
+  sealed interface Way {
+    InetSocketAddress target();
+
+    Counters counters();
+  }
+
+  /**
+   * To this node's gateway.
+   *
+   * @param heldBack how long a client that connects now must wait
+   */
+  record ToGateway(
+      InetSocketAddress target, Counters counters, Supplier<Duration> heldBack, RelayTap tap)
+      implements Way {}
+
+  /** To the relay of the node that serves. */
+  record ToNode(InetSocketAddress target, Counters counters, Route route) implements Way {}
+
+  /** To this node's gateway, which answers that no node serves. */
+  record ToExplanation(InetSocketAddress target, Counters counters) implements Way {}
+
+  Opening(long number, Gate gate, Way way, RelaySettings settings, ClientLog log) {
+    this.number = number;
+    this.gate = gate;
+    this.way = way;
+    this.settings = settings;
+    this.log = log;
+    waiting =
+        new WaitingRoom(
+            settings.limits(),
+            client -> {
+              way.counters().refusedAsSilent.incrementAndGet();
+              log.refusedAsSilent(gate.epoch(), client);
+            });
+  }
+
+  void accept(SocketChannel channel) {
+    InetSocketAddress remote = channel.remoteAddress();
+    if (remote == null || !gate.permits()) {
+      Connection.close(channel);
+      return;
+    }
+    Client sender = new Client(remote);
+    waiting.enter(channel, sender);
+    channel
+        .pipeline()
+        .addLast(
+            new Beginning((header, first) -> {
+              waiting.leave(channel, sender);
+              admit(channel, sender, header, first);
+            }));
+    channel.read();
+  }
+
+  /** Resets every connection. */
+  void end() {
+    waiting.clear();
+    new ArrayList<>(connections).forEach(Connection::reset);
+  }
+
+  private void admit(
+      SocketChannel channel, Client sender, Optional<ProxyHeader> header, byte[] first) {
+    // A connection is passed on once at most, even while two nodes take each other for the leader.
+    if (!gate.permits() || (way instanceof ToNode && header.isPresent())) {
+      Connection.close(channel);
+      return;
+    }
+    Client client = header.flatMap(named -> believed(sender, named)).orElse(sender);
+    int max = settings.limits().connectionsMax();
+    if (connections.size() >= max) {
+      way.counters().refusedAsFull.incrementAndGet();
+      log.refusedAsFull(gate.epoch(), max, client);
+      Connection.close(channel);
+      return;
+    }
+    boolean wasAtWork = isAtWork();
+    Connection connection = new Connection(gate, channel, settings.limits(), this::forget);
+    connections.add(connection);
+    way.counters().accepted.incrementAndGet();
+    way.counters().openConnections = connections.size();
+    ByteBuf sent = Unpooled.wrappedBuffer(first);
+    switch (way) {
+      case ToGateway gateway -> {
+        log.accepted(gate.epoch(), client);
+        if (!wasAtWork) {
+          // Asked only now: from here on, this node's own requests take the client into account.
+          free = System.nanoTime() + gateway.heldBack().get().toNanos();
+        }
+        whenFree(channel, connection, () -> lead(channel, connection, sent, gateway.tap()));
+      }
+      case ToNode node -> {
+        log.passedOn(node.route().node(), client);
+        ByteBuf own =
+            node.route().readsClientAddress()
+                ? ProxyHeader.naming(client.address(), channel.localAddress())
+                : ProxyHeader.empty();
+        lead(channel, connection, Unpooled.wrappedBuffer(own, sent), RelayTap.NONE);
+      }
+      case ToExplanation _ -> {
+        log.turnedAway(client);
+        // So that no other program on that port takes it for a client of its own.
+        lead(channel, connection, Unpooled.wrappedBuffer(ProxyHeader.empty(), sent), RelayTap.NONE);
+      }
+    }
+  }
+
+  /** Any client can send a header, so its address counts only if another node has sent it. */
+  private Optional<Client> believed(Client sender, ProxyHeader header) {
+    return settings
+        .peerAt(sender.address().getAddress())
+        .flatMap(node -> header.client().map(address -> new Client(address, Optional.of(node))));
+  }
+
+  private void forget(Connection ended) {
+    connections.remove(ended);
+    lastEnd = Optional.of(System.nanoTime());
+    way.counters().lastEnd = lastEnd;
+    way.counters().openConnections = connections.size();
+  }
+
+  /** This node's requests do not delay a program that is already at work. */
+  private boolean isAtWork() {
+    return !connections.isEmpty()
+        || lastEnd.filter(end -> System.nanoTime() - end < AWAY_MAX.toNanos()).isPresent();
+  }
+
+  private void whenFree(Channel client, Connection connection, Runnable task) {
+    long pause = free - System.nanoTime();
+    if (pause <= 0) {
+      task.run();
+      return;
+    }
+    Runnable ifStillThere =
+        () -> {
+          if (connections.contains(connection)) {
+            task.run();
+          }
+        };
+    var _ = client.eventLoop().schedule(ifStillThere, pause, TimeUnit.NANOSECONDS);
+  }
+
+  /** Connects onward, and leads each side's bytes to the other, beginning with those given. */
+  private void lead(Channel client, Connection connection, ByteBuf first, RelayTap tap) {
+    connect(
+        client,
+        connection,
+        upstream -> {
+          RelayTap.Conversation talk = tap.begin();
+          upstream.closeFuture().addListener(closed -> talk.end());
+          Counters counters = way.counters();
+          upstream
+              .pipeline()
+              .addLast(
+                  new Forwarding(
+                      connection, upstream, client, counters.bytesToClients, talk::toClient));
+          client
+              .pipeline()
+              .addLast(
+                  new Forwarding(
+                      connection, client, upstream, counters.bytesToGateway, talk::toGateway));
+          upstream.read();
+          client.pipeline().fireChannelRead(first);
+        });
+  }
+
+  private void connect(Channel client, Connection connection, Consumer<Channel> onConnected) {
+    ChannelFuture connecting =
+        new Bootstrap()
+            .group(client.eventLoop())
+            .channelFactory(() -> new GuardedSocketChannel(gate))
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
+            .handler(new ChannelInboundHandlerAdapter())
+            .connect(way.target());
+    Channel upstream = connecting.channel();
+    connection.leadsTo(upstream);
+    connecting.addListener((ChannelFuture connected) -> {
+      if (!connected.isSuccess() || !gate.permits()) {
+        connection.reset();
+        return;
+      }
+      onConnected.accept(upstream);
+    });
+  }
+}

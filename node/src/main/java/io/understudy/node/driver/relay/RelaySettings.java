@@ -1,0 +1,66 @@
+package io.understudy.node.driver.relay;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
+import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The settings of a relay.
+ *
+ * @param listen where trading clients connect to
+ * @param loopback whether they may also connect to that port on 127.0.0.1
+ * @param target where the gateway's API listens
+ * @param peers the relays of the other nodes; empty if the configuration does not name them
+ * @param explains whether the target itself tells clients that this node does not serve; the relay
+ *     leads there, too, while no node is known to serve, and such a connection begins with an empty
+ *     {@link ProxyHeader}
+ * @param dialect the file that the operator edits, whose spelling messages use
+ */
+record RelaySettings(
+    GatewayId gateway,
+    HostAndPort listen,
+    boolean loopback,
+    HostAndPort target,
+    ImmutableMap<NodeId, InetSocketAddress> peers,
+    Limits limits,
+    boolean explains,
+    Dialect dialect) {
+  static final String LOOPBACK = "127.0.0.1";
+
+  static RelaySettings of(GatewayConfig gateway) {
+    return new RelaySettings(
+        gateway.id(),
+        gateway.get(GatewayKeys.RELAY_LISTEN),
+        gateway.get(GatewayKeys.RELAY_LOOPBACK),
+        HostAndPort.fromParts(LOOPBACK, gateway.programPort()),
+        gateway.get(GatewayKeys.RELAY_PEERS).entrySet().stream()
+            .collect(
+                ImmutableMap.toImmutableMap(
+                    peer -> new NodeId(peer.getKey()),
+                    peer ->
+                        new InetSocketAddress(
+                            InetAddresses.forString(peer.getValue().getHost()),
+                            peer.getValue().getPort()))),
+        Limits.of(gateway.relayPlaces()),
+        gateway.driver() == Driver.WEB_API,
+        gateway.dialect());
+  }
+
+  /** The other node that has this address. */
+  Optional<NodeId> peerAt(InetAddress address) {
+    return peers.entrySet().stream()
+        .filter(peer -> peer.getValue().getAddress().equals(address))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+}

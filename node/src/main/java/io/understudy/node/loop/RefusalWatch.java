@@ -1,0 +1,57 @@
+package io.understudy.node.loop;
+
+import com.google.common.primitives.Ints;
+import io.understudy.node.core.failover.RelayRecord.Refusals;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.spi.TradingRelay.Traffic;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Turns the counters of a relay into its refusals of the last five minutes. It has news once a
+ * second at most, so a flood of connections does not become a flood of passes. The loop's thread.
+ */
+final class RefusalWatch {
+  private static final Duration WINDOW = Duration.ofMinutes(5);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** The counters whenever they had changed, within the window; oldest first. */
+  private final Deque<Sample> changes = new ArrayDeque<>();
+
+  private Sample beforeWindow;
+  private MonotonicTime nextLook;
+  private Refusals reported = Refusals.NONE;
+
+  private record Sample(MonotonicTime at, long full, long silent) {}
+
+  RefusalWatch(MonotonicTime start) {
+    beforeWindow = new Sample(start, 0, 0);
+    nextLook = start;
+  }
+
+  /** Empty unless the refusals differ from those that it returned last. */
+  Optional<Refusals> news(Traffic traffic, MonotonicTime now) {
+    if (now.isBefore(nextLook)) {
+      return Optional.empty();
+    }
+    nextLook = now.plus(PAUSE);
+    Sample last = changes.isEmpty() ? beforeWindow : changes.getLast();
+    if (traffic.refusedAsFull() != last.full() || traffic.refusedAsSilent() != last.silent()) {
+      changes.addLast(new Sample(now, traffic.refusedAsFull(), traffic.refusedAsSilent()));
+    }
+    while (!changes.isEmpty() && !now.isBefore(changes.getFirst().at().plus(WINDOW))) {
+      beforeWindow = changes.removeFirst();
+    }
+    Refusals recent =
+        new Refusals(
+            Ints.saturatedCast(traffic.refusedAsFull() - beforeWindow.full()),
+            Ints.saturatedCast(traffic.refusedAsSilent() - beforeWindow.silent()));
+    if (recent.equals(reported)) {
+      return Optional.empty();
+    }
+    reported = recent;
+    return Optional.of(recent);
+  }
+}
