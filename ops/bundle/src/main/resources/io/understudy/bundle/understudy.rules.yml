@@ -379,6 +379,24 @@ groups:
           description: The gateway stays logged in. The gate stays shut on every node, even after a takeover, until `understudy unhalt`.
           now: *now
           runbook_url: runbooks/alerts/TradingHalted.md
+      # A client that finds the gate shut is not counted. A few silent connections are ordinary.
+      - alert: ClientsRefused
+        expr: >-
+          sum by (cluster, gateway, node, reason) (increase(understudy_relay_refusals_total{reason="full"}[5m])) > 0
+          or sum by (cluster, gateway, node, reason) (increase(understudy_relay_refusals_total{reason="silent"}[5m])) > 19.5
+        labels: {severity: warning}
+        annotations: &refused
+          summary: >-
+            The relay of gateway {{ $labels.gateway }} on node {{ $labels.node }} of cluster {{ $labels.cluster }}
+            {{ if eq $labels.reason "full" }}had no place for a trading program{{ else }}closed many connections that sent nothing{{ end }}
+          description: Programs that are connected continue to trade. The node's log names the addresses that were refused.
+          now: *now
+          runbook_url: runbooks/alerts/ClientsRefused.md
+      - alert: ClientsRefused
+        expr: sum by (cluster, gateway, node, reason) (increase(understudy_relay_refusals_total{reason="full"}[1m])) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations: *refused
       # The rules on risk are asleep where the account is not read: their metrics do not exist.
       - alert: Drawdown
         expr: max by (cluster, gateway, account) (strategy_drawdown_pct) >= 5

@@ -61,6 +61,58 @@ tests:
       - alertname: TradingHalted
         eval_time: 8m
 
+  # Alpha closes a silent connection each minute. Beta gets a flood of them. Later a program finds no place for seven minutes.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy_cell_elected{cluster="main", gateway="live", node="alpha"}', values: '1x500'}
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x500'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x500'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x500'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x500'}
+      - {series: 'understudy_relay_refusals_total{cluster="main", gateway="live", node="alpha", reason="silent"}', values: '0+0.25x100'}
+      - {series: 'understudy_relay_refusals_total{cluster="main", gateway="live", node="beta", reason="silent"}', values: '0x7 1000x92'}
+      - {series: 'understudy_relay_refusals_total{cluster="main", gateway="live", node="alpha", reason="full"}', values: '0x39 1+1x27 28x32'}
+    alert_rule_test:
+      - alertname: ClientsRefused
+        eval_time: 1m30s
+      - alertname: ClientsRefused
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: beta, reason: silent, severity: warning}
+            exp_annotations:
+              summary: "The relay of gateway live on node beta of cluster main closed many connections that sent nothing"
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/ClientsRefused.md"
+      - alertname: ClientsRefused
+        eval_time: 9m
+      - alertname: ClientsRefused
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, reason: full, severity: warning}
+            exp_annotations:
+              summary: "The relay of gateway live on node alpha of cluster main had no place for a trading program"
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/ClientsRefused.md"
+      - alertname: ClientsRefused
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, reason: full, severity: warning}
+            exp_annotations:
+              summary: "The relay of gateway live on node alpha of cluster main had no place for a trading program"
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/ClientsRefused.md"
+          - exp_labels: {cluster: main, gateway: live, node: alpha, reason: full, severity: critical}
+            exp_annotations:
+              summary: "The relay of gateway live on node alpha of cluster main had no place for a trading program"
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/ClientsRefused.md"
+      - alertname: ClientsRefused
+        eval_time: 23m
+
   # An account falls by 6 %, then by 12 %, and recovers.
   - interval: 15s
     input_series:
