@@ -48,7 +48,8 @@ final class TotpCommand extends CommandGroup {
 
     @Option(
         names = "--code",
-        description = "Also asks for the code that the phone shows, or reads it from standard input, and compares.")
+        description =
+            "Also asks for the code that the phone shows, or reads it from standard input, and compares.")
     private boolean compare;
 
     @Override
@@ -68,7 +69,7 @@ final class TotpCommand extends CommandGroup {
     /** A code is valid for a login, so it is neither an argument nor echoed. */
     private static Secret typedCode() throws IOException {
       Console console = System.console();
-      if (console == null) {
+      if (console == null || !console.isTerminal()) {
         return Secret.of(firstLine(System.in));
       }
       char[] typed = console.readPassword("The code that the phone shows now: ");

@@ -90,7 +90,8 @@ final class SecretSetVerb implements Callable<Integer> {
       throw Failure.usage(where + " has no secrets; only nodes have them.");
     }
     if (!names.contains(name)) {
-      throw Failure.usage(where + " has these secrets; name one: " + String.join(", ", names) + ".");
+      throw Failure.usage(
+          where + " has these secrets; name one: " + String.join(", ", names) + ".");
     }
   }
 

@@ -43,7 +43,8 @@ public final class ConfiguredSecrets implements LoginSecrets {
     ImmutableList.Builder<WatchedSecret> all = ImmutableList.builder();
     gateway
         .findPath(GatewayKeys.USERNAME_FILE)
-        .map(f -> new WatchedSecret(Kind.USERNAME, f, () -> SecretFile.readUsername(f), environment))
+        .map(
+            f -> new WatchedSecret(Kind.USERNAME, f, () -> SecretFile.readUsername(f), environment))
         .ifPresent(all::add);
     if (gateway.driver() == Driver.WEB_API) {
       Path keys = gateway.path(GatewayKeys.WEB_KEYS);

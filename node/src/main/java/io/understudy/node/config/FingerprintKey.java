@@ -45,7 +45,11 @@ final class FingerprintKey {
 
   SecretMark mark(HeldSecret.Kind kind, Secret value, Instant storedAt) {
     String series = kind.name().toLowerCase(Locale.ROOT) + "/" + digest("series");
-    return new SecretMark(series, digest(series + "\n" + gateway + "\n" + value.reveal()), storedAt, /* accepted= */ false);
+    return new SecretMark(
+        series,
+        digest(series + "\n" + gateway + "\n" + value.reveal()),
+        storedAt,
+        /* accepted= */ false);
   }
 
   private String digest(String text) {

@@ -32,7 +32,8 @@ final class ConfiguredSecretsTest {
     fixture = ConfigFixture.create(directory);
     NodeConfig config = fixture.load(ConfigFixture.MINIMAL);
     GatewayConfig live = Iterables.getOnlyElement(config.gateways().values());
-    CodeSource codes = new TotpCodeSource(() -> SecretFile.readText(directory.resolve("live-totp")));
+    CodeSource codes =
+        new TotpCodeSource(() -> SecretFile.readText(directory.resolve("live-totp")));
     secrets =
         new ConfiguredSecrets(live, TotpVerify::remark, Optional.of(codes), config.api().tls());
   }

@@ -157,7 +157,10 @@ final class Passwords {
       }
     }
     boolean refused =
-        write.history().filter(line -> line.sentence().startsWith("CREDENTIALS_REFUSED")).isPresent();
+        write
+            .history()
+            .filter(line -> line.sentence().startsWith("CREDENTIALS_REFUSED"))
+            .isPresent();
     boolean neverWorked =
         own.equals(submitted.get(node))
             && Objects.requireNonNull(firstStored.get(own.fingerprint())).isAfter(success);

@@ -145,7 +145,9 @@ final class LeadershipRules {
       return Optional.of(StandbyObstacle.NO_LEASE.because("standby, without a lease yet"));
     }
     if (!cell.elected()) {
-      return AddressRules.hindrance(cell).or(() -> SecretRules.hindrance(cell)).or(() -> Optional.of(standbyOf(cell)));
+      return AddressRules.hindrance(cell)
+          .or(() -> SecretRules.hindrance(cell))
+          .or(() -> Optional.of(standbyOf(cell)));
     }
     Optional<NodeId> successor = successor(cell);
     if (successor.isPresent()) {

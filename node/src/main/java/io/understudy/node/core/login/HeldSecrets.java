@@ -20,7 +20,10 @@ import java.util.Optional;
 public record HeldSecrets(ImmutableList<HeldSecret> all) {
   public static final HeldSecrets NONE = new HeldSecrets(ImmutableList.of());
 
-  /** A time further ahead is from a wrong clock. It would outrank every correction, so it decides nothing. */
+  /**
+   * A time further ahead is from a wrong clock. It would outrank every correction, so it decides
+   * nothing.
+   */
   private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
 
   /** Why this node must not log in, with the remedy; empty if its secrets are the newest. */
@@ -73,7 +76,8 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
     }
     Instant since =
         all.stream()
-            .filter(s -> s.kind() == HeldSecret.Kind.USERNAME || s.kind() == HeldSecret.Kind.PASSWORD)
+            .filter(
+                s -> s.kind() == HeldSecret.Kind.USERNAME || s.kind() == HeldSecret.Kind.PASSWORD)
             .flatMap(secret -> firstStored(secret, ledger).stream())
             .reduce(Instant.MIN, Comparators::max);
     return ledger.lastSuccess().filter(success -> success.isAfter(since)).isEmpty();
@@ -103,7 +107,9 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
           ? Optional.of(known.asAccepted())
           : Optional.empty();
     }
-    return rival(ledger, own, now).filter(rival -> outranks(own, rival, ledger, self)).map(_ -> own);
+    return rival(ledger, own, now)
+        .filter(rival -> outranks(own, rival, ledger, self))
+        .map(_ -> own);
   }
 
   /** The ledger's mark, if it is of another value. */

@@ -222,7 +222,8 @@ public record LoginLedger(
         attempt(id)
             .filter(_ -> succeeded)
             .map(attempt -> with(logins, NodeLogin.succeeded(attempt.node(), at)))
-            .orElse(logins), secrets);
+            .orElse(logins),
+        secrets);
   }
 
   public Optional<SecretMark> secret(String series) {
@@ -253,7 +254,8 @@ public record LoginLedger(
   }
 
   public LoginLedger locked(Instant until, String reason) {
-    return new LoginLedger(attempts, lastStep, Optional.of(until), reason, lastSuccess, logins, secrets);
+    return new LoginLedger(
+        attempts, lastStep, Optional.of(until), reason, lastSuccess, logins, secrets);
   }
 
   /** Why logins are locked, and until when. */
@@ -282,7 +284,8 @@ public record LoginLedger(
         Optional.empty(),
         "",
         lastSuccess,
-        confirmed(logins), secrets);
+        confirmed(logins),
+        secrets);
   }
 
   /**

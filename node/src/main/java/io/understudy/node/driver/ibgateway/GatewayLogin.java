@@ -451,8 +451,7 @@ final class GatewayLogin {
       }
       return Optional.of(
           LoginResult.of(
-              Kind.CODE_REFUSED,
-              "IBKR refused the one-time code: check this machine's clock"));
+              Kind.CODE_REFUSED, "IBKR refused the one-time code: check this machine's clock"));
     }
     try (Secret code = granted) {
       conversation.progress("Submitting the one-time code");

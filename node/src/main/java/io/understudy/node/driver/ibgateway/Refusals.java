@@ -38,9 +38,7 @@ final class Refusals {
                       Kind.CODE_REFUSED, "IBKR refused the one-time code: " + window.words())
                   : LoginResult.of(
                       Kind.CREDENTIALS_REFUSED,
-                      "IBKR refused username or password ("
-                          + window.words()
-                          + ")"));
+                      "IBKR refused username or password (" + window.words() + ")"));
       case TOO_MANY_ATTEMPTS -> Optional.of(lockedOut(window.text(), now));
       case CONNECTION_FAILED, SERVER_AWAY ->
           Optional.of(

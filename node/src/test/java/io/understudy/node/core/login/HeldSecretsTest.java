@@ -80,7 +80,8 @@ class HeldSecretsTest {
 
   private List<String> outdated() {
     return nodes.entrySet().stream()
-        .filter(node -> node.getValue().outdated(ledger, new NodeId(node.getKey()), now).isPresent())
+        .filter(
+            node -> node.getValue().outdated(ledger, new NodeId(node.getKey()), now).isPresent())
         .map(Map.Entry::getKey)
         .toList();
   }

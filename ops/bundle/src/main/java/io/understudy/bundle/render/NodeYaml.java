@@ -55,7 +55,8 @@ final class NodeYaml {
             RenderedFile.open(CONFIG, config(place)),
             RenderedFile.open(TLS + "node.crt", node.certificate()),
             RenderedFile.secret(TLS + "node.key", node.key(), USER),
-            RenderedFile.secret(TLS + "fingerprint.key", place.material().fingerprintKey() + "\n", USER),
+            RenderedFile.secret(
+                TLS + "fingerprint.key", place.material().fingerprintKey() + "\n", USER),
             RenderedFile.open(AUTHORITY, place.material().apiTrust()),
             RenderedFile.open(TLS + "revoked", revoked(place)),
             RenderedFile.open(TLS + "coordination.crt", client.certificate()),

@@ -2,6 +2,7 @@ package io.understudy.bundle.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ class SecretSetScriptTest {
     write("at-start/live-password", "old\n");
   }
 
+  @CanIgnoreReturnValue
   private Path write(String path, String text) throws IOException {
     Path file = host.resolve(path);
     Files.createDirectories(file.getParent());

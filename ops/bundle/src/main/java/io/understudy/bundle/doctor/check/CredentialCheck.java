@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Whether the secrets that are entered on the host exist, plain or sealed, and only root can read
- * them; that the programs which run have the present ones; and that other hosts have none. Their contents are not read.
+ * them; that the programs which run have the present ones; and that other hosts have none. Their
+ * contents are not read.
  */
 final class CredentialCheck implements Check {
   static final String DIRECTORY = "/etc/understudy/credentials/";
