@@ -169,7 +169,8 @@ final class ComposeFile {
         """
             .formatted(host.id(), host.address()));
     if (host.role().node()) {
-      text.append("    # Before version 28, Docker lets neighbours of this machine reach these too.\n");
+      text.append(
+          "    # Before version 28, Docker lets neighbours of this machine reach these too.\n");
       text.append("    ports: [%s]\n".formatted(published(index)));
     }
   }

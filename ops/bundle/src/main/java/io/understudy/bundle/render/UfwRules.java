@@ -94,7 +94,9 @@ final class UfwRules {
             replace_table
             """
                 .formatted(
- rules, FirewallUnit.commands(place, "/usr/bin/systemctl is-active --quiet ufw.service")),
+                    rules,
+                    FirewallUnit.commands(
+                        place, "/usr/bin/systemctl is-active --quiet ufw.service")),
         "0755",
         "root:root");
   }

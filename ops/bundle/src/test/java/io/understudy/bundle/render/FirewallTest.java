@@ -32,7 +32,8 @@ class FirewallTest {
 
   @Test
   void aNodeLoadsTheRulesOfItsGateWithNftablesAndWithUfw() {
-    for (String file : ImmutableList.of("/etc/systemd/system/" + FirewallUnit.NAME, UfwRules.TARGET)) {
+    for (String file :
+        ImmutableList.of("/etc/systemd/system/" + FirewallUnit.NAME, UfwRules.TARGET)) {
       assertThat(Rendered.file(Rendered.bundle(Clusters.ALPHA), file))
           .contains("ExecStart=" + GateTable.LOAD + "\n", "ExecReload=" + GateTable.LOAD + "\n");
       assertThat(Rendered.file(Rendered.bundle(Clusters.GAMMA), file)).doesNotContain("gate.nft");

@@ -70,7 +70,8 @@ final class HostsSetup {
     for (DebianHost host : world.hosts()) {
       HostsInstall.copyTree(world.packages(), host.disk(HostsInstall.PACKAGES));
       if (host.node()) {
-        world.simulates("InstallGateway", host.disk("/opt/clientportal.gw").toString(), "name=" + host.id());
+        world.simulates(
+            "InstallGateway", host.disk("/opt/clientportal.gw").toString(), "name=" + host.id());
         HostsInstall.copyTree(HostsSecrets.credentials(world), host.disk(HostsInstall.SECRETS));
       }
       HostsInstall.carry(world, host);
