@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSet;
 import io.understudy.testing.DefaultTier;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ final class SimulationTest {
       ImmutableSet.of("NEEDS_OPERATOR on OPERATOR_NEEDED", "NEEDS_OPERATOR on SESSION_REOPENING");
 
   @Test
-  @SystemTier
+  @LongTier
   void everyPromiseHoldsInEverySeedAndEveryTransitionIsTaken() throws InterruptedException {
     Coverage coverage = new Coverage();
     run(1, SEEDS_MIN, coverage);

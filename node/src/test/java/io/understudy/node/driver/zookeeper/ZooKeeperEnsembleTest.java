@@ -19,7 +19,7 @@ import io.understudy.node.core.model.SessionId;
 import io.understudy.node.spi.CoordinationDriver.Connection;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RecordingListener;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Three real servers, some of which are killed. */
-@SystemTier
+@LongTier
 final class ZooKeeperEnsembleTest {
   private static final GatewayId LIVE = new GatewayId("live");
   private static final NodeId A = new NodeId("a");

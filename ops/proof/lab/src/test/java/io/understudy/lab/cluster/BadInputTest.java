@@ -11,7 +11,7 @@ import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.simulator.ports.FreePorts;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and no login budget spent on what is not the broker's refusal.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SystemTier
+@LongTier
 final class BadInputTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Host HOST = Host.loopback("a");

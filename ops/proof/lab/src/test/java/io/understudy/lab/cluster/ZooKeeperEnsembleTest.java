@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.process.Host;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabProcesses;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@SystemTier
+@LongTier
 final class ZooKeeperEnsembleTest {
 
   @TempDir Path directory;
