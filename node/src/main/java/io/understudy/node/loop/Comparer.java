@@ -63,14 +63,27 @@ final class Comparer {
   /** Reads the source again before it reports a difference: the engine may have been writing. */
   private ReconciliationReport compared(Effect.ComparePositions compare, PositionSource source)
       throws DriverException {
+    FirstTry first = firstTry(compare, source);
+    if (first.report().clean()) {
+      return first.report();
+    }
+    discrepancies = ImmutableList.of();
+    return compared(compare, source.expected(), first.actual(), first.orders());
+  }
+
+  /** Without the expected positions: two readings together may need more memory than there is. */
+  private record FirstTry(
+      ReconciliationReport report, ImmutableList<Position> actual, Optional<OrderListing> orders) {}
+
+  private FirstTry firstTry(Effect.ComparePositions compare, PositionSource source)
+      throws DriverException {
     PositionSource.Expected expected = source.expected();
     ImmutableList<Position> actual = cell.gateway().positions();
     Optional<OrderListing> orders =
         compare.strict() && expected.openOrders().isPresent()
             ? Optional.of(OrderListing.of(cell.gateway().openOrders(() -> true)))
             : Optional.empty();
-    ReconciliationReport report = compared(compare, expected, actual, orders);
-    return report.clean() ? report : compared(compare, source.expected(), actual, orders);
+    return new FirstTry(compared(compare, expected, actual, orders), actual, orders);
   }
 
   /**

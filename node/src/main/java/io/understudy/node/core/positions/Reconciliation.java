@@ -8,6 +8,7 @@ import com.google.common.hash.Hashing;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -19,6 +20,13 @@ import java.util.TreeMap;
  */
 public final class Reconciliation {
   private static final String OPEN_ORDERS = "open-orders";
+
+  /**
+   * Half of the eighth decimal. An engine that adds 0.1 and 0.2 in floating point expects
+   * 0.30000000000000004, which must not keep the gate shut.
+   */
+  private static final BigDecimal ROUNDING_ERROR = new BigDecimal("5e-9");
+
   private static final int ID_DIGITS = 6;
   private static final int ID_NAME_MAX = 40;
 
@@ -51,7 +59,7 @@ public final class Reconciliation {
     Sides plusExpected(Position position) {
       return new Sides(
           instrumentClass.isEmpty() ? position.instrumentClass() : instrumentClass,
-          expected.add(position.quantity()),
+          sum(expected, position.quantity()),
           actual);
     }
 
@@ -59,7 +67,12 @@ public final class Reconciliation {
       return new Sides(
           position.instrumentClass().isEmpty() ? instrumentClass : position.instrumentClass(),
           expected,
-          actual.add(position.quantity()));
+          sum(actual, position.quantity()));
+    }
+
+    /** Most holdings have one line, whose number is then not copied. */
+    private static BigDecimal sum(BigDecimal before, BigDecimal line) {
+      return before.signum() == 0 ? line : before.add(line);
     }
 
     boolean nothing() {
@@ -93,17 +106,20 @@ public final class Reconciliation {
 
     ImmutableSet<String> acceptedIds = ImmutableSet.copyOf(accepted);
     ImmutableList.Builder<Discrepancy> discrepancies = ImmutableList.builder();
-    holdings.forEach((key, sides) ->
-        discrepancy(key, sides, tolerances)
-            .filter(discrepancy -> !acceptedIds.contains(discrepancy.id()))
-            .ifPresent(discrepancies::add));
+    int compared = holdings.size();
+    // Each holding makes room for its discrepancy.
+    while (!holdings.isEmpty()) {
+      Map.Entry<Key, Sides> holding = holdings.pollFirstEntry();
+      discrepancy(holding.getKey(), holding.getValue(), tolerances)
+          .filter(discrepancy -> !acceptedIds.contains(discrepancy.id()))
+          .ifPresent(discrepancies::add);
+    }
     openOrdersDiscrepancy(expectedOpenOrders, openOrders)
         .filter(discrepancy -> !acceptedIds.contains(discrepancy.id()))
         .ifPresent(discrepancies::add);
     ImmutableList<Discrepancy> all = discrepancies.build();
     return new Comparison(
-        new ReconciliationReport(holdings.size(), all, openOrders, expectedOpenOrders.orElse(-1)),
-        all);
+        new ReconciliationReport(compared, all, openOrders, expectedOpenOrders.orElse(-1)), all);
   }
 
   private static Key key(Position position) {
@@ -112,7 +128,8 @@ public final class Reconciliation {
 
   private static Optional<Discrepancy> discrepancy(Key key, Sides sides, Tolerances tolerances) {
     BigDecimal tolerance = tolerances.of(sides.instrumentClass());
-    if (sides.actual().subtract(sides.expected()).abs().compareTo(tolerance) <= 0) {
+    BigDecimal beyond = sides.actual().subtract(sides.expected()).abs().subtract(tolerance);
+    if (beyond.compareTo(ROUNDING_ERROR) < 0) {
       return Optional.empty();
     }
     BigDecimal expected = plain(sides.expected());

@@ -42,6 +42,9 @@ final class ReconciliationTest {
           the broker names the class         | A/E/XXX/1.00                | A/E/CASH/1.01               | 1 |
           the engine does where it is alone  | A/E/CASH/0.01               |                             | 1 |
           exact where doubles are not        | A/1/STK/0.1 A/1/STK/0.2     | A/1/STK/0.3                 | 1 |
+          a residue of floating point        | A/1/STK/5.55e-17            |                             | 1 |
+          a sum in floating point            | A/1/STK/0.30000000000000004 | A/1/STK/0.3                 | 1 |
+          the eighth decimal counts          | A/1/STK/0.30000001          | A/1/STK/0.3                 | 1 | A 1 STK 0.30000001 0.3
           ordered by account and instrument  |                             | B/1/STK/1 A/2/STK/1 A/1/STK/1 | 3 | A 1 STK 0 1, A 2 STK 0 1, B 1 STK 0 1
           """)
   void differencesBeyondTheToleranceAreReported(
