@@ -385,6 +385,9 @@ gateways:
       #   instrument-class: instrument_class
       #   # The column with the signed quantity.
       #   quantity: quantity
+      #   # The column with Long or Short, L or S, Buy or Sell. Default: a column side, where it
+      #   # says Long or Short.
+      #   side: direction
       # The time for the source to answer. Values: 100ms to 1m.
       timeout: 5s
       # How far a holding may differ, by instrument class, such as {CASH: 0.01}. The name default

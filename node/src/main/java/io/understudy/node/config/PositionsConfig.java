@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -33,15 +34,14 @@ public record PositionsConfig(Source source, Duration timeout, Tolerances tolera
     return switch (gateway.get(GatewayKeys.POSITIONS_SOURCE)) {
       case NONE -> new Unchecked();
       case JSON_FILE -> new JsonFile(gateway.path(GatewayKeys.POSITIONS_PATH));
-      case CSV_FILE ->
-          new CsvFile(gateway.path(GatewayKeys.POSITIONS_PATH), Columns.of(gateway::get));
+      case CSV_FILE -> new CsvFile(gateway.path(GatewayKeys.POSITIONS_PATH), Columns.of(gateway));
       case POSTGRESQL ->
           new Postgresql(
               gateway.get(GatewayKeys.POSITIONS_URL),
               gateway.path(GatewayKeys.POSITIONS_USER_FILE),
               gateway.path(GatewayKeys.POSITIONS_PASSWORD_FILE),
               gateway.get(GatewayKeys.POSITIONS_QUERY),
-              Columns.of(gateway::get));
+              Columns.of(gateway));
     };
   }
 
@@ -74,18 +74,45 @@ public record PositionsConfig(Source source, Duration timeout, Tolerances tolera
       String url, Path userFile, Path passwordFile, String query, Columns columns)
       implements Source {}
 
-  /** Which column holds what. */
+  /**
+   * Which column holds what.
+   *
+   * @param side empty unless the configuration names it
+   */
   @Immutable
   public record Columns(
-      String account, String instrument, String instrumentClass, String quantity) {
-    public static final Columns DEFAULT = of(Key::standard);
+      String account,
+      String instrument,
+      String instrumentClass,
+      String quantity,
+      Optional<String> side) {
+    /**
+     * A column of this name gives the sign where it says Long or Short, unless another is named.
+     */
+    public static final String USUAL_SIDE = "side";
 
-    private static Columns of(Function<Key<String>, String> value) {
+    public static final Columns DEFAULT = of(Key::standard, Optional.empty());
+
+    public Columns(String account, String instrument, String instrumentClass, String quantity) {
+      this(account, instrument, instrumentClass, quantity, Optional.empty());
+    }
+
+    private static Columns of(GatewayConfig gateway) {
+      return of(gateway::get, gateway.find(GatewayKeys.COLUMN_SIDE));
+    }
+
+    private static Columns of(Function<Key<String>, String> value, Optional<String> side) {
       return new Columns(
           value.apply(GatewayKeys.COLUMN_ACCOUNT),
           value.apply(GatewayKeys.COLUMN_INSTRUMENT),
           value.apply(GatewayKeys.COLUMN_INSTRUMENT_CLASS),
-          value.apply(GatewayKeys.COLUMN_QUANTITY));
+          value.apply(GatewayKeys.COLUMN_QUANTITY),
+          side);
+    }
+
+    /** The same four columns, whatever gives the side. */
+    public Columns withoutSide() {
+      return new Columns(account, instrument, instrumentClass, quantity);
     }
   }
 }

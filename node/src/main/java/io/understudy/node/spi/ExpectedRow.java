@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.positions.Position;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,9 @@ public record ExpectedRow(
   private static final int NUMBER_MAX = 100;
   private static final int DIGITS_MAX = 40;
   private static final int SCALE_MAX = 20;
+
+  /** The class only selects a tolerance, and is published with each discrepancy. */
+  private static final int CLASS_MAX = 40;
 
   /** Also the ones that spreadsheets and web pages leave, which {@code strip} keeps. */
   private static final CharMatcher BLANK = CharMatcher.whitespace().or(CharMatcher.is('\uFEFF'));
@@ -49,6 +53,15 @@ public record ExpectedRow(
     instrumentClass = BLANK.trimFrom(instrumentClass);
     quantity = BLANK.trimFrom(quantity);
     side = BLANK.trimFrom(side);
+  }
+
+  /**
+   * Whether a column that happens to be called {@code side} gives the sign with this value. With
+   * other values it may be the side of the last trade.
+   */
+  public static boolean isLongOrShort(String side) {
+    String word = BLANK.trimFrom(side);
+    return word.equalsIgnoreCase("Long") || word.equalsIgnoreCase("Short");
   }
 
   /** Makes sentences of what is wrong with a row. */
@@ -89,7 +102,9 @@ public record ExpectedRow(
     if (!CLASS.matcher(instrumentClass).matches()) {
       throw refusal.invalid(instrumentClass, "instrument class", "one like STK");
     }
-    return new Position(account, contract, instrumentClass, signed(refusal));
+    // Most rows of a large source have the same account and class.
+    String kind = Sentence.cut(instrumentClass.toUpperCase(Locale.ROOT), CLASS_MAX).intern();
+    return new Position(account.intern(), contract, kind, signed(refusal));
   }
 
   private String contract(Refusal refusal) throws DriverException {
@@ -111,9 +126,9 @@ public record ExpectedRow(
       return value;
     }
     return switch (word) {
-      case "", "LONG", "BUY" -> value;
-      case "SHORT", "SELL" -> value.negate();
-      default -> throw refusal.invalid(side, "side", "Long or Short, or no such column");
+      case "", "LONG", "L", "BUY" -> value;
+      case "SHORT", "S", "SELL" -> value.negate();
+      default -> throw refusal.invalid(side, "side", "Long or Short, L or S, Buy or Sell");
     };
   }
 
@@ -121,11 +136,8 @@ public record ExpectedRow(
     try {
       // Millions of digits would take minutes to parse.
       if (quantity.length() <= NUMBER_MAX) {
-        BigDecimal value = new BigDecimal(quantity);
-        // Not by Math.abs: that of the least scale is negative.
-        if (value.precision() <= DIGITS_MAX
-            && value.scale() <= SCALE_MAX
-            && value.scale() >= -SCALE_MAX) {
+        BigDecimal value = withoutSurplusDecimals(new BigDecimal(quantity));
+        if (value.precision() <= DIGITS_MAX && value.scale() >= -SCALE_MAX) {
           return value;
         }
       }
@@ -134,6 +146,17 @@ public record ExpectedRow(
     }
     throw refusal.invalid(
         quantity, "quantity", "a number like 100 or -2.5, without thousands separators");
+  }
+
+  /** Floating-point arithmetic leaves numbers like 5.551115123125783e-17. */
+  private static BigDecimal withoutSurplusDecimals(BigDecimal value) {
+    if (value.scale() <= SCALE_MAX) {
+      return value;
+    }
+    // Rounding 1e-999999999 would compute a power of ten of that size.
+    return value.scale() - value.precision() > SCALE_MAX
+        ? BigDecimal.ZERO
+        : value.setScale(SCALE_MAX, RoundingMode.HALF_EVEN);
   }
 
   /** Foreign text within a sentence: on one line, and short, so that the remedy is still there. */

@@ -2,6 +2,7 @@ package io.understudy.node.driver.file;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.spi.DriverException;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ final class CsvTable {
 
   private final Path file;
   private final char separator;
+  private final EntryReader rows;
   private final CSVParser parser;
   private final Iterator<CSVRecord> records;
 
@@ -37,9 +39,10 @@ final class CsvTable {
     }
   }
 
-  CsvTable(Path file, String text) {
+  CsvTable(Path file, FileText text) {
     this.file = file;
     this.separator = separator(text);
+    this.rows = new EntryReader(text.open());
     CSVFormat format =
         CSVFormat.DEFAULT
             .builder()
@@ -48,7 +51,7 @@ final class CsvTable {
             .setIgnoreEmptyLines(false)
             .get();
     try {
-      parser = CSVParser.parse(text, format);
+      parser = CSVParser.parse(rows, format);
     } catch (IOException e) {
       throw new UncheckedIOException("reading from memory", e);
     }
@@ -56,12 +59,20 @@ final class CsvTable {
   }
 
   /** The most frequent separator in the first line. */
-  private static char separator(String text) {
-    String first = text.lines().filter(line -> !line.isBlank()).findFirst().orElse("");
-    String names = QUOTED.matcher(first).replaceAll("");
+  private static char separator(FileText text) {
+    String names = QUOTED.matcher(firstLine(text)).replaceAll("");
     return ImmutableList.of(',', ';', '\t').stream()
         .max(Comparator.comparingLong(mark -> names.chars().filter(c -> c == mark).count()))
         .orElseThrow();
+  }
+
+  private static String firstLine(FileText text) {
+    try (BufferedReader lines = new BufferedReader(new EntryReader(text.open()))) {
+      return lines.lines().filter(line -> !line.isBlank()).findFirst().orElse("");
+    } catch (IOException | UncheckedIOException _) {
+      // Too long, which the reading of its row reports.
+      return "";
+    }
   }
 
   char separator() {
@@ -72,6 +83,7 @@ final class CsvTable {
   Optional<Row> next() throws DriverException {
     while (true) {
       long line = parser.getCurrentLineNumber() + 1;
+      rows.beginEntry();
       try {
         if (!records.hasNext()) {
           return Optional.empty();
@@ -81,6 +93,11 @@ final class CsvTable {
           return Optional.of(new Row(line, fields));
         }
       } catch (UncheckedIOException _) {
+        if (rows.tooLong()) {
+          throw DriverException.permanentError(
+              "%s, line %d: a quoted field does not end, or the row is %s"
+                  .formatted(file, line, EntryReader.TOO_LONG));
+        }
         throw DriverException.permanentError(
             "%s, line %d: a quoted field does not end, or text follows it (expected: quotes at both ends, and \"\" for one within)"
                 .formatted(file, line));

@@ -63,12 +63,12 @@ public final class FilePositionSource implements PositionSource {
       text = FileText.read(file);
     }
     return switch (text.first()) {
-      case '[', '{' -> new JsonPositions(file).read(text.text());
-      case '<' -> new FlexXml(file).read(text.text());
+      case '[', '{' -> new JsonPositions(file, text).read();
+      case '<' -> new FlexXml(file).read(text);
       case '\0' ->
           throw DriverException.permanentError(
               file + ": empty (expected: a first line with the names of the columns, or JSON)");
-      default -> new TablePositions(file, columns).read(text.text());
+      default -> new TablePositions(file, columns).read(text);
     };
   }
 

@@ -2,8 +2,13 @@ package io.understudy.node.driver.file;
 
 import com.google.common.base.CharMatcher;
 import io.understudy.node.spi.DriverException;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -19,10 +24,26 @@ import java.time.Instant;
  * <p>Files from Windows start with a mark for the character set; all others are UTF-8. Invalid
  * bytes are harmless in columns that are not used, and are refused elsewhere.
  */
-record FileText(String text, Instant changedAt) {
+final class FileText {
   static final int BYTES_MAX = 8 << 20;
 
-  private static final char MARK = '\uFEFF';
+  private static final int MARK = '\uFEFF';
+
+  /** Not decoded as a whole: that would take up to three times the memory. */
+  private final byte[] bytes;
+
+  private final Instant changedAt;
+
+  /** The first and last character that are not white space; NUL if there is none. */
+  private char first;
+
+  private char last;
+  private boolean endsLine;
+
+  private FileText(byte[] bytes, Instant changedAt) {
+    this.bytes = bytes;
+    this.changedAt = changedAt;
+  }
 
   /** All errors here are transient: the next attempt may succeed. */
   static FileText read(Path file) throws DriverException {
@@ -31,7 +52,9 @@ record FileText(String text, Instant changedAt) {
       if (!found.isRegularFile()) {
         throw DriverException.permanentError(file + ": not a regular file (check positions.path)");
       }
-      return new FileText(text(file, bytes(file)), found.lastModifiedTime().toInstant());
+      FileText text = new FileText(bytes(file), found.lastModifiedTime().toInstant());
+      text.scan(file);
+      return text;
     } catch (NoSuchFileException e) {
       throw DriverException.transientError(
           file + ": no such file (the trading engine writes it; check positions.path)", e);
@@ -54,13 +77,43 @@ record FileText(String text, Instant changedAt) {
     }
   }
 
-  private static String text(Path file, byte[] bytes) throws DriverException {
-    String text = new String(bytes, charset(bytes));
-    if (text.indexOf('\0') >= 0) {
-      throw DriverException.permanentError(
-          file + ": holds NUL characters, like UTF-16 without its mark (save it as UTF-8)");
+  private void scan(Path file) throws IOException, DriverException {
+    char[] buffer = new char[8192];
+    try (Reader text = open()) {
+      for (int read = text.read(buffer); read > 0; read = text.read(buffer)) {
+        for (int i = 0; i < read; i++) {
+          char letter = buffer[i];
+          if (letter == '\0') {
+            throw DriverException.permanentError(
+                file + ": holds NUL characters, like UTF-16 without its mark (save it as UTF-8)");
+          }
+          if (!CharMatcher.whitespace().matches(letter)) {
+            first = first == '\0' ? letter : first;
+            last = letter;
+          }
+          endsLine = letter == '\n' || letter == '\r';
+        }
+      }
     }
-    return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
+  }
+
+  /** The text from its beginning, without the mark. */
+  BufferedReader open() {
+    BufferedReader text =
+        new BufferedReader(new InputStreamReader(new ByteArrayInputStream(bytes), charset(bytes)));
+    try {
+      text.mark(1);
+      if (text.read() != MARK) {
+        text.reset();
+      }
+      return text;
+    } catch (IOException e) {
+      throw new UncheckedIOException("reading from memory", e);
+    }
+  }
+
+  Instant changedAt() {
+    return changedAt;
   }
 
   private static Charset charset(byte[] bytes) {
@@ -74,19 +127,17 @@ record FileText(String text, Instant changedAt) {
 
   /** The first character that is not white space; NUL if there is none. */
   char first() {
-    int index = CharMatcher.whitespace().negate().indexIn(text);
-    return index < 0 ? '\0' : text.charAt(index);
+    return first;
   }
 
   /** Whether the file has a proper end; one that is still being written usually has not. */
   boolean ends() {
-    int index = CharMatcher.whitespace().negate().lastIndexIn(text);
-    return switch (first()) {
-      case '[' -> text.charAt(index) == ']';
-      case '{' -> text.charAt(index) == '}';
-      case '<' -> text.charAt(index) == '>';
+    return switch (first) {
+      case '[' -> last == ']';
+      case '{' -> last == '}';
+      case '<' -> last == '>';
       case '\0' -> false;
-      default -> text.endsWith("\n") || text.endsWith("\r");
+      default -> endsLine;
     };
   }
 }

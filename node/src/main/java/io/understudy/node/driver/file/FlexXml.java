@@ -2,9 +2,10 @@ package io.understudy.node.driver.file;
 
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
-import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -19,26 +20,38 @@ final class FlexXml {
   /** The JDK's parser puts the position before the cause. */
   private static final Pattern PLACE = Pattern.compile("(?s).*Message: ");
 
+  private static final int CAUSE_MAX = 200;
+
+  /** The parser keeps each name that it has met. This is room for thousands. */
+  private static final int NAMES_LENGTH_MAX = 100_000;
+
   private final Path file;
   private final Holdings holdings;
+  private final Set<String> names = new HashSet<>();
+  private int namesLength;
 
   FlexXml(Path file) {
     this.file = file;
     this.holdings = new Holdings(file);
   }
 
-  PositionsReading read(String text) throws DriverException {
+  PositionsReading read(FileText text) throws DriverException {
+    EntryReader elements = new EntryReader(text.open());
     try {
-      XMLStreamReader xml = parsers().createXMLStreamReader(new StringReader(text));
-      if (!positions(xml)) {
+      if (!positions(parsers().createXMLStreamReader(elements), elements)) {
         throw DriverException.permanentError(file + ": holds no open positions" + EXPECTED);
       }
       return holdings.reading("Flex query as XML", OptionalInt.empty());
     } catch (XMLStreamException e) {
+      int line = e.getLocation() == null ? 1 : e.getLocation().getLineNumber();
+      if (elements.tooLong()) {
+        throw DriverException.permanentError(
+            "%s, line %d: an element is %s".formatted(file, line, EntryReader.TOO_LONG));
+      }
       String cause = PLACE.matcher(String.valueOf(e.getMessage())).replaceFirst("");
       throw DriverException.permanentError(
           "%s, line %d: not valid XML: %s"
-              .formatted(file, e.getLocation().getLineNumber(), cause.replace('\n', ' ')));
+              .formatted(file, line, ExpectedRow.shown(cause.replace('\n', ' '), CAUSE_MAX)));
     }
   }
 
@@ -51,14 +64,21 @@ final class FlexXml {
   }
 
   /** Whether the report has the section, which may be empty. */
-  private boolean positions(XMLStreamReader xml) throws XMLStreamException, DriverException {
+  private boolean positions(XMLStreamReader xml, EntryReader elements)
+      throws XMLStreamException, DriverException {
     boolean found = false;
     String account = "";
     String day = "";
     while (xml.hasNext()) {
-      if (xml.next() != XMLStreamConstants.START_ELEMENT) {
+      elements.beginEntry();
+      int event = xml.next();
+      if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
+        count(xml.getPITarget());
+      }
+      if (event != XMLStreamConstants.START_ELEMENT) {
         continue;
       }
+      countNames(xml);
       switch (xml.getLocalName()) {
         case "FlexStatement" -> {
           account = value(xml, "accountId", "");
@@ -78,6 +98,25 @@ final class FlexXml {
     return found;
   }
 
+  private void countNames(XMLStreamReader xml) throws DriverException {
+    count(xml.getName().getPrefix() + ":" + xml.getLocalName());
+    for (int i = 0; i < xml.getAttributeCount(); i++) {
+      count(xml.getAttributePrefix(i) + ":" + xml.getAttributeLocalName(i));
+    }
+    for (int i = 0; i < xml.getNamespaceCount(); i++) {
+      count(xml.getNamespacePrefix(i) + ":" + xml.getNamespaceURI(i));
+    }
+  }
+
+  private void count(String name) throws DriverException {
+    if (names.add(name)) {
+      namesLength += name.length();
+    }
+    if (namesLength > NAMES_LENGTH_MAX) {
+      throw DriverException.permanentError(file + ": too many different names" + EXPECTED);
+    }
+  }
+
   private void position(XMLStreamReader xml, String account, String day) throws DriverException {
     ExpectedRow row =
         new ExpectedRow(
@@ -87,10 +126,7 @@ final class FlexXml {
             value(xml, "position", ""),
             value(xml, "side", ""));
     Holdings.Detail detail =
-        new Holdings.Detail(
-            value(xml, "levelOfDetail", ""),
-            value(xml, "model", ""),
-            value(xml, "reportDate", day));
+        new Holdings.Detail(value(xml, "levelOfDetail", ""), value(xml, "reportDate", day));
     holdings.report("line " + xml.getLocation().getLineNumber(), row, detail);
   }
 

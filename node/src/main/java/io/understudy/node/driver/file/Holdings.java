@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +19,8 @@ import java.util.Set;
  * Collects the positions of one file.
  *
  * <p>A trading engine may write a line for each of its strategies: lines of one holding are added.
- * IBKR's reports may list a holding together with its lots, or for several days: these must not be
+ * So are the lots of a Flex query. But a query may list a holding together with its lots, or for
+ * several days, and IBKR's portfolio may be joined from the same page twice: these must not be
  * added.
  */
 final class Holdings {
@@ -29,10 +31,9 @@ final class Holdings {
    * Attributes of a line in IBKR's reports; empty if the report does not have them.
    *
    * @param level the level of detail: a summary, or one of its lots
-   * @param model the model portfolio that holds it
    * @param day the report's date
    */
-  record Detail(String level, String model, String day) {}
+  record Detail(String level, String day) {}
 
   private record Holding(String account, String instrument) {
     Holding(Position position) {
@@ -40,14 +41,15 @@ final class Holdings {
     }
   }
 
-  private record Unlevelled(Holding holding, String model) {}
+  private record InModel(String account, String instrument, String model) {}
 
   private final Path file;
   private final ImmutableList.Builder<Position> positions = ImmutableList.builder();
-  private final ImmutableList.Builder<String> remarks = ImmutableList.builder();
+  private final Set<String> remarks = new LinkedHashSet<>();
   private final List<Position> lots = new ArrayList<>();
   private final Set<Holding> summaries = new HashSet<>();
-  private final Map<Unlevelled, String> unlevelled = new HashMap<>();
+  private final Set<Holding> unlevelled = new HashSet<>();
+  private final Map<InModel, Integer> inPortfolio = new HashMap<>();
   private final Map<String, String> days = new HashMap<>();
   private int rows;
 
@@ -64,7 +66,25 @@ final class Holdings {
     positions.add(position(place, row));
   }
 
-  /** Adds a line of one of IBKR's reports. */
+  /**
+   * Adds a position of IBKR's portfolio endpoint.
+   *
+   * @param model the model portfolio that holds it
+   */
+  void portfolio(String place, ExpectedRow row, String model) throws DriverException {
+    Position position = position(place, row);
+    InModel holding = new InModel(position.account(), position.instrument(), model.strip());
+    Integer before = inPortfolio.putIfAbsent(holding, rows);
+    if (before != null) {
+      throw refused(
+          place,
+          "%s of %s is already position %d (expected: each page of the portfolio once)"
+              .formatted(holding.instrument(), holding.account(), before));
+    }
+    positions.add(position);
+  }
+
+  /** Adds a line of a Flex query. */
   void report(String place, ExpectedRow row, Detail detail) throws DriverException {
     Position position = position(place, row);
     requireOneDay(place, position.account(), detail.day().strip());
@@ -76,7 +96,10 @@ final class Holdings {
       }
       case "LOT" -> lots.add(position);
       case "" -> {
-        requireOnce(place, new Unlevelled(holding, detail.model().strip()));
+        if (!unlevelled.add(holding)) {
+          remark(
+              "added the lines of one holding as its lots (if the query has Summary and Lot, select LevelOfDetail)");
+        }
         positions.add(position);
       }
       default ->
@@ -88,23 +111,12 @@ final class Holdings {
   }
 
   private void requireOneDay(String place, String account, String day) throws DriverException {
-    String first = days.putIfAbsent(account, day);
+    String first = days.putIfAbsent(account, day.intern());
     if (first != null && !first.equals(day)) {
       throw refused(
           place,
           "positions of %s, and others of %s above (expected: a Flex query without a breakout by day)"
               .formatted(ExpectedRow.shown(day), ExpectedRow.shown(first)));
-    }
-  }
-
-  /** Without a level, lots cannot be distinguished from their sum. */
-  private void requireOnce(String place, Unlevelled row) throws DriverException {
-    String before = unlevelled.putIfAbsent(row, place);
-    if (before != null) {
-      throw refused(
-          place,
-          "%s of %s is already in %s (expected: once, or the column LevelOfDetail, which tells lots from their sum)"
-              .formatted(row.holding().instrument(), row.holding().account(), before));
     }
   }
 
@@ -134,6 +146,6 @@ final class Holdings {
       remark("left out lots whose sum is there: " + (before - lots.size()));
     }
     return new PositionsReading(
-        format, positions.addAll(lots).build(), openOrders, remarks.build());
+        format, positions.addAll(lots).build(), openOrders, ImmutableList.copyOf(remarks));
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.file;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -8,12 +9,12 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -28,7 +29,10 @@ import java.util.regex.Pattern;
 final class JsonPositions {
   private static final ImmutableSet<String> FIELDS =
       ImmutableSet.of("account", "instrument", "class", "quantity", "side");
-  private static final ImmutableSet<String> TOP_FIELDS = ImmutableSet.of("positions", "openOrders");
+  private static final String FORMS = "[...] or {\"positions\": [...], \"openOrders\": 3}";
+
+  /** More zeros than a conid or a count has. */
+  private static final int ZEROS_MAX = 20;
 
   /** Some programs write 3 as 3.0 or as text. */
   private static final Pattern COUNT = Pattern.compile("([0-9]{1,9})(\\.0{1,20})?");
@@ -41,22 +45,26 @@ final class JsonPositions {
       Pattern.compile("(?s)( \\(start marker at |: enable |\\n).*");
 
   private final ObjectMapper mapper =
-      JsonMapper.builder()
+      // Otherwise the parser keeps each name that it has met.
+      JsonMapper.builder(
+              JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
   private final Path file;
   private final Holdings holdings;
+  private final EntryReader entries;
   private int count;
   private boolean fromIbkr;
 
-  JsonPositions(Path file) {
+  JsonPositions(Path file, FileText text) {
+    this.entries = new EntryReader(text.open());
     this.file = file;
     this.holdings = new Holdings(file);
   }
 
-  PositionsReading read(String text) throws DriverException {
-    try (JsonParser parser = mapper.createParser(text)) {
+  PositionsReading read() throws DriverException {
+    try (JsonParser parser = mapper.createParser(entries)) {
       OptionalInt openOrders = read(parser);
       if (parser.nextToken() != null) {
         throw refused(
@@ -68,6 +76,9 @@ final class JsonPositions {
           "line " + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()),
           "not valid JSON: " + FOR_PROGRAMMERS.matcher(e.getOriginalMessage()).replaceFirst(""));
     } catch (IOException e) {
+      if (entries.tooLong()) {
+        throw refused("position " + Math.max(count, 1), EntryReader.TOO_LONG);
+      }
       throw new UncheckedIOException("reading from memory", e);
     }
   }
@@ -86,30 +97,31 @@ final class JsonPositions {
       return OptionalInt.empty();
     }
     boolean found = false;
-    ObjectNode others = mapper.createObjectNode();
+    OptionalInt openOrders = OptionalInt.empty();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String field = parser.currentName();
-      if (parser.nextToken() == JsonToken.START_ARRAY && field.equals("positions")) {
+      String place = "line " + line(parser);
+      JsonToken value = parser.nextToken();
+      if (field.equals("openOrders")) {
+        openOrders = openOrders(tree(parser, place));
+      } else if (!field.equals("positions")) {
+        throw refused(
+            place, "unknown field '%s' (expected: %s)".formatted(ExpectedRow.shown(field), FORMS));
+      } else if (value == JsonToken.START_ARRAY) {
         positions(parser);
         found = true;
       } else {
-        others.set(field, tree(parser, "line " + line(parser)));
+        break;
       }
     }
     if (!found) {
-      throw refused(
-          "line 1", "not a list of positions (expected: [...] or {\"positions\": [...]})");
+      throw refused("line 1", "not a list of positions (expected: " + FORMS + ")");
     }
-    refuseUnknown("line 1", others, TOP_FIELDS);
-    return openOrders(others);
+    return openOrders;
   }
 
-  private OptionalInt openOrders(JsonNode root) throws DriverException {
-    JsonNode value = root.path("openOrders");
-    if (value.isMissingNode()) {
-      return OptionalInt.empty();
-    }
-    Matcher count = COUNT.matcher(value.asText());
+  private OptionalInt openOrders(JsonNode value) throws DriverException {
+    Matcher count = COUNT.matcher(plain(value));
     if (!count.matches()) {
       throw refused(
           "openOrders",
@@ -122,6 +134,7 @@ final class JsonPositions {
   private void positions(JsonParser parser) throws IOException, DriverException {
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       count++;
+      entries.beginEntry();
       String place = "line " + line(parser) + ", position " + count;
       JsonNode entry = tree(parser, place);
       if (!entry.isObject()) {
@@ -130,9 +143,9 @@ final class JsonPositions {
       if (entry.has("conid")) {
         fromIbkr = true;
         ExpectedRow row = row(place, entry, "acctId", "conid", "assetClass", "position");
-        holdings.report(place, row, new Holdings.Detail("", entry.path("model").asText(""), ""));
+        holdings.portfolio(place, row, entry.path("model").asText(""));
       } else {
-        refuseUnknown(place, entry, FIELDS);
+        refuseUnknown(place, entry);
         holdings.line(place, row(place, entry, "account", "instrument", "class", "quantity"));
       }
     }
@@ -171,17 +184,27 @@ final class JsonPositions {
     if (!value.isTextual() && !value.isNumber()) {
       throw refused(place, field + " is neither text nor a number (expected: one of them)");
     }
+    return plain(value);
+  }
+
+  /** Jackson reads 756730.0 as 7.5673E+5. */
+  private static String plain(JsonNode value) {
+    if (value.isBigDecimal()) {
+      BigDecimal number = value.decimalValue();
+      if (number.scale() < 0 && number.scale() >= -ZEROS_MAX) {
+        return number.toPlainString();
+      }
+    }
     return value.asText();
   }
 
-  private void refuseUnknown(String place, JsonNode entry, ImmutableSet<String> known)
-      throws DriverException {
+  private void refuseUnknown(String place, JsonNode entry) throws DriverException {
     for (Map.Entry<String, JsonNode> field : entry.properties()) {
-      if (!known.contains(field.getKey())) {
+      if (!FIELDS.contains(field.getKey())) {
         throw refused(
             place,
             "unknown field '%s' (known: %s)"
-                .formatted(ExpectedRow.shown(field.getKey()), String.join(", ", known)));
+                .formatted(ExpectedRow.shown(field.getKey()), String.join(", ", FIELDS)));
       }
     }
   }

@@ -39,7 +39,7 @@ final class TablePositions {
     this.holdings = new Holdings(file);
   }
 
-  /** The indexes of the columns; the last four are optional. */
+  /** The indexes of the columns; the last three are optional. */
   private record Places(
       int account,
       int instrument,
@@ -47,10 +47,9 @@ final class TablePositions {
       int quantity,
       int side,
       int level,
-      int model,
       int day) {}
 
-  PositionsReading read(String text) throws DriverException {
+  PositionsReading read(FileText text) throws DriverException {
     CsvTable table = new CsvTable(file, text);
     Row first =
         table
@@ -81,7 +80,7 @@ final class TablePositions {
   }
 
   private Places places(TableHeader header, boolean flex) throws DriverException {
-    Columns used = flex && columns.equals(Columns.DEFAULT) ? FLEX : columns;
+    Columns used = flex && columns.withoutSide().equals(Columns.DEFAULT) ? FLEX : columns;
     String remedy = used.equals(FLEX) ? FLEX_REMEDY : COLUMNS_REMEDY;
     if (!flex
         && header.find(used.instrument()) == TableHeader.NOWHERE
@@ -94,9 +93,10 @@ final class TablePositions {
         header.require(used.instrument(), remedy),
         header.require(used.instrumentClass(), remedy),
         header.require(used.quantity(), remedy),
-        header.find("side"),
+        columns.side().isPresent()
+            ? header.require(columns.side().get(), COLUMNS_REMEDY)
+            : header.find(Columns.USUAL_SIDE),
         flex ? header.find("LevelOfDetail") : TableHeader.NOWHERE,
-        flex ? header.find("Model") : TableHeader.NOWHERE,
         flex ? header.find("ReportDate") : TableHeader.NOWHERE);
   }
 
@@ -118,12 +118,20 @@ final class TablePositions {
         row.field(places.instrument()),
         row.field(places.instrumentClass()),
         decimalCommas ? withPoint(quantity, place) : quantity,
-        row.field(places.side()));
+        side(row.field(places.side())));
+  }
+
+  private String side(String word) {
+    if (columns.side().isPresent() || word.isBlank() || ExpectedRow.isLongOrShort(word)) {
+      return word;
+    }
+    holdings.remark(
+        "ignored the column side where it says neither Long nor Short (if it gives the sign, name it in positions.columns.side)");
+    return "";
   }
 
   private static Detail detail(Row row, Places places) {
-    return new Detail(
-        row.field(places.level()), row.field(places.model()), row.field(places.day()));
+    return new Detail(row.field(places.level()), row.field(places.day()));
   }
 
   /** Tables with semicolons or tabs may have decimal commas. */

@@ -33,7 +33,6 @@ public final class PostgresqlPositionSource implements PositionSource {
   private static final int CONNECTIONS_MAX = 2;
   private static final int ROWS_MAX = 100_000;
   private static final int NAMES_SHOWN_MAX = 100;
-  private static final String SIDE = "side";
   private static final Duration STATEMENT_MIN = Duration.ofMillis(50);
   private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
@@ -131,7 +130,10 @@ public final class PostgresqlPositionSource implements PositionSource {
     int instrument = column(rows, columns.instrument());
     int instrumentClass = column(rows, columns.instrumentClass());
     int quantity = column(rows, columns.quantity());
-    int side = find(rows.getMetaData(), SIDE);
+    int side =
+        columns.side().isPresent()
+            ? column(rows, columns.side().get())
+            : find(rows.getMetaData(), Columns.USUAL_SIDE);
     ImmutableList.Builder<Position> positions = ImmutableList.builder();
     int number = 0;
     while (rows.next()) {
@@ -139,13 +141,14 @@ public final class PostgresqlPositionSource implements PositionSource {
       if (number > ROWS_MAX) {
         throw errors.permanent("the query returns more than " + ROWS_MAX + " rows (narrow it)");
       }
+      String word = side == 0 ? "" : text(rows, side);
       ExpectedRow row =
           new ExpectedRow(
               text(rows, account),
               text(rows, instrument),
               text(rows, instrumentClass),
               text(rows, quantity),
-              side == 0 ? "" : text(rows, side));
+              columns.side().isPresent() || ExpectedRow.isLongOrShort(word) ? word : "");
       positions.add(row.position(errors.at(number), ExpectedRow.Values.HIDDEN));
     }
     return positions.build();
@@ -169,14 +172,19 @@ public final class PostgresqlPositionSource implements PositionSource {
             + "; positions.columns says which one to use)");
   }
 
-  /** Counted from 1; 0 if there is none. */
+  /** Counted from 1; 0 if there is none. PostgreSQL lowers the names that are not quoted. */
   private static int find(ResultSetMetaData found, String name) throws SQLException {
+    int alike = 0;
     for (int i = 1; i <= found.getColumnCount(); i++) {
-      if (found.getColumnLabel(i).equals(name)) {
+      String label = found.getColumnLabel(i);
+      if (label.equals(name)) {
         return i;
       }
+      if (alike == 0 && label.equalsIgnoreCase(name)) {
+        alike = i;
+      }
     }
-    return 0;
+    return alike;
   }
 
   private static String text(ResultSet rows, int column) throws SQLException {

@@ -67,6 +67,16 @@ final class FlexPositionsTest {
   }
 
   @Test
+  void linesWithoutALevelAddUpToo() throws Exception {
+    file.holds("ClientAccountID,Conid,AssetClass,Quantity\nU1,265598,STK,60\nU1,265598,STK,40\n");
+
+    assertThat(file.read().positions())
+        .containsExactly(
+            position("U1", "265598", "STK", "60"), position("U1", "265598", "STK", "40"));
+    assertThat(file.read().remarks()).singleElement().asString().contains("select LevelOfDetail");
+  }
+
+  @Test
   void theHeaderMayStandBeforeEachAccount() throws Exception {
     String text =
         HEADER
@@ -81,8 +91,6 @@ final class FlexPositionsTest {
 
   @Test
   void whatCannotBeToldApartIsRefused() throws Exception {
-    assertThat(file.holds(HEADER + row("", "1", "", "") + row("", "1", "", "")).refusal())
-        .startsWith(", line 3: 265598 of U1 is already in line 2 (expected: once, or the column");
     assertThat(
             file.holds(
                     HEADER

@@ -36,6 +36,23 @@ final class JsonPositionsTest {
   }
 
   @Test
+  void numbersAreReadByTheirValue() throws Exception {
+    PositionsReading reading =
+        file.holds(
+                """
+                {"openOrders": 10.0, "positions": [
+                 {"account": "U1", "instrument": 756730.0, "class": "STK", "quantity": 300.0},
+                 {"account": "U1", "instrument": 2.65e5, "class": "STK", "quantity": -5.55e-27}]}
+                """)
+            .read();
+
+    assertThat(reading.positions())
+        .containsExactly(
+            position("U1", "756730", "STK", "300"), position("U1", "265000", "STK", "0"));
+    assertThat(reading.openOrders()).hasValue(10);
+  }
+
+  @Test
   void anObjectMaySayHowManyOrdersAreOpen() throws Exception {
     assertThat(file.holds("{\"positions\": [], \"openOrders\": 4}").read().openOrders())
         .hasValue(4);
@@ -89,7 +106,8 @@ final class JsonPositionsTest {
           {}                                          | , line 1: not a list of positions
           {"positions":[],"openOrders":-1}            | , openOrders: '-1' is not a number of orders (expected: a whole number >= 0)
           {"positions":[],"openOrders":1.5}           | , openOrders: '1.5' is not a number of orders
-          {"positions":[],"orders":1}                 | unknown field 'orders' (known: positions, openOrders)
+          {"positions":[],"orders":1}                 | unknown field 'orders' (expected: [...] or {"positions": [...], "openOrders": 3})
+          {"positions":{}}                            | , line 1: not a list of positions
           [5]                                         | , line 1, position 1: not an object
           [{"account":"U1","instrument":"1","class":"c"}]                        | , position 1: no quantity
           [{"account":"U1","instrument":"1","class":"c","quantity":1},{}]        | , position 2: no account
@@ -119,7 +137,7 @@ final class JsonPositionsTest {
     String row = "{\"acctId\":\"U1\",\"conid\":1,\"position\":1,\"assetClass\":\"STK\"}";
 
     assertThat(file.holds("[" + row + ",\n" + row + "]").refusal())
-        .startsWith(", line 2, position 2: 1 of U1 is already in line 1, position 1");
+        .startsWith(", line 2, position 2: 1 of U1 is already position 1");
   }
 
   @Test

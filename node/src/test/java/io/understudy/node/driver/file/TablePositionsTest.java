@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.understudy.node.config.PositionsConfig.Columns;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,6 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class TablePositionsTest {
   private static final String HEADER = "account,instrument,instrument_class,quantity\n";
+  private static final String WITH_SIDE =
+      "account,instrument,instrument_class,quantity,side\nU1,1,STK,%s,%s\n";
+  private static final Columns SIDE_NAMED =
+      new Columns("account", "instrument", "instrument_class", "quantity", Optional.of("side"));
 
   @TempDir private Path directory;
   private PositionFile file;
@@ -107,31 +112,51 @@ final class TablePositionsTest {
       delimiter = '|',
       textBlock =
           """
-          Short  | -100 | -100
-          LONG   | 100  | 100
-          Sell   | 100  | -100
-          Buy    | -100 | -100
-          CLOSED | 0    | 0
+          Short  | -100 | -100 | -100
+          LONG   | 100  | 100  | 100
+          Short  | 100  | -100 | -100
+          SELL   | 100  | 100  | -100
+          Buy    | -100 | -100 | -100
+          L      | 100  | 100  | 100
+          S      | 2    | 2    | -2
+          S      | -2   | -2   | -2
+          CLOSED | 0    | 0    | 0
           """)
-  void aSideCountsWhereTheQuantityHasNoSign(String side, String quantity, String meant)
-      throws Exception {
-    String row = "U1,1,STK,%s,%s\n".formatted(quantity, side);
+  void aSideGivesTheSignIfItSaysLongOrShortOrIsNamed(
+      String side, String quantity, String unnamed, String named) throws Exception {
+    file.holds(WITH_SIDE.formatted(quantity, side));
 
-    assertThat(
-            file.holds("account,instrument,instrument_class,quantity,side\n" + row)
-                .read()
-                .positions())
+    assertThat(file.read().positions()).containsExactly(position("U1", "1", "STK", unnamed));
+    assertThat(file.read(SIDE_NAMED).positions())
+        .containsExactly(position("U1", "1", "STK", named));
+  }
+
+  @Test
+  void anIgnoredSideIsMentionedOnce() throws Exception {
+    file.holds(WITH_SIDE.formatted("100", "SELL") + "U1,2,OPT,1,CALL\n");
+
+    assertThat(file.read().remarks()).singleElement().asString().contains("positions.columns.side");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5.551115123125783e-17, 0.00000000000000005551",
+    "5e-324, 0",
+    "1e-999999999, 0",
+    "0.1000000000000000055511151231257827021181583404541015625, 0.10000000000000000555",
+    "1.5E+3, 1500"
+  })
+  void surplusDecimalsAreRounded(String written, String meant) throws Exception {
+    assertThat(file.holds(HEADER + "U1,1,STK," + written + "\n").read().positions())
         .containsExactly(position("U1", "1", "STK", meant));
   }
 
   @Test
   void aSideThatIsNoneIsRefused() throws Exception {
-    String text = "account,instrument,instrument_class,quantity,side\nU1,1,STK,%s,%s\n";
-
-    assertThat(file.holds(text.formatted("100", "CALL")).refusal())
-        .startsWith(
-            ", line 2: 'CALL' is not a valid side (expected: Long or Short, or no such column)");
-    assertThat(file.holds(text.formatted("-100", "Long")).refusal())
+    assertThat(file.holds(WITH_SIDE.formatted("100", "CALL")).refusal(SIDE_NAMED))
+        .startsWith(", line 2: 'CALL' is not a valid side (expected: Long or Short, L or S");
+    assertThat(file.holds(HEADER).refusal(SIDE_NAMED)).startsWith(", line 1: no column 'side'");
+    assertThat(file.holds(WITH_SIDE.formatted("-100", "Long")).refusal())
         .startsWith(", line 2: '-100' is negative, but its side is Long");
   }
 
@@ -184,7 +209,10 @@ final class TablePositionsTest {
   @Test
   @Timeout(20)
   void aNumberOfMillionsOfDigitsIsNotParsed() throws Exception {
-    assertThat(file.holds(HEADER + "U1,1,STK," + "1".repeat(7_000_000)).refusal())
+    assertThat(file.holds(HEADER + "U1,1,STK," + "1".repeat(100_000)).refusal())
         .startsWith(", line 2: '1111");
+    assertThat(file.holds(HEADER + "U1,1,STK," + "1".repeat(7_000_000)).refusal())
+        .startsWith(", line 2: ")
+        .contains("the row is longer than 128 KiB");
   }
 }

@@ -87,7 +87,7 @@ final class PostgresqlPositionSourceTest {
         source(
             url("postgres"),
             "select 'x' as note, 7::float8 as qty, 'STK' as type, 265598 as conid, 'U1' as acc",
-            new Columns("acc", "conid", "type", "qty"),
+            new Columns("acc", "conId", "type", "qty"),
             TIMEOUT);
 
     assertThat(source.expected().positions())
@@ -181,6 +181,17 @@ final class PostgresqlPositionSourceTest {
                 .expected()
                 .positions())
         .containsExactly(new Position("U1", "265598", "STK", new BigDecimal("-100")));
+  }
+
+  @Test
+  void residuesAreRoundedAndTheSideOfATradeIsIgnored() throws Exception {
+    assertThat(
+            source(
+                    "select 'U1' as account, 1 as instrument, 'STK' as instrument_class,"
+                        + " 0.1::float8 + 0.2 - 0.3 as quantity, 'SELL' as side")
+                .expected()
+                .positions())
+        .containsExactly(new Position("U1", "1", "STK", new BigDecimal("5.551e-17")));
   }
 
   @Test

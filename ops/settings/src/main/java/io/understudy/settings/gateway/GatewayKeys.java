@@ -571,6 +571,10 @@ public final class GatewayKeys {
   public static final Key<String> COLUMN_QUANTITY =
       key("positions.columns.quantity", TEXT, "The column with the signed quantity.")
           .byDefault("quantity");
+  public static final Key<String> COLUMN_SIDE =
+      key("positions.columns.side", TEXT, "The column with Long or Short, L or S, Buy or Sell.")
+          .unset("a column side, where it says Long or Short")
+          .shown("direction");
   public static final Key<Duration> POSITIONS_TIMEOUT =
       key(
               "positions.timeout",

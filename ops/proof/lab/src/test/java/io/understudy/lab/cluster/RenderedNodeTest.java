@@ -100,7 +100,7 @@ class RenderedNodeTest {
             query: |
               select "account", 'a\\b'
                 from positions
-            columns: {account: "no", instrument: conid, instrument-class: class, quantity: "1e3"}
+            columns: {account: "no", instrument: conid, instrument-class: class, quantity: "1e3", side: way}
             tolerance: {CASH: 0.01}
         desktop:
           driver: ib-gateway
