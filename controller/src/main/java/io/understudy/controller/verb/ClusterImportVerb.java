@@ -15,6 +15,7 @@ import io.understudy.controller.client.Failure;
 import io.understudy.controller.text.Words;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
+import io.understudy.settings.gateway.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,12 @@ final class ClusterImportVerb implements Callable<Integer> {
       paramLabel = "FILE",
       description = "A file of variables such as .env, a compose file, or IBC's config.ini.")
   private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--mode",
+      paramLabel = "MODE",
+      description = "live or paper, where the files do not say it or disagree.")
+  private Optional<String> mode = Optional.empty();
 
   @Option(
       names = "--single",
@@ -88,7 +95,11 @@ final class ClusterImportVerb implements Callable<Integer> {
       }
     }
     try {
-      Import taken = Import.of(files);
+      Import taken =
+          Import.of(
+              files,
+              mode.map(word -> parsed("--mode", word, Format.oneOf(Mode.class))),
+              root.environment().variables());
       ClusterDraft draft = draft(taken);
       var _ = draft.check(out.toString());
       write(taken, draft);
@@ -157,6 +168,7 @@ final class ClusterImportVerb implements Callable<Integer> {
                 taken.gateways().stream()
                     .map(ClusterImportVerb::described)
                     .collect(Collectors.joining("; "))));
+    text.append("Read %s.\n".formatted(Words.visible(String.join(", ", names(taken.files())))));
     if (!taken.secrets().isEmpty()) {
       text.append(
           "Wrote to %s, readable by you alone: %s.\n"
@@ -166,7 +178,8 @@ final class ClusterImportVerb implements Callable<Integer> {
         .missing()
         .forEach(name ->
             text.append(
-                "Missing: write %s yourself, on one line.\n".formatted(secrets.resolve(name))));
+                "Missing: write %s yourself, on one line. Or set it on the node: install.sh asks for it, and so does `sudo understudy secret set %s`.\n"
+                    .formatted(secrets.resolve(name), name)));
     list(text, "Taken over, but check", taken.checks());
     list(text, "Not taken over", taken.remarks());
     text.append(
@@ -179,7 +192,8 @@ final class ClusterImportVerb implements Callable<Integer> {
   private static void list(StringBuilder text, String title, Map<String, String> reasons) {
     if (!reasons.isEmpty()) {
       text.append(title).append(":\n");
-      reasons.forEach((name, why) -> text.append("  %s: %s\n".formatted(Words.visible(name), why)));
+      reasons.forEach((name, why) ->
+          text.append("  %s: %s\n".formatted(Words.visible(name), Words.visible(why))));
     }
   }
 
@@ -193,16 +207,25 @@ final class ClusterImportVerb implements Callable<Integer> {
   }
 
   private Struct data(Import taken) {
-    ListValue.Builder missing = ListValue.newBuilder();
-    taken.missing().forEach(name -> missing.addValues(text(name)));
     return Struct.newBuilder()
         .putFields("file", text(out.toString()))
         .putFields("secrets", text(secrets.toString()))
         .putFields("program", text(taken.program()))
-        .putFields("missing", Value.newBuilder().setListValue(missing).build())
+        .putFields("missing", texts(taken.missing()))
+        .putFields("read", texts(names(taken.files())))
         .putFields("to-check", reasons(taken.checks()))
         .putFields("not-taken-over", reasons(taken.remarks()))
         .build();
+  }
+
+  private static List<String> names(List<Path> files) {
+    return files.stream().map(Path::toString).toList();
+  }
+
+  private static Value texts(List<String> texts) {
+    ListValue.Builder all = ListValue.newBuilder();
+    texts.forEach(each -> all.addValues(text(each)));
+    return Value.newBuilder().setListValue(all).build();
   }
 
   private static Value reasons(Map<String, String> reasons) {

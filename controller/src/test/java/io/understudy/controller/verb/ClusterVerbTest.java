@@ -105,18 +105,28 @@ final class ClusterVerbTest {
             "IBEAM_ACCOUNT=trader\nIBEAM_PASSWORD=hunter2\nIBEAM_MAX_FAILED_AUTH=3\n");
     Path secrets = file.resolveSibling("secrets");
 
+    Harness.Run refused =
+        harness.runAsIs(
+            "cluster", "import", env.toString(), "--out=" + file, "--secrets=" + secrets);
+
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err()).contains("Nothing was written", "add --mode live or --mode paper");
+    assertThat(file).doesNotExist();
+    assertThat(secrets).doesNotExist();
+
     Harness.Run run =
         harness.runAsIs(
             "cluster",
             "import",
             env.toString(),
+            "--mode=live",
             "--out=" + file,
             "--secrets=" + secrets,
             "--operator=anna");
 
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out() + run.err())
-        .contains("live with client-portal on port 4001", "live-username, live-password")
+        .contains("live with client-portal on port 5000", "live-username, live-password")
         .contains("  IBEAM_MAX_FAILED_AUTH: a budget limits logins")
         .contains("Next: understudy cluster check " + file + "\n")
         .doesNotContain("hunter2");

@@ -4,9 +4,15 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.Mode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +21,11 @@ import java.util.stream.Stream;
  *
  * @param mode says whether it trades live, on paper, or both
  * @param modes what the words of that setting mean, in lower case; other words are mistakes
- * @param paper the mode where {@code mode} is not set
+ * @param paper whether it trades on paper where {@code mode} is not set
  * @param secondUser of the paper login, where it runs both
  * @param restartTime of the daily restart, written like {@code 11:45 PM}
- * @param livePort that a container of it listens on for live trading
+ * @param port changes the port for trading programs
+ * @param ownPort for trading programs, if it is not the one of IB Gateway
  */
 record ForeignProgram(
     String name,
@@ -35,8 +42,11 @@ record ForeignProgram(
     ImmutableList<String> existingSession,
     ImmutableList<String> readOnly,
     ImmutableList<String> restartTime,
-    int livePort,
-    int paperPort) {
+    ImmutableList<String> port,
+    OptionalInt ownPort) {
+  static final ImmutableSet<String> YES = ImmutableSet.of("true", "yes", "on", "1", "t", "y");
+  static final ImmutableSet<String> NO = ImmutableSet.of("false", "no", "off", "0", "f", "n");
+
   private static final ImmutableList<String> NONE = ImmutableList.of();
   private static final ImmutableSet<Mode> LIVE = ImmutableSet.of(Mode.LIVE);
   private static final ImmutableSet<Mode> PAPER = ImmutableSet.of(Mode.PAPER);
@@ -51,23 +61,16 @@ record ForeignProgram(
               NONE,
               ImmutableList.of("TRADING_MODE", "IBC_TRADING_MODE"),
               ImmutableMap.of(
-                  "live",
-                  LIVE,
-                  "paper",
-                  PAPER,
-                  "both",
-                  ImmutableSet.of(Mode.LIVE, Mode.PAPER),
-                  "",
-                  PAPER),
+                  "live", LIVE, "paper", PAPER, "both", ImmutableSet.of(Mode.LIVE, Mode.PAPER)),
               /* paper= */ true,
               ImmutableList.of("TWS_USERID_PAPER", "IBC_USERID_PAPER"),
               ImmutableList.of("TWS_PASSWORD_PAPER", "IBC_PASSWORD_PAPER"),
               ImmutableList.of("TWOFA_DEVICE"),
               ImmutableList.of("EXISTING_SESSION_DETECTED_ACTION", "IBC_EXISTING_SESSION_ACTION"),
-              ImmutableList.of("READ_ONLY_API"),
+              ImmutableList.of("READ_ONLY_API", "IBC_READ_ONLY_API"),
               ImmutableList.of("AUTO_RESTART_TIME"),
-              4003,
-              4004),
+              NONE,
+              OptionalInt.empty()),
           new ForeignProgram(
               "IBGA",
               Driver.IB_GATEWAY,
@@ -75,7 +78,8 @@ record ForeignProgram(
               ImmutableList.of("IB_PASSWORD"),
               ImmutableList.of("TOTP_KEY"),
               ImmutableList.of("IB_LOGINTYPE"),
-              ImmutableMap.of("live trading", LIVE, "paper trading", PAPER),
+              ImmutableMap.of(
+                  "live trading", LIVE, "paper trading", PAPER, "live", LIVE, "paper", PAPER),
               /* paper= */ false,
               NONE,
               NONE,
@@ -83,20 +87,18 @@ record ForeignProgram(
               NONE,
               ImmutableList.of("IB_READONLY"),
               ImmutableList.of("IB_LOGOFF"),
-              4000,
-              4000),
+              ImmutableList.of("IBG_PORT"),
+              OptionalInt.of(4000)),
           new ForeignProgram(
               "IBeam",
               Driver.CLIENT_PORTAL,
               ImmutableList.of("IBEAM_ACCOUNT"),
               ImmutableList.of("IBEAM_PASSWORD"),
-              ImmutableList.of("IBEAM_PYOTP_SECRET"),
+              ImmutableList.of("IBEAM_PYOTP_SECRET", "IBEAM_TOTP_SECRET"),
               ImmutableList.of("IBEAM_USE_PAPER_ACCOUNT"),
               ImmutableMap.<String, ImmutableSet<Mode>>builder()
-                  .putAll(
-                      Maps.asMap(ImmutableSet.of("true", "yes", "on", "1", "t", "y"), _ -> PAPER))
-                  .putAll(
-                      Maps.asMap(ImmutableSet.of("false", "no", "off", "0", "f", "n"), _ -> LIVE))
+                  .putAll(Maps.asMap(YES, _ -> PAPER))
+                  .putAll(Maps.asMap(NO, _ -> LIVE))
                   .buildOrThrow(),
               /* paper= */ false,
               NONE,
@@ -105,16 +107,17 @@ record ForeignProgram(
               NONE,
               NONE,
               NONE,
-              5000,
-              5000),
+              NONE,
+              OptionalInt.of(5000)),
           new ForeignProgram(
               "IBC",
               Driver.IB_GATEWAY,
               ImmutableList.of("IbLoginId"),
               ImmutableList.of("IbPassword"),
               NONE,
-              ImmutableList.of("TradingMode"),
-              ImmutableMap.of("live", LIVE, "paper", PAPER, "", LIVE),
+              // The variable of its start script wins over its file.
+              ImmutableList.of("TRADING_MODE", "TradingMode"),
+              ImmutableMap.of("live", LIVE, "paper", PAPER),
               /* paper= */ false,
               NONE,
               NONE,
@@ -122,43 +125,108 @@ record ForeignProgram(
               ImmutableList.of("ExistingSessionDetectedAction"),
               ImmutableList.of("ReadOnlyApi"),
               ImmutableList.of("AutoRestartTime"),
-              4001,
-              4002));
+              ImmutableList.of("OverrideTwsApiPort"),
+              OptionalInt.empty()));
 
   private static final ImmutableSet<String> NAMES =
-      ALL.stream()
-          .flatMap(program ->
-              Stream.of(
-                  program.user,
-                  program.password,
-                  program.totp,
-                  program.mode,
-                  program.secondUser,
-                  program.secondPassword,
-                  program.device,
-                  program.existingSession,
-                  program.readOnly,
-                  program.restartTime))
-          .flatMap(ImmutableList::stream)
-          .flatMap(name -> Stream.of(name, name + Import.FILE))
-          .collect(ImmutableSet.toImmutableSet());
+      ALL.stream().flatMap(ForeignProgram::names).collect(ImmutableSet.toImmutableSet());
+
+  private Stream<String> names() {
+    return Stream.of(
+            user,
+            password,
+            totp,
+            mode,
+            secondUser,
+            secondPassword,
+            device,
+            existingSession,
+            readOnly,
+            restartTime,
+            port)
+        .flatMap(ImmutableList::stream)
+        .flatMap(each -> Stream.of(each, each + Import.FILE));
+  }
+
+  boolean runsBoth() {
+    return !secondUser.isEmpty();
+  }
+
+  /** The setting with its user name, or with the file that holds it. */
+  Optional<Setting> userIn(Settings settings) {
+    return settings.first(
+        user.stream().flatMap(each -> Stream.of(each, each + Import.FILE)).toList());
+  }
+
+  /** The one whose user name is set, or else one whose user name the shell may set. */
+  static Optional<ForeignProgram> of(Settings settings) {
+    return ALL.stream()
+        .filter(program -> program.userIn(settings).isPresent())
+        .min(Comparator.comparing(program -> program.userIn(settings).orElseThrow().needsShell()));
+  }
+
+  static boolean hasUser(Settings settings) {
+    return of(settings)
+        .flatMap(program -> program.userIn(settings))
+        .filter(user -> !user.needsShell())
+        .isPresent();
+  }
+
+  static boolean isOfLogin(String name) {
+    return NAMES.contains(name)
+        || name.equals(SettingsReader.CUSTOM_CONFIG)
+        || name.equals("DUAL_MODE");
+  }
+
+  static boolean isPassword(String name) {
+    return all(ForeignProgram::password).contains(name)
+        || all(ForeignProgram::secondPassword).contains(name);
+  }
+
+  /** Whether ib-gateway-docker passes a variable on through IBC's file alone. */
+  static boolean isWrittenForIbc(String name) {
+    ForeignProgram docker = ALL.getFirst();
+    return docker.names().filter(each -> !docker.mode.contains(each)).anyMatch(name::equals);
+  }
+
+  /** The names that all programs have for one setting. */
+  static List<String> all(Function<ForeignProgram, ImmutableList<String>> setting) {
+    return ALL.stream().flatMap(program -> setting.apply(program).stream()).toList();
+  }
+
+  /**
+   * The names of a setting on which all files must agree; none for the mode and for other names.
+   */
+  static List<String> sameMeaning(String name) {
+    return Stream.of(
+            all(ForeignProgram::user), all(ForeignProgram::password), all(ForeignProgram::readOnly))
+        .filter(names -> names.contains(name))
+        .findFirst()
+        .orElse(
+            isOfLogin(name) && !all(ForeignProgram::mode).contains(name)
+                ? List.of(name)
+                : List.of());
+  }
+
+  static boolean disagree(Setting one, Setting other) {
+    return !one.text().isBlank()
+        && !other.text().isBlank()
+        && !one.text().equals(other.text())
+        && Stream.of(YES, NO)
+            .noneMatch(words -> words.contains(one.word()) && words.contains(other.word()));
+  }
 
   /** Those settings that decide about a login at IBKR. */
   static ImmutableMap<String, String> login(Settings settings) {
-    return ImmutableMap.copyOf(
-        Maps.filterEntries(
-            settings.values(),
-            entry -> NAMES.contains(entry.getKey()) && !entry.getValue().isBlank()));
+    return settings.values().values().stream()
+        .filter(setting -> isOfLogin(setting.name()) && !setting.text().isBlank())
+        .collect(ImmutableMap.toImmutableMap(Setting::name, Setting::text));
   }
 
-  /** The one whose user name is set. */
-  static Optional<ForeignProgram> of(Settings settings) {
-    return ALL.stream()
-        .filter(program ->
-            program.user.stream()
-                .anyMatch(name ->
-                    settings.value(name).isPresent()
-                        || settings.value(name + Import.FILE).isPresent()))
-        .findFirst();
+  /** The names of those settings in which two logins differ. */
+  static ImmutableSet<String> differences(Settings one, Settings other) {
+    return Sets.symmetricDifference(login(one).entrySet(), login(other).entrySet()).stream()
+        .map(Map.Entry::getKey)
+        .collect(ImmutableSet.toImmutableSet());
   }
 }

@@ -1,13 +1,12 @@
 package io.understudy.bundle.foreign;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Why a setting of another program has no equivalent, by what its name looks like. */
 final class Remarks {
+  private static final String SECOND_FACTOR = "(2FA|TWO_?FA|MFA)_(MODE|METHOD|TYPE|HANDLER)";
   private static final ImmutableMap<Pattern, String> ALL =
       ImmutableMap.<Pattern, String>builder()
           .put(
@@ -17,7 +16,7 @@ final class Remarks {
               named("RESTART_?TIME|LOGOFF|CLOSEDOWN|COLD_?RESTART"),
               "the program stays logged in, and restarts each day at ib-gateway.restart-time")
           .put(
-              named("DEVICE|IBKEY|TWO_FA_(SELECT|HANDLER)"),
+              named("DEVICE|IBKEY|TWO_FA_SELECT|" + SECOND_FACTOR),
               "second-factor in cluster.yaml decides; see docs/cluster-file.md")
           .put(
               named("2FA|TWO_?FA|MFA|SECOND_?FACTOR|RELOGIN|FAILED_AUTH|RESTART_CAP"),
@@ -32,13 +31,19 @@ final class Remarks {
           .buildOrThrow();
 
   private static final Pattern READ_ONLY = named("READ_?ONLY");
-  private static final ImmutableSet<String> NO = ImmutableSet.of("no", "false", "off", "0");
+  private static final Pattern CHOOSES_SECOND_FACTOR = named(SECOND_FACTOR);
 
   private Remarks() {}
 
   /** Whether a setting asks for what happens anyway. */
-  static boolean isNeedless(String name, String value) {
-    return READ_ONLY.matcher(name).find() && NO.contains(value.strip().toLowerCase(Locale.ROOT));
+  static boolean isNeedless(Setting setting) {
+    return READ_ONLY.matcher(setting.name()).find() && ForeignProgram.NO.contains(setting.word());
+  }
+
+  /** Whether a setting says that the program makes one-time codes from a key. */
+  static boolean asksForTotp(Setting setting) {
+    return CHOOSES_SECOND_FACTOR.matcher(setting.name()).find()
+        && setting.word().matches("totp|pyotp");
   }
 
   private static Pattern named(String part) {

@@ -1,50 +1,65 @@
 package io.understudy.bundle.foreign;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Sets;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.google.common.collect.Maps;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * What was read: values by name, of which some are secrets, so a text of it has only the names.
+ * What the files say.
  *
- * @param values the last one counts where a name stands in several files
- * @param doubtful names of values that programs read differently: they have quotes, a backslash, a
- *     dollar or a number sign
- * @param files on this machine, by the path that a container has them under
- * @param ports on this machine, by the port of the container that they lead to
+ * @param values what the program receives, by name
+ * @param stated also what a later file overrules, and what never reaches the program
  */
-record Settings(
-    ImmutableMap<String, String> values,
-    ImmutableSet<String> doubtful,
-    ImmutableMap<String, Path> files,
-    ImmutableMap<Integer, Integer> ports) {
-  static final Settings NONE =
-      new Settings(ImmutableMap.of(), ImmutableSet.of(), ImmutableMap.of(), ImmutableMap.of());
+record Settings(ImmutableMap<String, Setting> values, ImmutableList<Setting> stated) {
+  static final Settings NONE = of(List.of());
+
+  /** The last one of a name counts. */
+  static Settings of(Collection<Setting> settings) {
+    return new Settings(
+        settings.stream()
+            .collect(
+                ImmutableMap.toImmutableMap(Setting::name, setting -> setting, (_, last) -> last)),
+        ImmutableList.copyOf(settings));
+  }
 
   Settings and(Settings later) {
     return new Settings(
-        merged(values, later.values),
-        ImmutableSet.<String>builder()
-            .addAll(Sets.difference(doubtful, later.values.keySet()))
-            .addAll(later.doubtful)
-            .build(),
-        merged(files, later.files),
-        merged(ports, later.ports));
+        ImmutableMap.<String, Setting>builder()
+            .putAll(values)
+            .putAll(later.values)
+            .buildKeepingLast(),
+        ImmutableList.<Setting>builder().addAll(stated).addAll(later.stated).build());
   }
 
-  /** An empty value counts as none, as in those programs. */
-  Optional<String> value(String name) {
-    return Optional.ofNullable(values.get(name)).filter(value -> !value.isBlank());
+  /** The same statements, of which the program does not receive those with these names. */
+  Settings without(Predicate<String> names) {
+    return new Settings(
+        ImmutableMap.copyOf(Maps.filterKeys(values, name -> !names.test(name))), stated);
   }
 
-  private static <K, V> ImmutableMap<K, V> merged(Map<K, V> one, Map<K, V> other) {
-    Map<K, V> all = new LinkedHashMap<>(one);
-    all.putAll(other);
-    return ImmutableMap.copyOf(all);
+  Settings unreceived() {
+    return without(_ -> true);
+  }
+
+  /** The first of these that has a text, or else the first that may have one. */
+  Optional<Setting> first(List<String> names) {
+    List<Setting> set = names.stream().flatMap(name -> get(name).stream()).toList();
+    return set.stream()
+        .filter(setting -> !setting.text().isBlank())
+        .findFirst()
+        .or(() -> set.stream().findFirst());
+  }
+
+  Optional<Setting> get(String name) {
+    return Optional.ofNullable(values.get(name)).filter(Setting::isSet);
+  }
+
+  Optional<String> text(String name) {
+    return get(name).map(Setting::text).filter(text -> !text.isBlank());
   }
 
   @Override

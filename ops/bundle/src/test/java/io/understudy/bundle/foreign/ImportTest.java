@@ -28,7 +28,11 @@ final class ImportTest {
   private static final Path FOLDER = Path.of("src/test/resources/io/understudy/bundle/foreign");
 
   private static Import of(String... files) throws ConfigException {
-    return Import.of(Arrays.stream(files).map(FOLDER::resolve).toList());
+    return of(Arrays.stream(files).map(FOLDER::resolve).toList());
+  }
+
+  private static Import of(List<Path> files) throws ConfigException {
+    return Import.of(files, Optional.empty(), Map.of());
   }
 
   @Test
@@ -43,13 +47,13 @@ final class ImportTest {
     assertThat(taken.gateways().getFirst().device()).contains("IB Key");
     assertThat(taken.secrets())
         .containsEntry("live-username", "trader77")
-        .containsEntry("live-password", "hunter2 #1")
         .containsEntry("paper-username", "paper77")
         .containsEntry("paper-password", "hunter2paper")
-        .hasSize(4);
+        .hasSize(3);
     assertThat(taken.remarks())
-        .containsOnlyKeys("VNC_SERVER_PASSWORD", "TWOFA_TIMEOUT_ACTION", "TIME_ZONE");
-    assertThat(taken.checks()).containsOnlyKeys("TWS_PASSWORD", "AUTO_RESTART_TIME");
+        .containsOnlyKeys(
+            "TWS_PASSWORD", "VNC_SERVER_PASSWORD", "TWOFA_TIMEOUT_ACTION", "TIME_ZONE");
+    assertThat(taken.checks()).containsOnlyKeys("AUTO_RESTART_TIME");
     assertThat(taken.checks().get("AUTO_RESTART_TIME")).contains("time zone");
     assertThat(taken.gateways())
         .allSatisfy(gateway -> {
@@ -107,8 +111,8 @@ final class ImportTest {
     for (String start :
         List.of(
             "TWS_USERID=a\nREAD_ONLY_API=",
-            "IB_USERNAME=a\nIB_READONLY=",
-            "IbLoginId=a\nReadOnlyApi=")) {
+            "IB_USERNAME=a\nIB_LOGINTYPE=paper\nIB_READONLY=",
+            "IbLoginId=a\nTradingMode=paper\nReadOnlyApi=")) {
       for (String word : List.of("", "no", "False", "yes", "True", "yse")) {
         Import taken = of(folder, "e", start + word);
 
@@ -128,7 +132,7 @@ final class ImportTest {
     Path second =
         Files.writeString(folder.resolve("b.yml"), service.formatted("READ_ONLY_API=yes"));
 
-    assertThat(Import.of(List.of(first, second)).gateways().getFirst().readOnly()).isTrue();
+    assertThat(of(List.of(first, second)).gateways().getFirst().readOnly()).isTrue();
   }
 
   @Test
@@ -174,7 +178,7 @@ final class ImportTest {
             folder.resolve("e"),
             "export TWS_USERID=a   # me\nTWS_PASSWORD=\"a\\\"b\\\\c#\"\nTRADING_MODE=live\n");
 
-    Import taken = Import.of(List.of(file));
+    Import taken = of(List.of(file));
 
     assertThat(taken.secrets())
         .containsEntry("live-username", "a")
@@ -183,25 +187,26 @@ final class ImportTest {
   }
 
   @Test
-  void aPasswordThatLooksLikeANumberStaysAsItIs(@TempDir Path folder) throws Exception {
+  void aPasswordThatComposeTurnsIntoAnotherNumberIsNotTaken(@TempDir Path folder) throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("c.yml"),
             "services:\n  a:\n    environment:\n      TWS_USERID: yes\n      TWS_PASSWORD: 0123\n");
 
-    assertThat(Import.of(List.of(file)).secrets())
-        .containsEntry("paper-username", "yes")
-        .containsEntry("paper-password", "0123");
+    Import taken = of(List.of(file));
+
+    assertThat(taken.secrets()).containsExactly(Map.entry("paper-username", "yes"));
+    assertThat(taken.remarks().get("TWS_PASSWORD")).contains("has no quotes");
   }
 
   @Test
   void noMistakeShowsASecret(@TempDir Path folder) throws Exception {
     Path broken = Files.writeString(folder.resolve("c.yml"), "services:\n  a: {x: [hunter2\n");
-    Path line = Files.writeString(folder.resolve("e"), "TWS_USERID=a\nhunter2\n");
+    Path line = Files.writeString(folder.resolve("e"), "TWS_USERID=a\nTWS_PASSWORD hunter2\n");
     Path nobody = Files.writeString(folder.resolve("n"), "PASSWORD=hunter2\n");
 
     for (Path file : new Path[] {broken, line, nobody}) {
-      assertThatThrownBy(() -> Import.of(List.of(file)))
+      assertThatThrownBy(() -> of(List.of(file)))
           .isInstanceOf(ConfigException.class)
           .hasMessageContaining(file.toString())
           .hasMessageNotContaining("hunter2");
@@ -210,7 +215,7 @@ final class ImportTest {
   }
 
   private static Import of(Path folder, String name, String text) throws Exception {
-    return Import.of(List.of(Files.writeString(folder.resolve(name), text)));
+    return of(List.of(Files.writeString(folder.resolve(name), text)));
   }
 
   @Test
@@ -224,12 +229,12 @@ final class ImportTest {
     assertThat(of(folder, "e", ibeam + "False").gateways())
         .extracting(GatewayDraft::mode)
         .containsExactly(Mode.LIVE);
-    for (String word : List.of("treu", "paper", "", "${PAPER:-true}")) {
+    for (String word : List.of("treu", "paper")) {
       assertThatThrownBy(() -> of(folder, "e", ibeam + word))
           .isInstanceOf(ConfigException.class)
           .hasMessageContaining("IBEAM_USE_PAPER_ACCOUNT: is neither live nor paper");
     }
-    assertThatThrownBy(() -> of(folder, "e", "TWS_USERID=a\nTRADING_MODE=${MODE:-paper}\n"))
+    assertThatThrownBy(() -> of(folder, "e", "TWS_USERID=a\nTRADING_MODE=papier\n"))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("TRADING_MODE: is neither live nor paper")
         .hasMessageContaining("expected: live, paper, both)");
@@ -266,7 +271,7 @@ final class ImportTest {
         Files.writeString(
             folder.resolve("b.yml"), "services:\n  a:\n    environment: {TRADING_MODE: paper}\n");
 
-    assertThat(Import.of(List.of(first, second)).gateways())
+    assertThat(of(List.of(first, second)).gateways())
         .extracting(GatewayDraft::mode)
         .containsExactly(Mode.PAPER);
   }
@@ -290,6 +295,7 @@ final class ImportTest {
         IBEAM_ACCOUNT=%1$s
         IBEAM_PASSWORD=%1$s
         IBEAM_PYOTP_SECRET=key
+        IBEAM_USE_PAPER_ACCOUNT=false
         IBEAM_SECRETS_SOURCE=%2$s
         """;
 
@@ -319,30 +325,18 @@ final class ImportTest {
   }
 
   @Test
-  void aDoubtfulPasswordStaysDoubtfulInAComposeFile(@TempDir Path folder) throws Exception {
-    var _ = Files.writeString(folder.resolve(".env"), "SECRET=a$$b\n");
-
-    Import taken =
-        of(
-            folder,
-            "c.yml",
-            "services:\n  a:\n    environment: {TWS_USERID: a, TWS_PASSWORD: \"${SECRET}\"}\n");
-
-    assertThat(taken.checks().get("TWS_PASSWORD")).contains("check paper-password");
-  }
-
-  @Test
   void aPortThatTheNodeNeedsIsReplacedAndNamed(@TempDir Path folder) throws Exception {
-    String service = "services:\n  a:\n    environment: [%s]\n    ports: ['%s']\n";
+    String service =
+        "services:\n  a:\n    environment: [TWS_USERID=a, TRADING_MODE=both]\n    ports: [%s]\n";
 
-    Import ibeam = of(folder, "c.yml", service.formatted("IBEAM_ACCOUNT=a", "5000:5000"));
-    Import both =
-        of(folder, "c.yml", service.formatted("TWS_USERID=a, TRADING_MODE=both", "5000:4004"));
+    Import moved = of(folder, "c.yml", service.formatted("'443:4003', '7443:4004'"));
+    Import kept = of(folder, "c.yml", service.formatted("'5001:4003', '5000:4004'"));
 
-    assertThat(ibeam.gateways()).extracting(GatewayDraft::relayPort).containsExactly(4001);
-    assertThat(ibeam.checks().get("port 5000")).contains("connect to 4001 instead");
-    assertThat(both.gateways()).extracting(GatewayDraft::relayPort).containsExactly(4001, 4002);
-    assertThat(both.checks()).containsOnlyKeys("port 5000");
+    assertThat(moved.gateways()).extracting(GatewayDraft::relayPort).containsExactly(4001, 4002);
+    assertThat(moved.checks()).containsOnlyKeys("port 443", "port 7443");
+    assertThat(moved.checks().get("port 443")).contains("connect to 4001 instead");
+    assertThat(kept.gateways()).extracting(GatewayDraft::relayPort).containsExactly(5001, 5000);
+    assertThat(kept.gateways()).extracting(GatewayDraft::programPort).containsExactly(5002, 5003);
   }
 
   @Test
@@ -351,7 +345,7 @@ final class ImportTest {
         of(
             folder,
             "config.ini",
-            "IbLoginId=a\nReadOnlyLogin=no\nExistingSessionDetectedAction=manual\n");
+            "IbLoginId=a\nTradingMode=paper\nReadOnlyLogin=no\nExistingSessionDetectedAction=manual\n");
 
     assertThat(taken.checks().get("ExistingSessionDetectedAction")).contains("competing-session");
     assertThat(taken.remarks()).isEmpty();

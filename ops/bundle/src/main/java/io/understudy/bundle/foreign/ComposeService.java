@@ -1,0 +1,214 @@
+package io.understudy.bundle.foreign;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.understudy.settings.ConfigException;
+import io.understudy.settings.SettingsFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** One service of a compose project, and what it receives. */
+final class ComposeService {
+  /** The end of {@code [ADDRESS:]HOST:CONTAINER[/tcp]}, where both ports may be ranges. */
+  private static final Pattern PORTS =
+      Pattern.compile("(?:^|:)(\\d{0,5})(?:-\\d+)?:(\\d{1,5})(?:-(\\d{1,5}))?(?:/tcp)?$");
+
+  private static final Pattern PAPER = Pattern.compile("(?i)\\bpaper\\b");
+
+  private final ComposeProject project;
+  private final Variables variables;
+  private final Map<String, List<YamlPart>> keys;
+
+  ComposeService(ComposeProject project, List<YamlPart> parts) throws ConfigException {
+    this.project = project;
+    this.variables = project.variables();
+    this.keys = YamlPart.merged(parts);
+  }
+
+  List<YamlPart> items(String key) {
+    return YamlPart.items(keys.getOrDefault(key, List.of()));
+  }
+
+  /** {@code environment} wins over {@code env_file}, and within each the later one wins. */
+  Settings settings() throws ConfigException {
+    Settings own = Settings.of(environment());
+    Settings given = own.without(name -> own.get(name).filter(Setting::needsShell).isPresent());
+    Variables first = variables.or(Variables.of(given.values()));
+    Settings listed = Settings.NONE;
+    for (Map.Entry<Path, YamlPart> entry : envFiles().entrySet()) {
+      Path file = entry.getKey();
+      YamlPart options = entry.getValue();
+      if (Files.exists(file)
+          || !options.value("required", "true", variables).text().equals("false")) {
+        String text = SettingsFile.text(file, "the compose file needs it, so put it there");
+        listed =
+            listed.and(
+                options.value("format", "", variables).text().equals("raw")
+                    ? EnvFile.literally(file, text, first)
+                    : EnvFile.asCompose(
+                        file, text, first, Variables.of(listed.values()), Map.of()));
+      }
+    }
+    return listed.and(own).and(commands());
+  }
+
+  /** With the options of each. A file that is listed twice keeps its first place. */
+  Map<Path, YamlPart> envFiles() throws ConfigException {
+    Map<Path, YamlPart> files = new LinkedHashMap<>();
+    for (YamlPart item : items("env_file")) {
+      Value name = item.get("path").orElse(item).value(project.pathVariables());
+      files.put(
+          project
+              .path(new Setting(item.file(), "env_file", name).withoutShell().value())
+              .orElseThrow(() -> item.refused("names no file")),
+          item);
+    }
+    return files;
+  }
+
+  private List<Setting> environment() throws ConfigException {
+    List<Setting> all = new ArrayList<>();
+    for (YamlPart part : keys.getOrDefault("environment", List.of())) {
+      if (part.isMapping()) {
+        for (Map.Entry<String, YamlPart> entry : part.entries().entrySet()) {
+          String name = entry.getKey();
+          YamlPart value = entry.getValue();
+          if (value.isReset() && ForeignProgram.isOfLogin(name)) {
+            // What this removes depends on how the earlier files write their variables.
+            throw ComposeProject.notFollowed(value, "!reset for " + name);
+          }
+          all.add(
+              new Setting(
+                  part.file(),
+                  name,
+                  value.isNull() || value.isReset() ? passed(name) : value.value(variables)));
+        }
+      } else {
+        for (YamlPart item : YamlPart.items(List.of(part))) {
+          all.add(assignment(item));
+        }
+      }
+    }
+    return all;
+  }
+
+  private Setting assignment(YamlPart item) throws ConfigException {
+    Value whole = item.value(variables);
+    if (!whole.isCertain()
+        && Splitter.on('=').splitToList(item.written()).getFirst().contains("$")) {
+      throw item.refused(Refusal.shell(whole.variable()));
+    }
+    List<String> parts = Splitter.on('=').limit(2).splitToList(whole.text());
+    String name = parts.getFirst();
+    if (!name.equals(name.strip())) {
+      throw item.refused("has a space beside a name, which compose refuses (write NAME=VALUE)");
+    }
+    return new Setting(
+        item.file(), name, parts.size() == 2 ? whole.withText(parts.get(1)) : passed(name));
+  }
+
+  /** A name without a value takes the variable of the same name. */
+  private Value passed(String name) {
+    return variables.get(name).orElseGet(() -> Value.fromShell(name));
+  }
+
+  /** A command can choose paper in ways that only its program knows. */
+  private Settings commands() throws ConfigException {
+    List<Setting> paper = new ArrayList<>();
+    for (String key : List.of("entrypoint", "command")) {
+      for (YamlPart item : items(key)) {
+        if (PAPER.matcher(item.value(variables).text()).find()) {
+          paper.add(new Setting(item.file(), key, Value.of("paper")));
+        }
+      }
+    }
+    return Settings.of(paper).unreceived();
+  }
+
+  String image() throws ConfigException {
+    return last("image");
+  }
+
+  Container container() throws ConfigException {
+    return new Container(
+        ImmutableList.of(image()), !last("network_mode").equals("host"), ports(), mounts());
+  }
+
+  private String last(String key) throws ConfigException {
+    return items(key).isEmpty() ? "" : items(key).getLast().value(variables).text();
+  }
+
+  private ImmutableMap<Integer, Setting> ports() throws ConfigException {
+    ImmutableMap.Builder<Integer, Setting> ports = ImmutableMap.builder();
+    for (YamlPart item : items("ports")) {
+      Value written = item.isMapping() ? shortForm(item) : item.value(variables);
+      Matcher port = PORTS.matcher(written.text());
+      if (!port.find()) {
+        // Without its container's port, it may be the one that trading programs use.
+        var _ = new Setting(item.file(), "ports", written).withoutShell();
+      } else if (!port.group(1).isEmpty() || !written.isCertain()) {
+        int first = Integer.parseInt(port.group(2));
+        int last = port.group(3) == null ? first : Integer.parseInt(port.group(3));
+        int host = Integer.parseInt("0" + port.group(1));
+        for (int inside = first; inside <= last; inside++) {
+          // A variable for the address alone leaves the port certain.
+          Value published = host == 0 ? written : Value.of(String.valueOf(host + inside - first));
+          ports.put(inside, new Setting(item.file(), "ports", published));
+        }
+      }
+    }
+    return ports.buildKeepingLast();
+  }
+
+  private Value shortForm(YamlPart port) throws ConfigException {
+    Value host = port.value("published", "", variables);
+    Value inside = port.value("target", "", variables);
+    return (host.isCertain() ? inside : host)
+        .withText(
+            "%s:%s/%s"
+                .formatted(
+                    host.text(), inside.text(), port.value("protocol", "tcp", variables).text()));
+  }
+
+  private ImmutableMap<String, Optional<Path>> mounts() throws ConfigException {
+    ImmutableMap.Builder<String, Optional<Path>> mounts = ImmutableMap.builder();
+    Variables known = project.pathVariables();
+    for (YamlPart item : items("volumes")) {
+      if (item.isMapping()) {
+        boolean bound = item.value("type", "", known).text().equals("bind");
+        mounts.put(
+            inside(item.value("target", "", known).text()),
+            bound ? project.path(item.value("source", "", known)) : Optional.empty());
+      } else {
+        Value whole = item.value(known);
+        List<String> parts = Splitter.on(':').splitToList(whole.text());
+        boolean bound = parts.size() > 1 && parts.getFirst().matches("[./~].*");
+        mounts.put(
+            inside(parts.get(parts.size() > 1 ? 1 : 0)),
+            bound ? project.path(whole.withText(parts.getFirst())) : Optional.empty());
+      }
+    }
+    for (String kind : List.of("secrets", "configs")) {
+      for (YamlPart item : items(kind)) {
+        String source = item.get("source").orElse(item).value(known).text();
+        String target = item.value("target", source, known).text();
+        String folder = kind.equals("secrets") ? "/run/secrets/" : "/";
+        mounts.put(target.startsWith("/") ? target : folder + target, project.file(kind, source));
+      }
+    }
+    return mounts.buildKeepingLast();
+  }
+
+  private static String inside(String path) {
+    return CharMatcher.is('/').trimTrailingFrom(path);
+  }
+}

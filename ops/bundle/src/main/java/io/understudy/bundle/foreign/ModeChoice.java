@@ -1,0 +1,112 @@
+package io.understudy.bundle.foreign;
+
+import com.google.common.collect.ImmutableSet;
+import io.understudy.settings.ConfigException;
+import io.understudy.settings.Format;
+import io.understudy.settings.gateway.Mode;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Live or paper. A wrong guess would trade with real money, so the answer is live only when a file
+ * says live and none says paper, or when the operator settles what the files leave open.
+ */
+final class ModeChoice {
+  private static final ImmutableSet<Mode> LIVE = ImmutableSet.of(Mode.LIVE);
+  private static final ImmutableSet<Mode> PAPER = ImmutableSet.of(Mode.PAPER);
+  private static final String ASK = "add --mode live or --mode paper";
+
+  private ModeChoice() {}
+
+  /**
+   * Chooses.
+   *
+   * @param asked the option {@code --mode}
+   * @param checks gets what the operator should look at
+   */
+  static ImmutableSet<Mode> of(
+      Setup setup, ForeignProgram program, Optional<Mode> asked, Map<String, String> checks)
+      throws ConfigException {
+    Settings settings = setup.settings();
+    Optional<Setting> own =
+        settings
+            .get("DUAL_MODE")
+            .filter(dual -> dual.text().equals("yes") && program.runsBoth())
+            .map(dual -> new Setting(dual.file(), dual.name(), Value.of("both")))
+            .or(() ->
+                program.mode().stream().flatMap(name -> settings.get(name).stream()).findFirst());
+    Optional<Setting> paper = settings.stated().stream().filter(ModeChoice::saysPaper).findFirst();
+    if (own.isEmpty() || own.get().needsShell()) {
+      return asked.isPresent()
+          ? settled(asked.get(), paper, checks)
+          : missing(setup, program, own, paper);
+    }
+    Setting stated = own.get();
+    ImmutableSet<Mode> modes = program.modes().get(stated.word());
+    if (modes == null) {
+      throw stated.refused(
+          "is neither live nor paper (expected: %s)"
+              .formatted(String.join(", ", program.modes().keySet())));
+    }
+    if (modes.equals(LIVE) && paper.isPresent()) {
+      return settled(
+          asked.orElseThrow(() ->
+              stated.refused(
+                  "says live, but %s says paper: make them agree, or %s"
+                      .formatted(paper.get().place(), ASK))),
+          paper,
+          checks);
+    }
+    if (asked.isPresent() && !modes.equals(ImmutableSet.of(asked.get()))) {
+      throw stated.refused(
+          "does not agree with --mode %s, which only settles a missing mode: change the file, or omit the option"
+              .formatted(Format.printConstant(asked.get())));
+    }
+    if (modes.equals(LIVE) && stated.name().equals("TradingMode") && setup.container().isEmpty()) {
+      checks.put(stated.name(), "says live, but IBC's start script wins: check its TRADING_MODE");
+    }
+    return modes;
+  }
+
+  private static ImmutableSet<Mode> settled(
+      Mode asked, Optional<Setting> paper, Map<String, String> checks) {
+    if (asked == Mode.LIVE) {
+      paper.ifPresent(other ->
+          checks.put(other.name(), "says paper in " + other.file() + ", but --mode chose live"));
+    }
+    return ImmutableSet.of(asked);
+  }
+
+  private static ImmutableSet<Mode> missing(
+      Setup setup, ForeignProgram program, Optional<Setting> own, Optional<Setting> paper)
+      throws ConfigException {
+    if (own.isPresent()) {
+      throw own.get().refused(Refusal.shell(own.get().value().variable()) + ", or " + ASK);
+    }
+    if (program.paper()) {
+      return PAPER;
+    }
+    throw Refusal.of(
+        setup.files(),
+        program.mode().getLast(),
+        paper
+                .map(other ->
+                    "is not set; %s says paper, but %s does not receive or read that"
+                        .formatted(other.place(), program.name()))
+                .orElse("is not set, and import does not guess live")
+            + ": "
+            + ASK);
+  }
+
+  /** By any name: other images and start scripts have their own. */
+  private static boolean saysPaper(Setting setting) {
+    String name = setting.name().toUpperCase(Locale.ROOT);
+    if (name.contains("PASS") || name.contains("SECRET")) {
+      return false;
+    }
+    return setting.word().equals("paper")
+        || setting.word().equals("paper trading")
+        || (name.contains("PAPER") && ForeignProgram.YES.contains(setting.word()));
+  }
+}

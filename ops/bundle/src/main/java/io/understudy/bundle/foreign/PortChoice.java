@@ -1,0 +1,126 @@
+package io.understudy.bundle.foreign;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Ints;
+import io.understudy.bundle.cluster.Ports;
+import io.understudy.bundle.cluster.Tunnel;
+import io.understudy.settings.ConfigException;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Mode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Gives the relay the port that trading programs know, and the gateway program another one. */
+final class PortChoice {
+  private static final int UNPRIVILEGED = 1024;
+  private static final int PORT_MAX = 65_535;
+
+  /**
+   * Inside a container: the forwarded ports of ib-gateway-docker for IB Gateway and for TWS, and
+   * the own ports of those two. The port for paper is the next one.
+   */
+  private static final int FORWARDED_GATEWAY = 4003;
+
+  private static final int FORWARDED_TWS = 7498;
+  private static final ImmutableList<Integer> LIVE_PORTS =
+      ImmutableList.of(FORWARDED_GATEWAY, FORWARDED_TWS, Mode.LIVE.ibGatewayPort(), 7496);
+
+  private static final ImmutableSet<Integer> OF_THE_NODE =
+      ImmutableSet.of(
+          Ports.DEFAULT.api(),
+          Ports.DEFAULT.http(),
+          Ports.DEFAULT.page(),
+          Ports.DEFAULT.coordination(),
+          Ports.DEFAULT.quorum(),
+          Ports.DEFAULT.election(),
+          Tunnel.PORT_DEFAULT,
+          Tunnel.PORT_DEFAULT + 1);
+
+  private final Setup setup;
+  private final ForeignProgram program;
+  private final Set<Integer> taken = new HashSet<>(OF_THE_NODE);
+
+  PortChoice(Setup setup, ForeignProgram program) {
+    this.setup = setup;
+    this.program = program;
+  }
+
+  /**
+   * Chooses a relay's port.
+   *
+   * @param checks gets a note if trading programs must change theirs
+   */
+  int relay(Mode mode, Map<String, String> checks) throws ConfigException {
+    int known = known(mode);
+    if (known >= UNPRIVILEGED && known <= PORT_MAX && taken.add(known)) {
+      return known;
+    }
+    int port = free(mode.ibGatewayPort());
+    checks.put(
+        "port " + known,
+        "a node cannot use it for the relay: programs connect to %d instead".formatted(port));
+    return port;
+  }
+
+  /** Call it after all relays have their ports. */
+  int program() {
+    return free(GatewayKeys.PROGRAM_PORT.standard());
+  }
+
+  private int free(int from) {
+    int port = from;
+    while (!taken.add(port)) {
+      port++;
+    }
+    return port;
+  }
+
+  private int known(Mode mode) throws ConfigException {
+    Optional<Setting> changed = setup.settings().first(program.port());
+    int offset = mode == Mode.LIVE ? 0 : 1;
+    List<Integer> inside = new ArrayList<>();
+    if (changed.isPresent()) {
+      inside.add(number(changed.get()));
+    }
+    program.ownPort().ifPresent(inside::add);
+    int unpublished = inside.isEmpty() ? usual() + offset : inside.getFirst();
+    if (program.driver() == Driver.IB_GATEWAY) {
+      LIVE_PORTS.forEach(port -> inside.add(port + offset));
+    }
+    for (int port : inside) {
+      Optional<Setting> published = setup.container().map(each -> each.ports().get(port));
+      if (published.isPresent()) {
+        return number(published.get());
+      }
+    }
+    return unpublished;
+  }
+
+  /** Other containers reach ib-gateway-docker only at its forwarded ports. */
+  private int usual() {
+    String images =
+        setup
+            .container()
+            .filter(Container::ownNetwork)
+            .map(container -> String.join(" ", container.images()))
+            .orElse("");
+    if (images.contains("gnzsnz/tws")) {
+      return FORWARDED_TWS;
+    }
+    return images.contains("gnzsnz/ib-gateway") ? FORWARDED_GATEWAY : Mode.LIVE.ibGatewayPort();
+  }
+
+  private static int number(Setting setting) throws ConfigException {
+    Integer port = Ints.tryParse(setting.withoutShell().word());
+    if (port == null) {
+      throw setting.refused("is no port (expected: a number like 4001)");
+    }
+    return port;
+  }
+}
