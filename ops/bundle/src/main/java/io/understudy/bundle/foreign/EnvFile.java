@@ -76,7 +76,8 @@ final class EnvFile {
    * A file whose reader is not known. Only a password is in doubt where the readings differ: no
    * other setting works with quotes or a comment in it.
    */
-  static Settings alone(Path file, String text, Variables earlier) throws ConfigException {
+  static Settings alone(Path file, String saved, Variables earlier) throws ConfigException {
+    String text = saved.replaceAll("\r\n?", "\n");
     Settings literal;
     try {
       literal = literally(file, text, Variables.NONE);

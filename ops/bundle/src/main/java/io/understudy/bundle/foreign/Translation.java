@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 final class Translation {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("h:mm a", Locale.ENGLISH);
-  private static final Pattern TIME_AND_ZONE = Pattern.compile("(\\S+)\\s+(\\S+)\\s*(.*)");
+  private static final Pattern TIME_AND_ZONE = Pattern.compile("(?U)(\\S+)\\s+(\\S+)\\s*(.*)");
   private static final Pattern QUOTED = Pattern.compile("\".*\"|'.*'");
   private static final String SOURCE = "IBEAM_SECRETS_SOURCE";
 
@@ -262,6 +262,8 @@ final class Translation {
           "has a backslash, which IBC in that image reads as an escape: check " + target);
     } else if (QUOTED.matcher(setting.text()).matches()) {
       checks.put(setting.name(), "has quotes that belong to the value: check " + target);
+    } else if (target.endsWith("-username") && setting.text().strip().contains(" ")) {
+      checks.put(setting.name(), "has a space, perhaps before a comment: check " + target);
     }
     return setting.text();
   }

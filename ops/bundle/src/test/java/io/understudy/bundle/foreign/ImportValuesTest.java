@@ -89,6 +89,15 @@ final class ImportValuesTest {
   }
 
   @Test
+  void whatEditorsAndPeopleAddIsReadOrNamed() throws Exception {
+    GatewayDraft saved = gateway("TWS_USERID=a\r# note\rAUTO_RESTART_TIME=11:59\u00A0PM");
+    Import commented = folder.file("e", "IbLoginId=a # me", "TradingMode=paper").imported("e");
+
+    assertThat(saved.restartTime()).contains(LocalTime.of(23, 59));
+    assertThat(commented.checks().get("IbLoginId")).contains("comment");
+  }
+
+  @Test
   void aSecretFileIsFoundThroughItsMount() throws Exception {
     folder.file("private/word", Folder.PASSWORD);
     String variable = "TWS_PASSWORD_FILE: /keys/word";
