@@ -394,7 +394,7 @@ groups:
           runbook_url: runbooks/alerts/ClientsRefused.md
       - alert: ClientsRefused
         expr: sum by (cluster, gateway, node, reason) (increase(understudy_relay_refusals_total{reason="full"}[1m])) > 0
-        for: 5m
+        for: 2m
         labels: {severity: critical}
         annotations: *refused
       # The rules on risk are asleep where the account is not read: their metrics do not exist.
