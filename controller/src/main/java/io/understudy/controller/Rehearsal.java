@@ -9,6 +9,7 @@ import io.grpc.okhttp.OkHttpServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
+import io.understudy.v1.Advice;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
@@ -16,6 +17,8 @@ import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.Custody;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.GetClusterRequest;
+import io.understudy.v1.HealthLevel;
+import io.understudy.v1.HealthVerdict;
 import io.understudy.v1.HistoryEntry;
 import io.understudy.v1.Node;
 import io.understudy.v1.Phase;
@@ -179,6 +182,11 @@ final class Rehearsal {
                       .setSession(BrokerageSession.BROKERAGE_SESSION_ESTABLISHED))
               .setCustody(Custody.newBuilder().setNode(NAME).setEpoch(1).setSince(now))
               .setLastLogin(now)
+              .setVerdict(
+                  HealthVerdict.newBuilder()
+                      .setLevel(HealthLevel.HEALTH_LEVEL_WELL)
+                      .setSentence("Orders pass")
+                      .addAdvice(Advice.newBuilder().setSentence("since " + Timestamps.toString(now))))
               .setLastTransition(HistoryEntry.newBuilder().setAt(now).setKind("Serving"));
       Node.Builder node =
           Node.newBuilder()

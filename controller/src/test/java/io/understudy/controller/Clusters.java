@@ -2,6 +2,7 @@ package io.understudy.controller;
 
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
+import io.understudy.v1.Advice;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
@@ -9,6 +10,8 @@ import io.understudy.v1.Custody;
 import io.understudy.v1.Directives;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.GatewayProcess;
+import io.understudy.v1.HealthLevel;
+import io.understudy.v1.HealthVerdict;
 import io.understudy.v1.HistoryEntry;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Node;
@@ -48,12 +51,22 @@ public final class Clusters {
     Cluster.Builder cluster = serving().toBuilder();
     Gateway.Builder live = cluster.getGatewaysBuilder(0);
     live.setDirectives(Directives.newBuilder().setLoggedOut(true)).clearCustody();
+    live.setVerdict(degraded("No orders pass: logged out by an operator", "`understudy login` logs in"));
     live.getCellsBuilder(0)
         .setPhase(Phase.PHASE_STANDBY)
         .setGateOpen(false)
         .setSession(BrokerageSession.BROKERAGE_SESSION_LOGGED_OUT)
         .setWhy(why("LoggedOut", "leads, logged out by an operator"));
     return cluster.build();
+  }
+
+  public static HealthVerdict degraded(String sentence, String advice) {
+    return HealthVerdict.newBuilder()
+        .setLevel(HealthLevel.HEALTH_LEVEL_WARNING)
+        .setDegraded(true)
+        .setSentence(sentence)
+        .addAdvice(Advice.newBuilder().setSentence(advice))
+        .build();
   }
 
   public static Timestamp at(Instant instant) {
@@ -111,6 +124,10 @@ public final class Clusters {
         .setId("live")
         .setLeader("a")
         .setEpoch(7)
+        .setVerdict(
+            HealthVerdict.newBuilder()
+                .setLevel(HealthLevel.HEALTH_LEVEL_WELL)
+                .setSentence("Orders pass through a to IBKR"))
         .addCells(
             Cell.newBuilder()
                 .setNode("a")

@@ -47,14 +47,7 @@ final class StatusTable {
     labelled("cluster", List.of(sight()));
     labelled("peers", WatchLines.peers(cluster));
     labelled("servers", WatchLines.servers(cluster));
-    IbkrLines.warnings(cluster, remedies, canvas.zone())
-        .forEach(warning -> remark(Style.BUSY, "Warning: ", warning));
-    WatchLines.warnings(cluster).forEach(warning -> remark(Style.BUSY, "Warning: ", warning));
-    Health.problems(cluster, remedies).forEach(problem -> remark(Style.BAD, "Degraded: ", problem));
-  }
-
-  private void remark(Style style, String label, String text) {
-    canvas.println(style.mark() + label, text);
+    VerdictLines.print(canvas, cluster);
   }
 
   private void labelled(String label, List<String> lines) {
@@ -72,7 +65,7 @@ final class StatusTable {
         + cluster.getAnsweredBy()
         + " at "
         + Times.dateTime(cluster.getAt(), canvas.zone())
-        + (cluster.getStale() ? ", STALE" : "");
+        + (cluster.getStale() ? ", STALE for " + Spans.text(Times.duration(cluster.getAge())) : "");
   }
 
   private List<Table.Cell> row(Gateway gateway, Node node) {

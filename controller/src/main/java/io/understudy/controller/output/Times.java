@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Points in time as people read them. */
 public final class Times {
@@ -20,7 +22,25 @@ public final class Times {
   private static final DateTimeFormatter WORD =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssXXX", Locale.ROOT);
 
+  /** A time within a sentence of the daemon. */
+  private static final Pattern INSTANT =
+      Pattern.compile("\\b\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
+
   private Times() {}
+
+  /** The sentence with its times in that zone, like the other times of a table. */
+  static String local(String sentence, ZoneId zone) {
+    return INSTANT
+        .matcher(sentence)
+        .replaceAll(found -> {
+          try {
+            return DATE_TIME.format(Instant.parse(found.group()).atZone(zone));
+          } catch (DateTimeParseException _) {
+            // A sentence may quote any text.
+            return found.group();
+          }
+        });
+  }
 
   public static Instant instant(Timestamp timestamp) {
     return Instant.ofEpochSecond(timestamp.getSeconds(), timestamp.getNanos());

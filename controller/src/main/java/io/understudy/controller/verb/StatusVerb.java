@@ -2,7 +2,7 @@ package io.understudy.controller.verb;
 
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ExitCode;
-import io.understudy.controller.output.Health;
+import io.understudy.controller.output.VerdictLines;
 import io.understudy.v1.Cluster;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -50,7 +50,7 @@ final class StatusVerb implements Callable<Integer> {
     try (ClusterClient client = root.connect()) {
       Cluster cluster = root.selected(client.look().cluster());
       root.printer().status(cluster);
-      ExitCode code = Health.degraded(cluster) ? ExitCode.DEGRADED : ExitCode.DONE;
+      ExitCode code = VerdictLines.degraded(cluster) ? ExitCode.DEGRADED : ExitCode.DONE;
       return code.number();
     }
   }

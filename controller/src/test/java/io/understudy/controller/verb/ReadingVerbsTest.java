@@ -118,7 +118,7 @@ final class ReadingVerbsTest {
     events.onNext(Event.newBuilder().setCluster(Clusters.loggedOut()).build());
     await()
         .timeoutMessage(harness::printed)
-        .until(() -> harness.printed().contains("Degraded: no node serves live"));
+        .until(() -> harness.printed().contains("Degraded: live: No orders pass"));
     events.onNext(
         Event.newBuilder().setEntry(Clusters.entry(1, "live", "Claimed", "", "epoch 8")).build());
     await().timeoutMessage(harness::printed).until(() -> harness.printed().contains("Claimed"));

@@ -11,26 +11,29 @@ import io.understudy.controller.Golden;
 import io.understudy.controller.Harness;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
-import io.understudy.v1.Condition;
-import io.understudy.v1.ConditionStatus;
 import io.understudy.v1.CoordinationServer;
 import io.understudy.v1.Directives;
 import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Gateway;
+import io.understudy.v1.HealthLevel;
+import io.understudy.v1.HealthVerdict;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.PeerLink;
 import io.understudy.v1.Phase;
 import io.understudy.v1.Reconciliation;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class StatusVerbTest {
   private Harness harness;
@@ -68,21 +71,6 @@ final class StatusVerbTest {
     harness.node("127.0.0.1:7101", inTrouble());
     Harness.Run run = harness.run("status");
     assertThat(run.out()).isEqualTo(Golden.text("status-trouble.txt"));
-    assertThat(run.exitCode()).isEqualTo(3);
-  }
-
-  @Test
-  void aNewClusterSaysWhatToType() {
-    Cluster.Builder cluster = Clusters.loggedOut().toBuilder();
-    cluster
-        .getGatewaysBuilder(0)
-        .getCellsBuilder(0)
-        .setWhy(Clusters.why("FirstLogin", "elected, but the gateway is new"));
-    harness.node("127.0.0.1:7101", cluster.build());
-    Harness.Run run = harness.run("status");
-    assertThat(run.out())
-        .contains("it is new and stays logged out until you run `understudy login`")
-        .doesNotContain("by an operator (end");
     assertThat(run.exitCode()).isEqualTo(3);
   }
 
@@ -144,12 +132,7 @@ final class StatusVerbTest {
                 .setReachable(true)
                 .setRoundTrip(Clusters.millis(12))
                 .setClockOffset(Clusters.millis(2_300))
-                .setHandshakeAge(Clusters.millis(48_000)))
-        .addConditions(
-            Condition.newBuilder()
-                .setType("ClockSkew")
-                .setStatus(ConditionStatus.CONDITION_STATUS_TRUE)
-                .setReason(Clusters.why("ClockSkew", "the clock of node b is 2.3 s ahead")));
+                .setHandshakeAge(Clusters.millis(48_000)));
     cluster.addServers(
         CoordinationServer.newBuilder().setServer("10.77.0.1:2281").setUp(true).setMode("leader"));
     cluster.addServers(
@@ -161,84 +144,81 @@ final class StatusVerbTest {
     assertThat(run.out())
         .contains(
             "  peers    b answers, round trip 12 ms, clock 2.3 s ahead, tunnel handshake 48 s ago",
-            "  servers  1 of 2 up: 10.77.0.1:2281 leader, 10.77.0.3:2281 does not answer: timeout",
-            "Warning: ClockSkew: the clock of node b is 2.3 s ahead",
-            "Warning: coordination server 10.77.0.3:2281 does not answer: timeout");
+            "  servers  1 of 2 up: 10.77.0.1:2281 leader, 10.77.0.3:2281 does not answer: timeout");
     assertThat(run.exitCode()).isZero();
   }
 
   @Test
-  void aFileThatANodeCannotUseIsNamedWithTheNode() {
+  void theDaemonsVerdictIsShownWithItsAdviceAndAloneDecidesTheExitStatus() {
     Cluster.Builder cluster = Clusters.serving().toBuilder();
     cluster
-        .getNodesBuilder(1)
-        .addConditions(
-            Condition.newBuilder()
-                .setType("UnusableInput")
-                .setStatus(ConditionStatus.CONDITION_STATUS_TRUE)
-                .setReason(Clusters.why("UnusableInput", "p.csv: no such file")));
-    harness.node("127.0.0.1:7101", cluster.build());
-    assertThat(harness.run("status").out())
-        .contains("Warning: UnusableInput: b: p.csv: no such file");
-  }
-
-  @Test
-  void aNodeThatIbkrShutsOutIsNamedOnceWithTheTimeWhenItEnds() {
-    Cluster.Builder cluster = Clusters.twoGateways().toBuilder();
-    for (Gateway.Builder gateway : cluster.getGatewaysBuilderList()) {
-      gateway.getCellsBuilder(0).setShutOutUntil(Clusters.at(Clusters.NOW.plusSeconds(540)));
-      gateway.getCellsBuilder(1).setShutOutUntil(Clusters.at(Clusters.NOW.minusSeconds(1)));
-    }
-    harness.node("127.0.0.1:7101", cluster.build());
-    Harness.Run run = harness.run("status");
-    assertThat(run.out().lines().filter(line -> line.contains("IBKR refuses")))
-        .containsExactly(
-            "Warning: IBKR refuses everything from a until 2026-11-20 12:09:05 (in 9 min), because"
-                + " too many requests came from there: slow the trading programs down");
-    assertThat(run.exitCode()).isZero();
-  }
-
-  @Test
-  void aStandbyThatNeverLoggedInIsNamedWithTheRemedy() {
-    Cluster.Builder cluster = Clusters.serving().toBuilder();
-    cluster.getGatewaysBuilder(0).getCellsBuilder(1).setUntried(true);
-    harness.node("127.0.0.1:7101", cluster.build());
+        .addAdviceBuilder()
+        .setLevel(HealthLevel.HEALTH_LEVEL_WARNING)
+        .setAbout("node b")
+        .setCode("UnusableInput")
+        .setSentence("p.csv: 2026-13-45T00:00:00Z is no time");
+    HealthVerdict.Builder verdict =
+        cluster
+            .getGatewaysBuilder(0)
+            .getVerdictBuilder()
+            .setLevel(HealthLevel.HEALTH_LEVEL_CRITICAL)
+            .setSentence("logins are locked");
+    verdict.addAdviceBuilder().setSentence("wait until 2026-11-20T12:09:05Z");
+    FakeControlPlane node = harness.node("127.0.0.1:7101", cluster.build());
     Harness.Run run = harness.run("status");
     assertThat(run.out())
-        .contains(
-            "Warning: UntriedStandby: live has never logged in from b, and IBKR may refuse it"
-                + " there; find out with `understudy drill run --kind switchover`");
+        .endsWith(
+            """
+            Warning: UnusableInput: node b: p.csv: 2026-13-45T00:00:00Z is no time
+            Critical: live: logins are locked
+              - wait until 2026-11-20 12:09:05
+            """);
     assertThat(run.exitCode()).isZero();
+    assertThat(harness.run("status", "-o", "yaml").out())
+        .contains("level: HEALTH_LEVEL_CRITICAL", "sentence: logins are locked", "code: Unusable");
+
+    verdict.setDegraded(true);
+    node.become(cluster.build());
+    run = harness.run("status");
+    assertThat(run.out()).contains("Degraded: live: logins are locked");
+    assertThat(run.exitCode()).isEqualTo(3);
   }
 
   @Test
-  void ofAStandbyThatLoggedInLongAgoTheDayIsTold() {
-    Cluster.Builder cluster = Clusters.serving().toBuilder();
-    cluster
-        .getGatewaysBuilder(0)
-        .getCellsBuilder(1)
-        .setUntried(true)
-        .setLastLoginHere(Clusters.at(Clusters.NOW.minus(Duration.ofDays(120))));
+  void onlyTheNamedGatewayDecidesTheExitStatus() {
+    Cluster.Builder cluster = Clusters.twoGateways().toBuilder();
+    cluster.getGatewaysBuilder(1).getVerdictBuilder().setDegraded(true);
     harness.node("127.0.0.1:7101", cluster.build());
-    assertThat(harness.run("status").out())
-        .contains(
-            "UntriedStandby: live last logged in from b at 2026-07-23 12:00:05 (120 d 0 h ago)");
+    assertThat(harness.run("status").exitCode()).isEqualTo(3);
+    assertThat(harness.run("status", "-g", "live").exitCode()).isZero();
   }
 
-  @Test
-  void aStandbyWhoseProgramDoesNotStartSaysWhyAndEndsWithThree() {
-    String why = "standby, but its gateway program does not start: it is not in /opt/gw";
-    Cluster.Builder cluster = Clusters.serving().toBuilder();
-    cluster
-        .getGatewaysBuilder(0)
-        .getCellsBuilder(1)
-        .setReady(false)
-        .setWhy(Clusters.why("GatewayDoesNotStart", why));
+  static Stream<Arguments> earlierDaemons() {
+    Cluster.Builder twice = Clusters.serving().toBuilder();
+    twice.getGatewaysBuilder(0).getCellsBuilder(1).setPhase(Phase.PHASE_SERVING).setGateOpen(true);
+    Cluster.Builder halted = Clusters.serving().toBuilder();
+    halted.getGatewaysBuilder(0).getCellsBuilder(0).setGateOpen(false);
+    Cluster.Builder broken = Clusters.serving().toBuilder();
+    broken.getGatewaysBuilder(0).getCellsBuilder(1).setWhy(Clusters.why("GatewayDoesNotStart", ""));
+    return Stream.of(
+        Arguments.of("serving", Clusters.serving(), 0),
+        Arguments.of("logged out", Clusters.loggedOut(), 3),
+        Arguments.of("halted", halted.build(), 3),
+        Arguments.of("served twice", twice.build(), 3),
+        Arguments.of("a standby's program does not start", broken.build(), 3),
+        Arguments.of("no quorum", stale(), 3));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("earlierDaemons")
+  void withoutAVerdictTheDocumentedExitStatusHolds(String name, Cluster judged, int exitStatus) {
+    Cluster.Builder cluster = judged.toBuilder();
+    cluster.getGatewaysBuilder(0).clearVerdict();
     harness.node("127.0.0.1:7101", cluster.build());
     Harness.Run run = harness.run("status");
-    assertThat(run.out()).contains("b could not take over live: " + why);
-    assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(harness.run("status", "-o", "json").out()).contains(why);
+    assertThat(run.exitCode()).as(name).isEqualTo(exitStatus);
+    assertThat(run.out())
+        .contains((exitStatus == 0 ? "Note" : "Degraded") + ": live: node a runs an earlier");
   }
 
   @Test
@@ -320,18 +300,14 @@ final class StatusVerbTest {
   void whereThereAreSeveralGatewaysEachRemedyNamesItsOwn() {
     Cluster.Builder cluster = inTrouble().toBuilder();
     cluster.addGateways(Clusters.loggedOut().getGateways(0).toBuilder().setId("paper"));
-    cluster.getGatewaysBuilder(1).getCellsBuilder(1).setUntried(true);
     harness.node("127.0.0.1:7101", cluster.build());
     assertThat(harness.run("status").out())
         .contains(
             "`understudy unlock -g live`",
-            "`understudy reconcile --accept ID -g live`",
-            "`understudy resume -g live`",
-            "`understudy login -g paper`",
-            "`understudy drill run --kind switchover -g paper`");
-    assertThat(harness.run("status", "-g", "paper").out())
-        .contains("`understudy login -g paper`")
-        .doesNotContain("live");
+            "`understudy reconcile --accept ID -g live`");
+    assertThat(harness.run("status", "-g", "live").out())
+        .contains("`understudy unlock -g live`")
+        .doesNotContain("paper");
   }
 
   @Test
@@ -394,9 +370,7 @@ final class StatusVerbTest {
     harness.kill("127.0.0.1:7102");
     Harness.Run run = harness.run("status");
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.out())
-        .contains("STALE")
-        .contains("Degraded: a has no quorum; this is what it knew 42 s ago");
+    assertThat(run.out()).contains("STALE for 42 s");
   }
 
   @Test
@@ -473,6 +447,10 @@ final class StatusVerbTest {
             .setFailuresMax(3)
             .setLockedUntil(Clusters.at(Clusters.NOW.plusSeconds(86400L * 36500)))
             .setLockReason("three failed logins in a row"));
+    live.setVerdict(
+        Clusters.degraded(
+            "No orders pass until an operator acts: positions on a differ from what is expected",
+            "`understudy resume` lets nodes log in and take over again"));
     live.clearLastLogin().clearLastTransition();
     live.getCellsBuilder(0)
         .setPhase(Phase.PHASE_NEEDS_OPERATOR)

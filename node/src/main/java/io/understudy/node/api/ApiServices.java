@@ -14,6 +14,7 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.loop.LoopPulse;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.ClusterView;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.DrillsGrpc;

@@ -9,6 +9,7 @@ import io.understudy.node.core.failover.Rejection;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.status.GatewayView;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;

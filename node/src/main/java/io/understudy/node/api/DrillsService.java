@@ -12,6 +12,7 @@ import io.understudy.node.core.failover.Rejection;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.status.GatewayView;
 import io.understudy.node.wire.DrillMessages;
 import io.understudy.v1.AbortDrillRequest;
 import io.understudy.v1.DrillsGrpc;

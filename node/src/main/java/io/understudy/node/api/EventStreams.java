@@ -8,6 +8,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.ClusterView;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Cluster;

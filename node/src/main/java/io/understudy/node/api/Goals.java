@@ -1,7 +1,6 @@
 package io.understudy.node.api;
 
 import com.google.errorprone.annotations.Immutable;
-import io.understudy.node.api.GatewayView.LocatedCell;
 import io.understudy.node.api.Verdict.Ending;
 import io.understudy.node.api.Verdict.Reached;
 import io.understudy.node.api.Verdict.Settling;
@@ -17,6 +16,8 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.status.GatewayView;
+import io.understudy.node.status.GatewayView.LocatedCell;
 import io.understudy.v1.Result.Outcome;
 import java.time.Duration;
 import java.util.Optional;

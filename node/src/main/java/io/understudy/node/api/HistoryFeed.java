@@ -10,6 +10,8 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.status.GatewayView;
+import io.understudy.node.status.LinkView;
 import io.understudy.node.wire.ShownMessages;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,6 @@ package io.understudy.node.api;
 
 import com.google.common.collect.ImmutableList;
 import io.grpc.StatusRuntimeException;
-import io.understudy.node.api.GatewayView.LocatedCell;
 import io.understudy.node.api.Verdict.Ending;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer.Accepted;
@@ -14,6 +13,8 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.GatewayView;
+import io.understudy.node.status.GatewayView.LocatedCell;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Progress;

@@ -13,6 +13,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.status.GatewayView;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.GatewaySight;

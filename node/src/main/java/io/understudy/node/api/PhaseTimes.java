@@ -1,8 +1,8 @@
 package io.understudy.node.api;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.understudy.node.api.GatewayView.LocatedCell;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.status.GatewayView.LocatedCell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;

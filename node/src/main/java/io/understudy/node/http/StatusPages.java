@@ -2,9 +2,11 @@ package io.understudy.node.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.failover.GatewayRecords;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
@@ -12,8 +14,14 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.ClusterView;
+import io.understudy.node.wire.ShownMessages;
+import io.understudy.v1.Advice;
+import io.understudy.v1.Cluster;
+import io.understudy.v1.HealthVerdict;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -93,7 +101,10 @@ final class StatusPages {
     return cells.stream().map(cell -> cell.gateway().value()).collect(Collectors.joining(", "));
   }
 
-  /** The status for monitoring, from cached state only. */
+  /**
+   * The status for monitoring, from cached state only. The verdict never changes the HTTP status:
+   * restarting a daemon does not help against locked logins or a lost peer.
+   */
   static Answer health(NodeStatus status, boolean loopLives) {
     ObjectNode health = JsonNodeFactory.instance.objectNode();
     health.put("status", loopLives ? "alive" : "stuck");
@@ -109,8 +120,13 @@ final class StatusPages {
     put(health, "last_successful_login", lastLogin(status));
     var unusable = health.putArray("unusable_inputs");
     status.unusableInputs().forEach(input -> unusable.add(input.sentence()));
+    Cluster cluster = ClusterView.of(status, ImmutableMap.of());
+    health.set("advice", advice(cluster.getAdviceList()));
     var gateways = health.putArray("gateways");
-    status.self().cells().forEach(cell -> gateways.add(gateway(status, cell)));
+    for (CellRecord cell : status.self().cells()) {
+      HealthVerdict verdict = ClusterView.only(cluster, cell.gateway()).getGateways(0).getVerdict();
+      gateways.add(gateway(status, cell).<ObjectNode>set("verdict", verdict(verdict)));
+    }
     try {
       return Answer.json(loopLives ? 200 : 503, JSON.writeValueAsString(health));
     } catch (JsonProcessingException e) {
@@ -135,6 +151,26 @@ final class StatusPages {
     gateway.put("reason", cell.reason().code());
     gateway.put("why", cell.reason().sentence());
     return gateway;
+  }
+
+  private static ObjectNode verdict(HealthVerdict verdict) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("level", ShownMessages.word(verdict.getLevel()))
+        .put("sentence", verdict.getSentence())
+        .put("degraded", verdict.getDegraded())
+        .set("advice", advice(verdict.getAdviceList()));
+  }
+
+  private static ArrayNode advice(List<Advice> all) {
+    ArrayNode json = JsonNodeFactory.instance.arrayNode();
+    all.forEach(advice ->
+        json.addObject()
+            .put("level", ShownMessages.word(advice.getLevel()))
+            .put("about", advice.getAbout())
+            .put("sentence", advice.getSentence())
+            .put("code", advice.getCode()));
+    return json;
   }
 
   /** Whether this node leads something and each gateway that it leads is logged in. */

@@ -3,7 +3,7 @@ package io.understudy.node.page;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Comparators;
 import com.google.protobuf.Timestamp;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -11,7 +11,9 @@ import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
+import io.understudy.v1.Advice;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Condition;
@@ -20,13 +22,16 @@ import io.understudy.v1.Custody;
 import io.understudy.v1.Directives;
 import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Gateway;
+import io.understudy.v1.HealthLevel;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Node;
 import io.understudy.v1.Phase;
 import io.understudy.v1.Reconciliation;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster as the page's script reads it: what {@code understudy status} shows, field by field,
@@ -37,6 +42,8 @@ final class ClusterJson {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final double MILLIS = 1_000.0;
   private static final double NANOS = 1e9;
+  private static final Comparator<HealthLevel> URGENT_FIRST =
+      Comparator.comparingInt(HealthLevel::getNumber).reversed();
 
   private ClusterJson() {}
 
@@ -51,17 +58,8 @@ final class ClusterJson {
     picture.put("seenBy", cluster.getAnsweredBy());
     picture.put("at", time(cluster.getAt()));
     picture.put("stale", cluster.getStale());
-    ImmutableList<Attention> attention = Attention.of(cluster, status);
-    ImmutableList<Headline> headlines = Headline.of(status, attention);
-    ArrayNode answers = picture.putArray("headlines");
-    headlines.forEach(headline -> answers.add(headline(headline)));
-    ArrayNode notes = picture.putArray("attention");
-    attention.forEach(note ->
-        notes
-            .addObject()
-            .put("level", note.level().name())
-            .put("about", note.about())
-            .put("sentence", note.sentence()));
+    picture.set("headlines", headlines(cluster));
+    picture.set("attention", attention(cluster));
     ArrayNode nodes = picture.putArray("nodes");
     cluster.getNodesList().forEach(node -> nodes.add(node(node, cluster.getAnsweredBy())));
     ArrayNode servers = picture.putArray("servers");
@@ -78,24 +76,62 @@ final class ClusterJson {
       GatewayId id = new GatewayId(gateway.getId());
       ObjectNode json = gateway(gateway, status.at());
       ArrayNode cells = json.putArray("cells");
-      Headline headline =
-          headlines.stream()
-              .filter(each -> each.gateway().equals(Optional.of(id)))
-              .findFirst()
-              .orElseThrow();
       for (Cell cell : gateway.getCellsList()) {
         boolean current = !cluster.getStale() || cell.getNode().equals(cluster.getAnsweredBy());
-        cells.add(cell(cell, headline.ofCell(cell, current)));
+        cells.add(cell(cell, current ? level(cell, gateway.getVerdict().getLevel()) : Optional.empty()));
       }
       gateways.add(json.put("login", status.loginProgress().getOrDefault(id, "")));
     }
     return picture;
   }
 
-  private static ObjectNode headline(Headline headline) {
-    ObjectNode json = JSON.objectNode();
-    headline.gateway().map(GatewayId::value).ifPresent(gateway -> json.put("gateway", gateway));
-    return json.put("level", headline.level().name()).put("sentence", headline.sentence());
+  /** The verdict on each gateway, the most urgent first. */
+  private static ArrayNode headlines(Cluster cluster) {
+    ArrayNode headlines = JSON.arrayNode();
+    cluster.getGatewaysList().stream()
+        .sorted(Comparator.comparing(gateway -> gateway.getVerdict().getLevel(), URGENT_FIRST))
+        .forEach(gateway ->
+            headlines
+                .addObject()
+                .put("gateway", gateway.getId())
+                .put("level", ShownMessages.word(gateway.getVerdict().getLevel()))
+                .put("sentence", gateway.getVerdict().getSentence()));
+    if (headlines.isEmpty()) {
+      headlines
+          .addObject()
+          .put("level", ShownMessages.word(HealthLevel.HEALTH_LEVEL_WARNING))
+          .put(
+              "sentence",
+              "Not known whether orders pass: node %s has not heard of any gateway yet"
+                  .formatted(cluster.getAnsweredBy()));
+    }
+    return headlines;
+  }
+
+  private static ArrayNode attention(Cluster cluster) {
+    ArrayNode notes = JSON.arrayNode();
+    Stream.concat(
+            cluster.getGatewaysList().stream()
+                .flatMap(gateway -> gateway.getVerdict().getAdviceList().stream()),
+            cluster.getAdviceList().stream())
+        .sorted(Comparator.comparing(Advice::getLevel, URGENT_FIRST))
+        .forEach(advice ->
+            notes
+                .addObject()
+                .put("level", ShownMessages.word(advice.getLevel()))
+                .put("about", advice.getAbout())
+                .put("sentence", advice.getSentence()));
+    return notes;
+  }
+
+  /** The card that orders depend on has the verdict's colour; a waiting standby's has none. */
+  private static Optional<HealthLevel> level(Cell cell, HealthLevel verdict) {
+    if (cell.getLeader() || cell.getPhase() == Phase.PHASE_SERVING) {
+      return Optional.of(verdict);
+    }
+    return cell.getPhase() == Phase.PHASE_STANDBY
+        ? Optional.empty()
+        : Optional.of(Comparators.min(verdict, HealthLevel.HEALTH_LEVEL_WARNING, URGENT_FIRST));
   }
 
   /** What changes by the mere passing of time. */
@@ -168,9 +204,9 @@ final class ClusterJson {
     return json;
   }
 
-  private static ObjectNode cell(Cell cell, Optional<Level> level) {
+  private static ObjectNode cell(Cell cell, Optional<HealthLevel> level) {
     ObjectNode json = JSON.objectNode();
-    level.map(Level::name).ifPresent(name -> json.put("level", name));
+    level.map(ShownMessages::word).ifPresent(name -> json.put("level", name));
     json.put("node", cell.getNode());
     json.put("phase", phase(cell.getPhase()));
     json.put("epoch", cell.getEpoch());

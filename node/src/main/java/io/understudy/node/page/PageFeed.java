@@ -3,7 +3,6 @@ package io.understudy.node.page;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.api.ClusterView;
 import io.understudy.node.api.HistoryFeed;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
@@ -13,6 +12,7 @@ import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.page.ViewerStream.Kind;
+import io.understudy.node.status.ClusterView;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
 import java.time.Duration;
@@ -57,8 +57,6 @@ final class PageFeed implements AutoCloseable {
           Cluster.getDefaultInstance(),
           ImmutableMap.of(),
           ImmutableList.of(),
-          ImmutableList.of(),
-          ImmutableList.of(),
           ImmutableList.of());
   private int ticks;
   private long passes;
@@ -69,21 +67,16 @@ final class PageFeed implements AutoCloseable {
       Cluster timeless,
       ImmutableMap<GatewayId, String> logins,
       ImmutableList<PeerView> peers,
-      ImmutableList<ServerView> servers,
-      ImmutableList<Attention> attention,
-      ImmutableList<Headline> headlines) {
+      ImmutableList<ServerView> servers) {
 
     static Shown of(Cluster cluster, NodeStatus status) {
-      ImmutableList<Attention> attention = Attention.of(cluster, status);
       return new Shown(
           ClusterView.timeless(cluster),
           status.loginProgress(),
           status.peers().values().stream()
               .map(Shown::timeless)
               .collect(ImmutableList.toImmutableList()),
-          status.servers(),
-          attention,
-          Headline.of(status, attention));
+          status.servers());
     }
 
     private static PeerView timeless(PeerView peer) {

@@ -1,8 +1,6 @@
 package io.understudy.node.page;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.api.GatewayView;
-import io.understudy.node.api.GatewayView.LocatedCell;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -12,6 +10,8 @@ import io.understudy.node.page.Takeover.Cause;
 import io.understudy.node.page.Takeover.Name;
 import io.understudy.node.page.Takeover.Outcome;
 import io.understudy.node.page.Takeover.Step;
+import io.understudy.node.status.GatewayView;
+import io.understudy.node.status.GatewayView.LocatedCell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

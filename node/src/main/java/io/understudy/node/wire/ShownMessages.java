@@ -19,6 +19,7 @@ import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.GatewayProcess;
+import io.understudy.v1.HealthLevel;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Reconciliation;
 import io.understudy.v1.RelayRefusals;
@@ -174,6 +175,11 @@ public final class ShownMessages {
       case SELF_FENCING -> io.understudy.v1.Phase.PHASE_SELF_FENCING;
       case NEEDS_OPERATOR -> io.understudy.v1.Phase.PHASE_NEEDS_OPERATOR;
     };
+  }
+
+  /** As the JSON documents of the page and of {@code /health} spell it. */
+  public static String word(HealthLevel level) {
+    return level.name().replace("HEALTH_LEVEL_", "");
   }
 
   public static GatewayProcess process(ProcessState process) {

@@ -18,6 +18,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.status.GatewayView;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.v1.Result.Outcome;
 import java.math.BigDecimal;

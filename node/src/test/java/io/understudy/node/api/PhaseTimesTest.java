@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.status.GatewayView;
 import io.understudy.node.testing.ClusterScript;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.status.ClusterView;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Event;

@@ -57,9 +57,10 @@ class LayeringTest {
           .put("program", ImmutableList.of())
           .put("wire", ImmutableList.of("core..", PROTO))
           .put("loop", ImmutableList.of("core..", "spi"))
-          .put("api", ImmutableList.of("core..", "loop", "wire", "spi", "tls", PROTO))
-          .put("http", ImmutableList.of("core..", "loop", "metrics", "spi"))
-          .put("page", ImmutableList.of("core..", "loop", "api", "wire", "spi", "tls", PROTO))
+          .put("status", ImmutableList.of("core..", "loop", "wire", PROTO))
+          .put("api", ImmutableList.of("core..", "loop", "status", "wire", "spi", "tls", PROTO))
+          .put("http", ImmutableList.of("core..", "loop", "status", "wire", "metrics", "spi", PROTO))
+          .put("page", ImmutableList.of("core..", "loop", "status", "api", "wire", "spi", "tls", PROTO))
           .put("metrics", ImmutableList.of("core..", "loop", "spi"))
           .put("log", ImmutableList.of("config"))
           .put("undertaker", ImmutableList.of())
@@ -101,7 +102,7 @@ class LayeringTest {
           .put("com.google.rpc..", ImmutableList.of("api"))
           .put(
               "com.google.protobuf..",
-              ImmutableList.of("wire", "api", "page", "driver.zookeeper", "driver.peer"))
+              ImmutableList.of("wire", "status", "api", "page", "driver.zookeeper", "driver.peer"))
           .put(
               "com.fasterxml..",
               ImmutableList.of(

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
-import io.understudy.node.api.ClusterView;
+import com.google.common.collect.Streams;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -22,6 +22,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.ClusterView;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleDrill;
 import java.time.Instant;
@@ -45,9 +46,8 @@ class HeadlineTest {
   }
 
   private static ImmutableList<String> said(NodeStatus status) {
-    return Headline.of(status, Attention.of(ClusterView.of(status, ImmutableMap.of()), status))
-        .stream()
-        .map(headline -> headline.level() + " " + headline.sentence())
+    return Streams.stream(shown(status).get("headlines"))
+        .map(headline -> headline.get("level").asText() + " " + headline.get("sentence").asText())
         .collect(ImmutableList.toImmutableList());
   }
 

@@ -1,9 +1,7 @@
-package io.understudy.node.page;
+package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
-import io.understudy.node.api.GatewayView;
-import io.understudy.node.api.GatewayView.LocatedCell;
 import io.understudy.node.core.failover.GatewayRecords;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
@@ -16,6 +14,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.GatewayView.LocatedCell;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.stream.Collectors;
@@ -23,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Whether the orders of trading clients reach IBKR through one gateway, why, and what an operator
- * does about it. The one place that judges this. Times are ISO 8601, which the page shows as a
- * clock. Pure.
+ * does about it. The one place that judges this. Times are ISO 8601, which readers show in their own
+ * time zone. Pure.
  *
  * @param orders the answer
  * @param because why; empty where the answer says it all
@@ -44,12 +43,6 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
 
   static OrderFlow of(GatewayView view, NodeStatus status) {
     return status.connected() ? known(view, status) : lastKnown(view, status);
-  }
-
-  /** For a node that knows no gateway. */
-  static OrderFlow ofNothing(NodeId self) {
-    return new OrderFlow(
-        Level.WARNING, NOT_KNOWN, "node " + self + " has not heard of any gateway yet", "");
   }
 
   /** Without coordination a node knows of its own gate alone. */
@@ -132,7 +125,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         .isPresent();
   }
 
-  private static boolean serves(CellRecord cell) {
+  static boolean serves(CellRecord cell) {
     return cell.phase() == Phase.SERVING && cell.gateOpen();
   }
 

@@ -1,4 +1,4 @@
-package io.understudy.node.page;
+package io.understudy.node.status;
 
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Directives.CompletedRequest;
@@ -21,7 +21,7 @@ enum GivenDirective {
     this.end = end;
   }
 
-  /** What was done, who did it and when; the time is ISO 8601, which the page shows as a clock. */
+  /** What was done, who did it and when; the time is ISO 8601. */
   String sentence(Directives directives) {
     return request(directives)
         .map(request ->

@@ -1,4 +1,4 @@
-package io.understudy.node.api;
+package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -18,9 +18,9 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Shows operators the results of this node's probes. Pure. */
-final class LinkView {
+public final class LinkView {
   /** The kinds of history lines about a condition of a peer, and its end. */
-  static final ImmutableSet<String> KINDS =
+  public static final ImmutableSet<String> KINDS =
       Arrays.stream(PeerCondition.Type.values())
           .flatMap(type -> Stream.of(type.text(), type.overText()))
           .collect(ImmutableSet.toImmutableSet());
@@ -105,7 +105,7 @@ final class LinkView {
   }
 
   /** For each peer the present conditions, as written to the history. */
-  static String conditions(ImmutableMap<NodeId, PeerView> peers) {
+  public static String conditions(ImmutableMap<NodeId, PeerView> peers) {
     StringBuilder text = new StringBuilder();
     peers.forEach((node, peer) -> {
       text.append(node).append('=');

@@ -1,4 +1,4 @@
-package io.understudy.node.page;
+package io.understudy.node.status;
 
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.api.ClusterView;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
@@ -206,8 +205,7 @@ class AttentionTest {
     cluster.connected(false);
     assertThat(said())
         .containsExactly(
-            "CRITICAL node a: coordination does not answer it, so this page shows the last that it"
-                + " knew: look at the page of another node");
+            "CRITICAL node a: it has no quorum and shows only what it last knew: ask another node");
   }
 
   @Test

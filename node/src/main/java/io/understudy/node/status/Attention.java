@@ -1,9 +1,10 @@
-package io.understudy.node.page;
+package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.v1.Advice;
 import io.understudy.v1.Cluster;
 import java.util.Comparator;
 import java.util.stream.Stream;
@@ -13,9 +14,10 @@ import java.util.stream.Stream;
  * there is one. Pure.
  *
  * @param about {@code gateway NAME}, {@code node NAME}, or {@code coordination}
+ * @param code the name under which the manual explains it; may be empty
  */
 @Immutable
-record Attention(Level level, String about, String sentence) {
+record Attention(Level level, String about, String sentence, String code) {
   private static final String GATEWAY = "gateway ";
 
   /**
@@ -30,19 +32,37 @@ record Attention(Level level, String about, String sentence) {
   }
 
   static Attention ofGateway(Level level, String gateway, String sentence) {
-    return new Attention(level, GATEWAY + gateway, sentence);
+    return new Attention(level, GATEWAY + gateway, sentence, "");
   }
 
   static Attention ofNode(Level level, String node, String sentence) {
-    return new Attention(level, "node " + node, sentence);
+    return new Attention(level, "node " + node, sentence, "");
   }
 
   static Attention ofCoordination(Level level, String sentence) {
-    return new Attention(level, "coordination", sentence);
+    return new Attention(level, "coordination", sentence, "");
+  }
+
+  Attention named(String name) {
+    return new Attention(level, about, sentence, name);
+  }
+
+  Advice message() {
+    return Advice.newBuilder()
+        .setLevel(level.message())
+        .setAbout(about)
+        .setSentence(sentence)
+        .setCode(code)
+        .build();
+  }
+
+  /** Whether it is about what all gateways depend on. */
+  boolean shared() {
+    return !about.startsWith(GATEWAY);
   }
 
   /** Whether it is about that gateway, or about what all gateways depend on. */
   boolean concerns(GatewayId gateway) {
-    return !about.startsWith(GATEWAY) || about.equals(GATEWAY + gateway);
+    return shared() || about.equals(GATEWAY + gateway);
   }
 }

@@ -1,4 +1,4 @@
-package io.understudy.node.api;
+package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -44,7 +44,7 @@ public record GatewayView(
   }
 
   /** The records of all nodes, with the latest of this node. */
-  static ImmutableSortedMap<NodeId, NodeRecord> nodes(NodeStatus status) {
+  public static ImmutableSortedMap<NodeId, NodeRecord> nodes(NodeStatus status) {
     ImmutableSortedMap.Builder<NodeId, NodeRecord> nodes = ImmutableSortedMap.naturalOrder();
     Stream<NodeRecord> others =
         status.cluster().stream()
@@ -64,16 +64,16 @@ public record GatewayView(
     return gateways.build();
   }
 
-  Optional<NodeId> elected() {
+  public Optional<NodeId> elected() {
     return records.flatMap(all -> all.election().elected());
   }
 
-  Directives directives() {
+  public Directives directives() {
     return records.map(all -> all.directives().value()).orElse(Directives.NONE);
   }
 
   /** Whether this view includes the acceptance of the request. */
-  boolean accepted(String requestId) {
+  public boolean accepted(String requestId) {
     return directives().request(requestId).isPresent();
   }
 
@@ -89,7 +89,7 @@ public record GatewayView(
         .or(() -> elected().flatMap(this::cell));
   }
 
-  Optional<LocatedCell> cell(NodeId node) {
+  public Optional<LocatedCell> cell(NodeId node) {
     return Optional.ofNullable(cells.get(node)).map(cell -> new LocatedCell(node, cell));
   }
 

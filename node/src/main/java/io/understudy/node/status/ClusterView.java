@@ -1,5 +1,6 @@
-package io.understudy.node.api;
+package io.understudy.node.status;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -28,7 +29,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the status message for operators from a node's status. Pure. */
+/** Builds the status message for operators, with its verdicts, from a node's status. Pure. */
 public final class ClusterView {
   private ClusterView() {}
 
@@ -56,11 +57,23 @@ public final class ClusterView {
       Optional.ofNullable(transitions.get(id)).ifPresent(gateway::setLastTransition);
       cluster.addGateways(gateway);
     }
+    return judged(cluster.build(), status);
+  }
+
+  /** With a verdict on each gateway, and the advice on what all of them depend on. */
+  private static Cluster judged(Cluster facts, NodeStatus status) {
+    ImmutableList<Attention> attention = Attention.of(facts, status);
+    Cluster.Builder cluster = facts.toBuilder();
+    attention.stream().filter(Attention::shared).map(Attention::message).forEach(cluster::addAdvice);
+    for (Gateway.Builder gateway : cluster.getGatewaysBuilderList()) {
+      GatewayView view = GatewayView.of(status, new GatewayId(gateway.getId()));
+      gateway.setVerdict(GatewayVerdict.of(view, status, attention));
+    }
     return cluster.build();
   }
 
   /** The status of one gateway only. */
-  static Cluster only(Cluster cluster, GatewayId gateway) {
+  public static Cluster only(Cluster cluster, GatewayId gateway) {
     return cluster.toBuilder()
         .clearGateways()
         .addAllGateways(

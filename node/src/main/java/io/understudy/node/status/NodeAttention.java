@@ -1,4 +1,4 @@
-package io.understudy.node.page;
+package io.understudy.node.status;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
@@ -38,8 +38,7 @@ final class NodeAttention {
             Attention.ofNode(
                 Level.CRITICAL,
                 cluster.getAnsweredBy(),
-                "coordination does not answer it, so this page shows the last that it knew: look at"
-                    + " the page of another node"))
+                "it has no quorum and shows only what it last knew: ask another node"))
         : Stream.of();
   }
 
@@ -75,7 +74,7 @@ final class NodeAttention {
                 node.getKey(),
                 "IBKR refuses everything from there until "
                     + node.getValue().truncatedTo(ChronoUnit.SECONDS)
-                    + ", because too many requests came: slow the trading programs down"));
+                    + ", because too many requests came: slow the trading programs down").named("GatewayShutOut"));
   }
 
   private static Stream<Attention> unusableInputs(Cluster cluster) {
@@ -86,13 +85,13 @@ final class NodeAttention {
                 .filter(condition -> condition.getType().equals(type))
                 .map(condition ->
                     Attention.ofNode(
-                        Level.WARNING, node.getId(), condition.getReason().getSentence())));
+                        Level.WARNING, node.getId(), condition.getReason().getSentence()).named(type)));
   }
 
   private static Stream<Attention> peer(PeerView peer) {
     return peer.conditions().stream()
         .map(condition ->
-            Attention.ofNode(level(condition.type()), peer.node().value(), condition.sentence()));
+            Attention.ofNode(level(condition.type()), peer.node().value(), condition.sentence()).named(condition.type().text()));
   }
 
   private static Level level(PeerCondition.Type type) {

@@ -1,7 +1,6 @@
-package io.understudy.node.page;
+package io.understudy.node.status;
 
 import com.google.errorprone.annotations.Immutable;
-import io.understudy.node.api.GatewayView;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeStatus;
 

@@ -1,8 +1,9 @@
-package io.understudy.node.page;
+package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.api.GatewayView;
 import io.understudy.node.core.drill.Drill;
+import io.understudy.node.core.failover.NodeRecord.CellRecord;
+import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.wire.WireTimes;
@@ -14,6 +15,7 @@ import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Node;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What an operator should do about the gateways, or know of them. Pure. */
@@ -35,7 +37,7 @@ final class GatewayAttention {
             flow(gateway, OrderFlow.of(view, status)),
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
             logins(gateway, commands, status.at()),
-            standby(gateway, cluster, OrderFlow.madeForOneNode(view, status)),
+            standby(gateway, cluster, view, OrderFlow.madeForOneNode(view, status)),
             gateway.getCellsList().stream()
                 .filter(Cell::getUntried)
                 .map(cell -> untried(gateway, cell, commands)),
@@ -101,13 +103,15 @@ final class GatewayAttention {
 
   /** Another node should be able to take over; one that is away altogether says so by itself. */
   private static Stream<Attention> standby(
-      Gateway gateway, Cluster cluster, boolean madeForOneNode) {
+      Gateway gateway, Cluster cluster, GatewayView view, boolean madeForOneNode) {
     ImmutableList<Cell> others =
         gateway.getCellsList().stream()
             .filter(cell -> !cell.getLeader())
             .collect(ImmutableList.toImmutableList());
     if (gateway.getLeader().isEmpty() || others.stream().anyMatch(Cell::getReady)) {
-      return Stream.of();
+      return view.located()
+          .filter(located -> doesNotStart(located.cell()))
+          .map(l -> hindered(gateway, l.node().value(), l.cell().reason().sentence()));
     }
     if (madeForOneNode) {
       return Stream.of(
@@ -121,11 +125,16 @@ final class GatewayAttention {
           ? Stream.of(warning(gateway, "there is no second node that could take over: add one"))
           : Stream.of();
     }
-    return others.stream()
-        .map(cell ->
-            warning(
-                gateway,
-                cell.getNode() + " could not take over now: " + cell.getWhy().getSentence()));
+    return others.stream().map(cell -> hindered(gateway, cell.getNode(), cell.getWhy().getSentence()));
+  }
+
+  private static Attention hindered(Gateway gateway, String node, String why) {
+    return warning(gateway, node + " could not take over now: " + why);
+  }
+
+  /** Unlike a standby's other obstacles, this one does not end without an operator. */
+  static boolean doesNotStart(CellRecord cell) {
+    return StandbyObstacle.of(cell).equals(Optional.of(StandbyObstacle.GATEWAY_DOES_NOT_START));
   }
 
   private static Attention untried(Gateway gateway, Cell cell, GatewayCommands commands) {
@@ -134,7 +143,7 @@ final class GatewayAttention {
         "no login from "
             + cell.getNode()
             + " is recorded for the last 100 days, and IBKR may refuse one: find out with "
-            + commands.command("drill run --kind switchover"));
+            + commands.command("drill run --kind switchover")).named("UntriedStandby");
   }
 
   private static Attention drill(Gateway gateway, Drill drill, GatewayCommands commands) {

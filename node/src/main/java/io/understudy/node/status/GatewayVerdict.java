@@ -1,0 +1,58 @@
+package io.understudy.node.status;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.drill.Drill;
+import io.understudy.node.loop.NodeStatus;
+import io.understudy.v1.HealthVerdict;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Judges one gateway: whether orders pass and why, how urgent that is, and what to do. Pure. */
+final class GatewayVerdict {
+  private GatewayVerdict() {}
+
+  /**
+   * The verdict.
+   *
+   * @param attention everything that an operator should know about the cluster
+   */
+  static HealthVerdict of(GatewayView view, NodeStatus status, ImmutableList<Attention> attention) {
+    OrderFlow flow = OrderFlow.of(view, status);
+    ImmutableList<Attention> relevant =
+        attention.stream()
+            .filter(each -> each.concerns(view.gateway()))
+            .collect(ImmutableList.toImmutableList());
+    ImmutableList<Level> levels =
+        relevant.stream()
+            .map(Attention::level)
+            .filter(level -> level != Level.INFO)
+            .collect(ImmutableList.toImmutableList());
+    Optional<Drill> drill = view.records().flatMap(records -> records.drill().value().underWay());
+    Level level =
+        Stream.concat(levels.stream(), drill.map(_ -> Level.INFO).stream())
+            .reduce(flow.level(), Level::or);
+    return HealthVerdict.newBuilder()
+        .setLevel(level.message())
+        .setSentence(
+            sentence(flow, levels.size())
+                + drill.map(each -> " (%s drill)".formatted(each.plan().kind().word())).orElse(""))
+        .setDegraded(degraded(view, status))
+        .addAllAdvice(
+            relevant.stream().filter(each -> !each.shared()).map(Attention::message).toList())
+        .build();
+  }
+
+  /** The documented meaning of exit status 3 of {@code understudy status}; scripts rely on it. */
+  private static boolean degraded(GatewayView view, NodeStatus status) {
+    return !status.connected()
+        || view.cells().values().stream().filter(OrderFlow::serves).count() != 1
+        || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart);
+  }
+
+  private static String sentence(OrderFlow flow, int warnings) {
+    if (flow.level() == Level.WELL && warnings > 0) {
+      return flow.orders() + ", with " + (warnings == 1 ? "1 warning" : warnings + " warnings");
+    }
+    return flow.because().isEmpty() ? flow.orders() : flow.orders() + ": " + flow.because();
+  }
+}
