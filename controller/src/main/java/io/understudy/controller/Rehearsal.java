@@ -186,7 +186,8 @@ final class Rehearsal {
                   HealthVerdict.newBuilder()
                       .setLevel(HealthLevel.HEALTH_LEVEL_WELL)
                       .setSentence("Orders pass")
-                      .addAdvice(Advice.newBuilder().setSentence("since " + Timestamps.toString(now))))
+                      .addAdvice(
+                          Advice.newBuilder().setSentence("since " + Timestamps.toString(now))))
               .setLastTransition(HistoryEntry.newBuilder().setAt(now).setKind("Serving"));
       Node.Builder node =
           Node.newBuilder()

@@ -51,7 +51,8 @@ public final class Clusters {
     Cluster.Builder cluster = serving().toBuilder();
     Gateway.Builder live = cluster.getGatewaysBuilder(0);
     live.setDirectives(Directives.newBuilder().setLoggedOut(true)).clearCustody();
-    live.setVerdict(degraded("No orders pass: logged out by an operator", "`understudy login` logs in"));
+    live.setVerdict(
+        degraded("No orders pass: logged out by an operator", "`understudy login` logs in"));
     live.getCellsBuilder(0)
         .setPhase(Phase.PHASE_STANDBY)
         .setGateOpen(false)

@@ -16,7 +16,15 @@ final class PositionLines {
     List<String> lines = new ArrayList<>();
     for (Cell cell : gateway.getCellsList()) {
       Reconciliation report = cell.getReconciliation();
-      if (differing(report) > 0) {
+      if (cell.hasComparisonFailure()) {
+        lines.add(
+            canvas.paint(
+                Style.BAD,
+                "the last comparison on %s failed at %s"
+                    .formatted(
+                        cell.getNode(),
+                        Times.dateTime(cell.getComparisonFailure().getAt(), canvas.zone()))));
+      } else if (differing(report) > 0) {
         lines.add(
             canvas.paint(
                 Style.BAD,

@@ -35,7 +35,9 @@ public final class VerdictLines {
               ? Style.BAD.mark() + "Degraded"
               : style(verdict.getLevel()).mark() + word(verdict.getLevel());
       line(canvas, label + ": ", gateway.getId() + ": " + verdict.getSentence());
-      verdict.getAdviceList().forEach(each -> line(canvas, "  - ", code(each) + each.getSentence()));
+      verdict
+          .getAdviceList()
+          .forEach(each -> line(canvas, "  - ", code(each) + each.getSentence()));
     }
   }
 

@@ -17,6 +17,11 @@ abstract class ChangeVerb implements Callable<Integer>, Intent {
     return root;
   }
 
+  /** Whether the operator named the request id, so that the cluster may have carried it out. */
+  final boolean mayBeRepeated() {
+    return options.request().requestId().isPresent();
+  }
+
   @Override
   public final Integer call() {
     return new Operation(root, options).run(this);

@@ -51,10 +51,11 @@ final class ReconcileVerb extends ChangeVerb {
     List<String> lines = new ArrayList<>();
     for (String id : accepted) {
       Discrepancy discrepancy = known.get(id);
-      if (discrepancy == null) {
+      // The first attempt may have accepted it. The leader refuses an unknown id of a new request.
+      if (discrepancy == null && !mayBeRepeated()) {
         throw Failure.usage(unknown(gateway, id, known));
       }
-      lines.add("  " + TablePrinter.discrepancy(discrepancy));
+      lines.add("  " + (discrepancy == null ? id : TablePrinter.discrepancy(discrepancy)));
     }
     return new Plan(
         "Trading on "

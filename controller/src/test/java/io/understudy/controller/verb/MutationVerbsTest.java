@@ -355,6 +355,15 @@ final class MutationVerbsTest {
   }
 
   @Test
+  void aRepeatedAcceptanceAsksForItsOutcomeAlthoughTheDiscrepancyIsGone() {
+    FakeControlPlane node = leader().end(Outcome.OUTCOME_DONE, "done");
+    Harness.Run run =
+        harness.run("reconcile", "--accept", "d1", "--request-id", "r1", "-y", "-m", "r");
+    assertThat(run.exitCode()).isZero();
+    assertThat(node.mutations.getFirst().getRequestId()).isEqualTo("r1");
+  }
+
+  @Test
   void anUnknownDiscrepancyIsRefused() {
     FakeControlPlane node = harness.node(LEADER, withDiscrepancy());
     Harness.Run run = harness.run("reconcile", "--accept", "d2", "-y", "-m", "r");

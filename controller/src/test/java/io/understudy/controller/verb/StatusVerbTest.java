@@ -89,6 +89,18 @@ final class StatusVerbTest {
   }
 
   @Test
+  void aFailedComparisonReplacesTheResultBeforeIt() {
+    Cluster.Builder cluster = Clusters.serving().toBuilder();
+    Cell.Builder cell = cluster.getGatewaysBuilder(0).getCellsBuilder(0);
+    cell.setReconciliation(Reconciliation.newBuilder().setCompared(2));
+    cell.getComparisonFailureBuilder().setAt(Clusters.at(Clusters.NOW));
+    harness.node("127.0.0.1:7101", cluster.build());
+    assertThat(harness.run("status").out())
+        .contains("positions     the last comparison on a failed at 2026-11-20 12:00:05")
+        .doesNotContain("none differs");
+  }
+
+  @Test
   void openOrdersAreListedByTheirNumber() {
     Cluster.Builder cluster = Clusters.serving().toBuilder();
     var orders =
@@ -302,9 +314,7 @@ final class StatusVerbTest {
     cluster.addGateways(Clusters.loggedOut().getGateways(0).toBuilder().setId("paper"));
     harness.node("127.0.0.1:7101", cluster.build());
     assertThat(harness.run("status").out())
-        .contains(
-            "`understudy unlock -g live`",
-            "`understudy reconcile --accept ID -g live`");
+        .contains("`understudy unlock -g live`", "`understudy reconcile --accept ID -g live`");
     assertThat(harness.run("status", "-g", "live").out())
         .contains("`understudy unlock -g live`")
         .doesNotContain("paper");

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Rejection;
+import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.wire.ShownMessages;
@@ -36,6 +37,11 @@ final class DiscrepancyPages {
         "page_size",
         "page_size: %s (expected: 0 to %d)"
             .formatted(Integer.toUnsignedString(request.getPageSize()), SIZE_MAX));
+    Optional<TermResults.Failure> failure = cell.flatMap(own -> own.recorded().failure());
+    if (failure.isPresent()) {
+      throw refused(
+          "NOT_COMPARED", "The last comparison of positions failed: " + failure.get().sentence());
+    }
     Optional<ReconciliationReport> report = cell.flatMap(CellRecord::reconciliation);
     if (report.filter(last -> last.clean() || !all.isEmpty()).isEmpty()) {
       throw refused(

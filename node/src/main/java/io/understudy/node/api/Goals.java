@@ -8,23 +8,26 @@ import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer.Accepted;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.TermResults.Compared;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.status.GatewayView;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import io.understudy.v1.Result.Outcome;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the goal of an accepted command is reached, or can no longer be reached. Pure
- * functions of the status before the command and the present one; they remember no event.
+ * functions of the status before the command and the present one; they remember no event. A state
+ * that was already true, or that another request brought about, is no success.
  */
 final class Goals {
   /** Other nodes write their records with each lease renewal, so within this time. */
@@ -34,22 +37,19 @@ final class Goals {
   static final Duration REACTION_GRACE = Duration.ofSeconds(15);
 
   /** How long the gate of a serving cell may take to open. */
-  static final Duration GATE_GRACE = Duration.ofSeconds(5);
+  static final Duration GATE_GRACE = Duration.ofSeconds(15);
+
+  private static final String NOT_COMPARED = "Positions were not compared: ";
 
   /**
    * The facts for a judgement.
    *
    * @param before the view before the command was submitted
    * @param switchover this command's switchover as last seen in the directives
-   * @param compares whether a running comparison of positions was seen since the acceptance
    */
   @Immutable
   record Facts(
-      Accepted accepted,
-      GatewayView before,
-      GatewayView now,
-      Optional<Switchover> switchover,
-      boolean compares) {
+      Accepted accepted, GatewayView before, GatewayView now, Optional<Switchover> switchover) {
     GatewayId gateway() {
       return accepted.command().meta().gateway();
     }
@@ -58,9 +58,20 @@ final class Goals {
       return accepted.acceptedEpoch();
     }
 
+    String requestId() {
+      return accepted.command().meta().requestId();
+    }
+
     /** Whether the present view is newer than the acceptance. */
     boolean visible() {
-      return now.accepted(accepted.command().meta().requestId());
+      return now.accepted(requestId());
+    }
+
+    /** The requests that were accepted after this one. */
+    Stream<CompletedRequest> later() {
+      return now.directives().completed().stream()
+          .dropWhile(request -> !request.requestId().equals(requestId()))
+          .skip(1);
     }
 
     /** Whether the cell has moved since before the command. */
@@ -70,13 +81,6 @@ final class Goals {
           .filter(former -> former.cell().phase() == located.cell().phase())
           .filter(former -> former.cell().phaseSince().equals(located.cell().phaseSince()))
           .isEmpty();
-    }
-
-    /** The leader when the switchover was requested; unknown for a repeated request. */
-    Optional<NodeId> former() {
-      return switchover
-          .map(Switchover::from)
-          .or(() -> accepted.repeated() ? Optional.empty() : before.elected());
     }
   }
 
@@ -109,6 +113,13 @@ final class Goals {
   }
 
   private static Verdict login(Facts facts) {
+    if (!facts.visible()) {
+      return Verdict.RUNNING;
+    }
+    if (facts.now().directives().loggedOut()
+        || facts.later().anyMatch(request -> request.command().equals("logout"))) {
+      return failing(facts, "A logout of " + facts.gateway() + " was requested meanwhile");
+    }
     Optional<LocatedCell> leading = facts.now().leading();
     if (leading.filter(l -> serves(l, facts.acceptedEpoch())).isPresent()) {
       return served(facts, leading.get());
@@ -119,14 +130,6 @@ final class Goals {
               ? Outcome.OUTCOME_DEGRADED
               : Outcome.OUTCOME_FAILED;
       return needsOperator(facts, leading.get(), outcome);
-    }
-    if (facts.visible() && facts.now().directives().loggedOut()) {
-      return new Settling(
-          ending(
-              Outcome.OUTCOME_FAILED,
-              facts,
-              "A logout of " + facts.gateway() + " was requested meanwhile"),
-          RECORDS_GRACE);
     }
     return Verdict.RUNNING;
   }
@@ -174,7 +177,7 @@ final class Goals {
     Optional<LocatedCell> leading = facts.now().leading();
     boolean claimedAnew =
         leading.filter(l -> l.cell().epoch().isAfter(facts.acceptedEpoch())).isPresent();
-    if (claimedAnew && !facts.former().equals(leading.map(LocatedCell::node))) {
+    if (claimedAnew && leadsByRequest(facts, leading.get())) {
       return takenOver(facts, command, leading.get());
     }
     boolean vanished =
@@ -191,10 +194,21 @@ final class Goals {
             ending(
                 Outcome.OUTCOME_FAILED,
                 facts,
-                "The switchover of %s ended without its goal: %s"
+                "No completed switchover of %s is recorded for this request: %s"
                     .formatted(facts.gateway(), standing(facts))),
             RECORDS_GRACE)
         : Verdict.RUNNING;
+  }
+
+  /**
+   * A leader records the request for which it took over. An earlier version does not, so it also
+   * counts that the node which this request's switchover left no longer leads.
+   */
+  private static boolean leadsByRequest(Facts facts, LocatedCell leading) {
+    String recorded = leading.cell().recorded().switchover();
+    return recorded.isEmpty()
+        ? facts.switchover().filter(own -> !own.from().equals(leading.node())).isPresent()
+        : recorded.equals(facts.requestId());
   }
 
   private static Verdict takenOver(Facts facts, Command.Failover command, LocatedCell leading) {
@@ -224,38 +238,63 @@ final class Goals {
   }
 
   private static Verdict reconcile(Facts facts) {
-    Optional<LocatedCell> leading = facts.now().leading();
-    if (leading.filter(l -> l.cell().phase() == Phase.NEEDS_OPERATOR).isPresent()) {
-      return needsOperator(facts, leading.get(), Outcome.OUTCOME_DEGRADED);
+    for (LocatedCell located : facts.now().located().toList()) {
+      Optional<Compared> own = located.cell().recorded().comparison(facts.requestId());
+      if (own.isPresent()) {
+        return compared(facts, located, own.get());
+      }
     }
-    if (leading.filter(l -> serves(l, facts.acceptedEpoch())).isEmpty()) {
-      return Verdict.RUNNING;
+    // A node compares for the newest request only, and one comparison at a time.
+    if (facts.later().anyMatch(request -> hasComparison(facts.now(), request.requestId()))) {
+      return failing(
+          facts,
+          "No comparison is recorded for this request, because a later one replaced it: run it"
+              + " again as a new request");
     }
-    if (comparing(leading.get())) {
-      return Verdict.RUNNING;
-    }
-    CellRecord cell = leading.get().cell();
-    if (facts.compares() && cell.reason().is(ReasonCode.NOT_COMPARED)) {
-      return new Reached(ending(Outcome.OUTCOME_FAILED, facts, cell.reason().sentence()));
-    }
-    if (facts.moved(leading.get()) || facts.compares()) {
-      return served(facts, leading.get());
-    }
-    return facts.visible()
-        ? new Settling(serving(facts, leading.get()), RECORDS_GRACE)
+    boolean withoutSession =
+        facts.now().directives().loggedOut()
+            || facts
+                .now()
+                .leading()
+                .filter(l -> l.cell().phase() == Phase.NEEDS_OPERATOR && !differs(l))
+                .isPresent();
+    return facts.visible() && withoutSession
+        ? failing(facts, NOT_COMPARED + standing(facts))
         : Verdict.RUNNING;
   }
 
-  /**
-   * Whether the cell compares positions now; while it serves only the code of its reason says so.
-   */
-  static boolean comparing(LocatedCell located) {
-    return located.cell().phase() == Phase.RECONCILING
-        || located.cell().reason().is(ReasonCode.COMPARING);
+  private static boolean hasComparison(GatewayView view, String requestId) {
+    return view.located().anyMatch(l -> l.cell().recorded().comparison(requestId).isPresent());
+  }
+
+  private static boolean differs(LocatedCell located) {
+    return located.cell().reason().is(ReasonCode.POSITIONS_DIFFER);
+  }
+
+  /** The cell may have moved on since it compared, so its present state only adds to the result. */
+  private static Verdict compared(Facts facts, LocatedCell located, Compared own) {
+    if (own.failure().isPresent()) {
+      return new Reached(ending(Outcome.OUTCOME_FAILED, facts, NOT_COMPARED + own.failure().get()));
+    }
+    if (own.differing() == 0 && located.cell().phase() == Phase.SERVING) {
+      return served(facts, located);
+    }
+    boolean newest = located.cell().recorded().comparisons().getLast().equals(own);
+    if (newest && differs(located)) {
+      return located.cell().gateOpen()
+          ? Verdict.RUNNING
+          : new Reached(stuck(located, facts, Outcome.OUTCOME_DEGRADED));
+    }
+    String found =
+        own.differing() == 0
+            ? "The positions agreed"
+            : own.differing() + " of the positions differed";
+    return new Reached(
+        ending(Outcome.OUTCOME_DEGRADED, facts, found + "; since then, " + standing(facts)));
   }
 
   private static Verdict automation(Facts facts, boolean paused) {
-    if (facts.now().directives().paused() == paused) {
+    if (facts.visible() && facts.now().directives().paused() == paused) {
       return new Reached(
           ending(
               Outcome.OUTCOME_DONE,
@@ -283,7 +322,7 @@ final class Goals {
   }
 
   private static Verdict resume(Facts facts) {
-    if (facts.now().directives().tradingHalted()) {
+    if (!facts.visible() || facts.now().directives().tradingHalted()) {
       return countermanded(facts);
     }
     String allowed = "Trading on " + facts.gateway() + " is allowed again";
@@ -304,10 +343,9 @@ final class Goals {
             .records()
             .map(records -> records.ledger().value())
             .filter(ledger -> ledger.lockedUntil().isEmpty())
-            .filter(
-                ledger -> ledger.failuresInRow() == 0 || (facts.visible() && isNextLogin(ledger)))
+            .filter(ledger -> ledger.failuresInRow() == 0 || isNextLogin(ledger))
             .isPresent();
-    return unlocked
+    return facts.visible() && unlocked
         ? new Reached(
             ending(Outcome.OUTCOME_DONE, facts, "Logins of " + facts.gateway() + " are unlocked"))
         : countermanded(facts);
@@ -328,13 +366,13 @@ final class Goals {
    */
   private static Verdict countermanded(Facts facts) {
     return facts.visible()
-        ? new Settling(
-            ending(
-                Outcome.OUTCOME_FAILED,
-                facts,
-                "It was carried out, but is no longer in effect: see the status"),
-            RECORDS_GRACE)
+        ? failing(facts, "It was carried out, but is no longer in effect: see the status")
         : Verdict.RUNNING;
+  }
+
+  /** Fails unless the late record of another node shows otherwise. */
+  private static Verdict failing(Facts facts, String sentence) {
+    return new Settling(ending(Outcome.OUTCOME_FAILED, facts, sentence), RECORDS_GRACE);
   }
 
   /** Reports that a cell needs an operator only once its gate is known to be shut. */
@@ -358,21 +396,21 @@ final class Goals {
    * halted.
    */
   private static Verdict served(Facts facts, LocatedCell leading) {
-    Ending ending = serving(facts, leading);
-    return leading.cell().gateOpen() || facts.now().directives().tradingHalted()
-        ? new Reached(ending)
-        : new Settling(ending, GATE_GRACE);
-  }
-
-  private static Ending serving(Facts facts, LocatedCell leading) {
     CellRecord cell = leading.cell();
-    String gate = cell.gateOpen() ? "" : "; the trading gate is shut: " + cell.reason().sentence();
-    return new Ending(
-        Outcome.OUTCOME_DONE,
-        "%s serves %s under epoch %s%s"
-            .formatted(leading.node(), facts.gateway(), cell.epoch(), gate),
-        cell.epoch(),
-        cell.reconciliation());
+    boolean session = cell.session() == SessionState.ESTABLISHED;
+    boolean done = session && (cell.gateOpen() || facts.now().directives().tradingHalted());
+    String but =
+        !cell.gateOpen()
+            ? "; the trading gate is shut: " + cell.reason().sentence()
+            : session ? "" : "; its session with IBKR is not confirmed: " + cell.gatewayDetail();
+    Ending ending =
+        new Ending(
+            done ? Outcome.OUTCOME_DONE : Outcome.OUTCOME_DEGRADED,
+            "%s serves %s under epoch %s%s"
+                .formatted(leading.node(), facts.gateway(), cell.epoch(), but),
+            cell.epoch(),
+            cell.reconciliation());
+    return done ? new Reached(ending) : new Settling(ending, GATE_GRACE);
   }
 
   private static Ending stuck(LocatedCell leading, Facts facts, Outcome outcome) {

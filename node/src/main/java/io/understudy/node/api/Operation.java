@@ -46,7 +46,6 @@ final class Operation {
 
   private Optional<Acceptance> acceptance = Optional.empty();
   private Optional<Switchover> switchover = Optional.empty();
-  private boolean compares;
   private Optional<MonotonicTime> settlingSince = Optional.empty();
   private Progress last;
   private Optional<Progress> ended = Optional.empty();
@@ -114,8 +113,7 @@ final class Operation {
     Acceptance by = acceptance.get();
     view.leading().ifPresent(leading -> by.times().observe(leading, status.at()));
     show(describe(view, status).build());
-    switch (Goals.judge(
-        new Goals.Facts(by.accepted(), before.orElseThrow(), view, switchover, compares))) {
+    switch (Goals.judge(new Goals.Facts(by.accepted(), before.orElseThrow(), view, switchover))) {
       case Verdict.Running _ -> settlingSince = Optional.empty();
       case Verdict.Reached(Ending ending) -> end(result(ending, by));
       case Verdict.Settling settling -> {
@@ -128,13 +126,12 @@ final class Operation {
     }
   }
 
-  /** Notes states that may last only a moment, possibly before the core's answer arrives. */
+  /** Notes a state that may last only a moment, possibly before the core's answer arrives. */
   private void remember(GatewayView view) {
     view.directives()
         .switchover()
         .filter(seen -> seen.requestId().equals(requestId()))
         .ifPresent(seen -> switchover = Optional.of(seen));
-    compares |= view.accepted(requestId()) && view.leading().filter(Goals::comparing).isPresent();
   }
 
   /** Ends with a given result, such as that of a dry run. */

@@ -261,6 +261,7 @@ final class CellLanes implements AutoCloseable {
         }
       } catch (DriverException e) {
         sentence = e.getMessage();
+        log.warn("Could not compare positions gateway={} reason=\"{}\"", cell.id(), sentence);
       }
       mailbox.post(new Observation.PositionsCompared(compare.id(), report, sentence));
     });

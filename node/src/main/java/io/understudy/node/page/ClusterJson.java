@@ -78,7 +78,8 @@ final class ClusterJson {
       ArrayNode cells = json.putArray("cells");
       for (Cell cell : gateway.getCellsList()) {
         boolean current = !cluster.getStale() || cell.getNode().equals(cluster.getAnsweredBy());
-        cells.add(cell(cell, current ? level(cell, gateway.getVerdict().getLevel()) : Optional.empty()));
+        cells.add(
+            cell(cell, current ? level(cell, gateway.getVerdict().getLevel()) : Optional.empty()));
       }
       gateways.add(json.put("login", status.loginProgress().getOrDefault(id, "")));
     }
@@ -217,6 +218,7 @@ final class ClusterJson {
     json.put("gateOpen", cell.getGateOpen());
     json.put("session", cell.getSession().name().replace("BROKERAGE_SESSION_", ""));
     json.put("process", cell.getProcess().name().replace("GATEWAY_PROCESS_", ""));
+    json.put("notCompared", cell.hasComparisonFailure());
     if (cell.hasReconciliation()) {
       json.set("positions", positions(cell.getReconciliation()));
     }

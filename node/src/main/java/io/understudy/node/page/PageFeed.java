@@ -54,10 +54,7 @@ final class PageFeed implements AutoCloseable {
   private ImmutableMap<GatewayId, ImmutableList<HistoryEntry>> linesShown = ImmutableMap.of();
   private Shown shown =
       new Shown(
-          Cluster.getDefaultInstance(),
-          ImmutableMap.of(),
-          ImmutableList.of(),
-          ImmutableList.of());
+          Cluster.getDefaultInstance(), ImmutableMap.of(), ImmutableList.of(), ImmutableList.of());
   private int ticks;
   private long passes;
   private volatile Timeline timeline = Timeline.of(ImmutableMap.of(), _ -> ImmutableList.of());

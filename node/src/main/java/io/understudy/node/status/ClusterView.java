@@ -64,7 +64,10 @@ public final class ClusterView {
   private static Cluster judged(Cluster facts, NodeStatus status) {
     ImmutableList<Attention> attention = Attention.of(facts, status);
     Cluster.Builder cluster = facts.toBuilder();
-    attention.stream().filter(Attention::shared).map(Attention::message).forEach(cluster::addAdvice);
+    attention.stream()
+        .filter(Attention::shared)
+        .map(Attention::message)
+        .forEach(cluster::addAdvice);
     for (Gateway.Builder gateway : cluster.getGatewaysBuilderList()) {
       GatewayView view = GatewayView.of(status, new GatewayId(gateway.getId()));
       gateway.setVerdict(GatewayVerdict.of(view, status, attention));

@@ -3,9 +3,11 @@ package io.understudy.node.status;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
+import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.GatewayView.LocatedCell;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
@@ -37,6 +39,7 @@ final class GatewayAttention {
             flow(gateway, OrderFlow.of(view, status)),
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
             logins(gateway, commands, status.at()),
+            view.located().flatMap(located -> notCompared(gateway, located, commands)),
             standby(gateway, cluster, view, OrderFlow.madeForOneNode(view, status)),
             gateway.getCellsList().stream()
                 .filter(Cell::getUntried)
@@ -101,6 +104,24 @@ final class GatewayAttention {
                     .formatted(budget.getFailuresInRow(), budget.getFailuresMax())));
   }
 
+  private static Stream<Attention> notCompared(
+      Gateway gateway, LocatedCell located, GatewayCommands commands) {
+    String again =
+        located.cell().phase() == Phase.SERVING
+            ? commands.command("reconcile") + " compares them again"
+            : "the node compares them again by itself";
+    return located.cell().recorded().failure().stream()
+        .map(failure ->
+            warning(
+                gateway,
+                "%s could not compare positions at %s: %s; when that is fixed, %s"
+                    .formatted(
+                        located.node(),
+                        failure.at().truncatedTo(ChronoUnit.SECONDS),
+                        failure.sentence(),
+                        again)));
+  }
+
   /** Another node should be able to take over; one that is away altogether says so by itself. */
   private static Stream<Attention> standby(
       Gateway gateway, Cluster cluster, GatewayView view, boolean madeForOneNode) {
@@ -125,7 +146,8 @@ final class GatewayAttention {
           ? Stream.of(warning(gateway, "there is no second node that could take over: add one"))
           : Stream.of();
     }
-    return others.stream().map(cell -> hindered(gateway, cell.getNode(), cell.getWhy().getSentence()));
+    return others.stream()
+        .map(cell -> hindered(gateway, cell.getNode(), cell.getWhy().getSentence()));
   }
 
   private static Attention hindered(Gateway gateway, String node, String why) {
@@ -139,11 +161,12 @@ final class GatewayAttention {
 
   private static Attention untried(Gateway gateway, Cell cell, GatewayCommands commands) {
     return warning(
-        gateway,
-        "no login from "
-            + cell.getNode()
-            + " is recorded for the last 100 days, and IBKR may refuse one: find out with "
-            + commands.command("drill run --kind switchover")).named("UntriedStandby");
+            gateway,
+            "no login from "
+                + cell.getNode()
+                + " is recorded for the last 100 days, and IBKR may refuse one: find out with "
+                + commands.command("drill run --kind switchover"))
+        .named("UntriedStandby");
   }
 
   private static Attention drill(Gateway gateway, Drill drill, GatewayCommands commands) {

@@ -70,11 +70,12 @@ final class NodeAttention {
         .stream()
         .map(node ->
             Attention.ofNode(
-                Level.WARNING,
-                node.getKey(),
-                "IBKR refuses everything from there until "
-                    + node.getValue().truncatedTo(ChronoUnit.SECONDS)
-                    + ", because too many requests came: slow the trading programs down").named("GatewayShutOut"));
+                    Level.WARNING,
+                    node.getKey(),
+                    "IBKR refuses everything from there until "
+                        + node.getValue().truncatedTo(ChronoUnit.SECONDS)
+                        + ", because too many requests came: slow the trading programs down")
+                .named("GatewayShutOut"));
   }
 
   private static Stream<Attention> unusableInputs(Cluster cluster) {
@@ -85,13 +86,15 @@ final class NodeAttention {
                 .filter(condition -> condition.getType().equals(type))
                 .map(condition ->
                     Attention.ofNode(
-                        Level.WARNING, node.getId(), condition.getReason().getSentence()).named(type)));
+                            Level.WARNING, node.getId(), condition.getReason().getSentence())
+                        .named(type)));
   }
 
   private static Stream<Attention> peer(PeerView peer) {
     return peer.conditions().stream()
         .map(condition ->
-            Attention.ofNode(level(condition.type()), peer.node().value(), condition.sentence()).named(condition.type().text()));
+            Attention.ofNode(level(condition.type()), peer.node().value(), condition.sentence())
+                .named(condition.type().text()));
   }
 
   private static Level level(PeerCondition.Type type) {

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Whether the orders of trading clients reach IBKR through one gateway, why, and what an operator
- * does about it. The one place that judges this. Times are ISO 8601, which readers show in their own
- * time zone. Pure.
+ * does about it. The one place that judges this. Times are ISO 8601, which readers show in their
+ * own time zone. Pure.
  *
  * @param orders the answer
  * @param because why; empty where the answer says it all
@@ -140,7 +140,11 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       case CLAIMING, FENCING -> byItself(leading, "%s takes over");
       case LOGGING_IN -> login(leading, directives, commands);
       case VERIFYING -> byItself(leading, "%s waits for its session with IBKR");
-      case RECONCILING -> byItself(leading, "%s compares positions");
+      case RECONCILING ->
+          leading.cell().recorded().failure().isPresent()
+              ? new OrderFlow(
+                  Level.CRITICAL, STOPPED, leading.node() + " cannot compare positions", "")
+              : byItself(leading, "%s compares positions");
       case CEDING ->
           byItself(
               leading,
@@ -263,6 +267,10 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     if (why.is(ReasonCode.CODE_AWAITED)) {
       return Need.of(leading, commands).flow(UNTIL_OPERATOR);
     }
+    if (why.is(ReasonCode.CLOCK_SKEW) || why.is(ReasonCode.CODE_STEP_FAR_AHEAD)) {
+      return new OrderFlow(
+          Level.CRITICAL, STOPPED, "the clock of " + leading.node() + " is wrong", why.sentence());
+    }
     if (why.is(ReasonCode.MAINTENANCE)) {
       return byItself(leading, "IBKR is in maintenance");
     }
@@ -305,6 +313,8 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         case STANDBY,
             FIRST_LOGIN,
             CODE_STEP_AWAITED,
+            CODE_STEP_FAR_AHEAD,
+            CLOCK_SKEW,
             COMPARING,
             NOT_COMPARED,
             LOGOUT_DOUBTED,

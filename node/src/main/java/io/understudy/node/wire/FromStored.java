@@ -9,6 +9,7 @@ import io.understudy.node.core.failover.NodeRecord.Access;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.RelayRecord;
+import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Claim;
@@ -31,6 +32,7 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
+import io.understudy.v1.ComparisonFailure;
 import io.understudy.v1.GatewayProcess;
 import io.understudy.v1.Reconciliation;
 import io.understudy.v1.StoredClaim;
@@ -96,7 +98,25 @@ final class FromStored {
             ? Optional.of(reconciliation(message.getReconciliation()))
             : Optional.empty(),
         access(message),
-        relay(message));
+        relay(message),
+        results(message).ifAny());
+  }
+
+  private static TermResults results(Cell message) {
+    ComparisonFailure failure = message.getComparisonFailure();
+    return new TermResults(
+        message.getSwitchoverRequest(),
+        message.getComparisonsList().stream()
+            .map(result ->
+                new TermResults.Compared(
+                    result.getRequestId(),
+                    result.getDiffering(),
+                    result.hasFailure() ? Optional.of(result.getFailure()) : Optional.empty()))
+            .collect(toImmutableList()),
+        message.hasComparisonFailure()
+            ? Optional.of(
+                new TermResults.Failure(WireTimes.instant(failure.getAt()), failure.getSentence()))
+            : Optional.empty());
   }
 
   private static RelayRecord relay(Cell message) {

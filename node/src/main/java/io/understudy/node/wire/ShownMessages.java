@@ -3,6 +3,7 @@ package io.understudy.node.wire;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.RelayRecord;
+import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Custody;
@@ -18,6 +19,8 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
+import io.understudy.v1.ComparisonFailure;
+import io.understudy.v1.ComparisonResult;
 import io.understudy.v1.GatewayProcess;
 import io.understudy.v1.HealthLevel;
 import io.understudy.v1.LoginBudget;
@@ -54,7 +57,26 @@ public final class ShownMessages {
     cell.access().lastLogin().map(WireTimes::timestamp).ifPresent(message::setLastLoginHere);
     message.setUntried(cell.access().untried());
     addRelay(message, cell.relay());
+    cell.results().ifPresent(results -> add(message, results));
     return message.build();
+  }
+
+  private static void add(Cell.Builder cell, TermResults results) {
+    cell.setSwitchoverRequest(results.switchover());
+    for (TermResults.Compared compared : results.comparisons()) {
+      ComparisonResult.Builder message =
+          cell.addComparisonsBuilder()
+              .setRequestId(compared.requestId())
+              .setDiffering(compared.differing());
+      compared.failure().ifPresent(message::setFailure);
+    }
+    results
+        .failure()
+        .map(failure ->
+            ComparisonFailure.newBuilder()
+                .setAt(WireTimes.timestamp(failure.at()))
+                .setSentence(failure.sentence()))
+        .ifPresent(cell::setComparisonFailure);
   }
 
   private static void addRelay(Cell.Builder message, RelayRecord relay) {

@@ -54,6 +54,13 @@ final class ToStored {
     for (Cell.Builder cell : message.getCellsBuilderList()) {
       cell.clearGatewayDetail();
       cell.getWhyBuilder().setSentence(Sentence.cut(cell.getWhy().getSentence(), SHORT));
+      cell.getComparisonsBuilderList().stream()
+          .filter(result -> result.hasFailure())
+          .forEach(result -> result.setFailure(Sentence.cut(result.getFailure(), SHORT)));
+      if (cell.hasComparisonFailure()) {
+        cell.getComparisonFailureBuilder()
+            .setSentence(Sentence.cut(cell.getComparisonFailure().getSentence(), SHORT));
+      }
       if (cell.hasReconciliation()) {
         cell.getReconciliationBuilder().clearDiscrepancies().clearOrders();
       }

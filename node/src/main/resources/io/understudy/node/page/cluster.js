@@ -66,7 +66,7 @@ function drawCell(gateway, cell, row) {
 function drawFacts(gateway) {
   const facts = [];
   const fact = (name, ...value) => facts.push(make("div", {}, make("dt", {}, name), make("dd", {}, ...value)));
-  fact("Positions", ...positions(gateway.cells.find((c) => c.positions)));
+  fact("Positions", ...positions(gateway.cells.find((c) => c.positions || c.notCompared)));
   const wishes = gateway.wishes;
   const said = [wishes.paused && "paused", wishes.loggedOut && "logged out", wishes.halted && "trading halted",
     wishes.switchoverTo && `switchover to ${wishes.switchoverTo}`].filter(Boolean);
@@ -83,6 +83,7 @@ function drawFacts(gateway) {
 
 function positions(cell) {
   if (!cell) return ["not compared yet in this epoch"];
+  if (cell.notCompared) return [make("span", {class: "wrong"}, `the last comparison on ${cell.node} failed`)];
   const report = cell.positions;
   const wrong = report.differing;
   if (report.unchecked) return [`not checked: IBKR has ${report.compared}, and `, make("code", {}, "positions.source"), " names nothing to compare them with"];

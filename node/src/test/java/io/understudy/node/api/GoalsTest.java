@@ -10,6 +10,7 @@ import io.understudy.node.api.Verdict.Ending;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer.Accepted;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.login.LoginAttempt;
@@ -35,7 +36,6 @@ class GoalsTest {
   private final ClusterScript cluster = new ClusterScript();
   private GatewayView before = view();
   private Optional<Switchover> switchover = Optional.empty();
-  private boolean compares;
 
   private GatewayView view() {
     return GatewayView.of(cluster.status(), LIVE);
@@ -50,9 +50,8 @@ class GoalsTest {
   private Verdict judge(Command command, long acceptedEpoch) {
     GatewayView now = view();
     now.directives().switchover().ifPresent(seen -> switchover = Optional.of(seen));
-    compares |= now.leading().filter(Goals::comparing).isPresent();
     Accepted accepted = new Accepted(command, new Epoch(acceptedEpoch), false, "accepted");
-    return Goals.judge(new Goals.Facts(accepted, before, now, switchover, compares));
+    return Goals.judge(new Goals.Facts(accepted, before, now, switchover));
   }
 
   private static Ending reached(Verdict verdict) {
@@ -84,6 +83,7 @@ class GoalsTest {
     Command login = new Command.Login(META);
     cluster.elected(A, B);
     commandComes();
+    cluster.accepted("r1");
     for (Phase phase :
         ImmutableList.of(
             Phase.STANDBY,
@@ -105,7 +105,7 @@ class GoalsTest {
   @Test
   void aLoginThatCredentialsStopFailsAndOneThatPositionsStopIsDegraded() {
     commandComes();
-    cluster.cell(A, Phase.NEEDS_OPERATOR, 1);
+    cluster.accepted("r1").cell(A, Phase.NEEDS_OPERATOR, 1);
     assertThat(reached(judge(new Command.Login(META), 0)).outcome())
         .isEqualTo(Outcome.OUTCOME_FAILED);
     cluster.session(A, SessionState.ESTABLISHED);
@@ -129,14 +129,14 @@ class GoalsTest {
   @Test
   void aLoginWhileTradingIsHaltedIsDoneAndSaysThatTheGateIsShut() {
     commandComes();
-    serving(A, 1).gate(A, false).directives(d -> d.withTradingHalted(true));
+    serving(A, 1).accepted("r1").gate(A, false).directives(d -> d.withTradingHalted(true));
     assertThat(reached(judge(new Command.Login(META), 0)).sentence()).contains("gate is shut");
   }
 
   @Test
   void aLoginGivesTheGateAMomentToOpen() {
     commandComes();
-    serving(A, 1).gate(A, false);
+    serving(A, 1).accepted("r1").gate(A, false);
     assertThat(settling(judge(new Command.Login(META), 0)).sentence()).contains("gate is shut");
     cluster.gate(A, true);
     assertThat(reached(judge(new Command.Login(META), 0)).sentence()).doesNotContain("gate");
@@ -286,13 +286,18 @@ class GoalsTest {
   private static final Discrepancy DIFFERENCE =
       new Discrepancy("d1", "U1", "265598", "STK", BigDecimal.ONE, BigDecimal.TEN, BigDecimal.ZERO);
 
+  private void compared(ReconciliationReport report) {
+    cluster.reconciled(A, report).results(A, TermResults.NONE.compared("r1", report));
+  }
+
   @Test
   void aReconciliationThatPassesIsDoneWithItsReport() {
     cluster.cell(A, Phase.NEEDS_OPERATOR, 7).reconciled(A, report(3, DIFFERENCE));
     commandComes();
     cluster.accepted("r1").cell(A, Phase.RECONCILING, 7);
     runs(judge(new Command.Reconcile(META, ImmutableList.of()), 7));
-    cluster.after(SECOND).cell(A, Phase.SERVING, 7).reconciled(A, report(3));
+    cluster.after(SECOND).cell(A, Phase.SERVING, 7);
+    compared(report(3));
     Ending ending = reached(judge(new Command.Reconcile(META, ImmutableList.of()), 7));
     assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_DONE);
     assertThat(ending.reconciliation()).contains(report(3));
@@ -302,7 +307,8 @@ class GoalsTest {
   void aReconciliationWithDiscrepanciesIsDegradedAndNamesThem() {
     serving(A, 7);
     commandComes();
-    cluster.accepted("r1").cell(A, Phase.NEEDS_OPERATOR, 7).reconciled(A, report(3, DIFFERENCE));
+    cluster.accepted("r1").cell(A, Phase.NEEDS_OPERATOR, 7).reason(A, "PositionsDiffer", "differ");
+    compared(report(3, DIFFERENCE));
     Ending ending = reached(judge(new Command.Reconcile(META, ImmutableList.of()), 7));
     assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
     assertThat(ending.reconciliation().orElseThrow().discrepancies()).containsExactly(DIFFERENCE);
@@ -312,36 +318,12 @@ class GoalsTest {
   void aReconciliationWithDiscrepanciesEndsOnlyWhenTheGateIsShut() {
     serving(A, 7);
     commandComes();
-    cluster.accepted("r1").cell(A, Phase.NEEDS_OPERATOR, 7).reconciled(A, report(3, DIFFERENCE));
+    cluster.accepted("r1").cell(A, Phase.NEEDS_OPERATOR, 7).reason(A, "PositionsDiffer", "differ");
+    compared(report(3, DIFFERENCE));
     cluster.gate(A, true);
     runs(judge(new Command.Reconcile(META, ImmutableList.of()), 7));
     cluster.gate(A, false);
     reached(judge(new Command.Reconcile(META, ImmutableList.of()), 7));
-  }
-
-  @Test
-  void aReconciliationWhileServingThatChangesNothingSettles() {
-    serving(A, 7).reconciled(A, report(3));
-    commandComes();
-    runs(judge(new Command.Reconcile(META, ImmutableList.of()), 7));
-    cluster.accepted("r1");
-    assertThat(settling(judge(new Command.Reconcile(META, ImmutableList.of()), 7)).outcome())
-        .isEqualTo(Outcome.OUTCOME_DONE);
-  }
-
-  @Test
-  void aReconciliationWhileServingIsDoneWhenItsComparisonIsOver() {
-    Command reconcile = new Command.Reconcile(META, ImmutableList.of());
-    serving(A, 7).reconciled(A, report(3));
-    commandComes();
-    cluster.accepted("r1").reason(A, "Reconciling", "compares positions again");
-    runs(judge(reconcile, 7));
-    cluster.reason(A, "Serving", "serving");
-    assertThat(reached(judge(reconcile, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
-    cluster.reason(A, "PositionsUnavailable", "the file of positions cannot be read");
-    Ending ending = reached(judge(reconcile, 7));
-    assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
-    assertThat(ending.sentence()).isEqualTo("the file of positions cannot be read");
   }
 
   // ---- directives

@@ -261,7 +261,7 @@ class OperationsTest {
     requests.onNext(code("123456"));
     await().until(() -> !control.codes().isEmpty());
     assertThat(control.codes()).containsExactly("123456");
-    cluster.codeRequested(false).after(SECOND).cell(A, Phase.SERVING, 1);
+    cluster.accepted("r1").codeRequested(false).after(SECOND).cell(A, Phase.SERVING, 1);
     publish();
     assertThat(received.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
   }
@@ -274,7 +274,7 @@ class OperationsTest {
     received.take();
     requests.onNext(code("123456"));
     var _ = received.takeUntil(p -> p.getReason().getCode().equals("CodeNotAwaited"));
-    cluster.cell(A, Phase.SERVING, 1);
+    cluster.accepted("r1").cell(A, Phase.SERVING, 1);
     publish();
     assertThat(received.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
   }

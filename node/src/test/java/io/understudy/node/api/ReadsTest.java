@@ -149,7 +149,8 @@ class ReadsTest {
             "seen",
             Optional.empty(),
             new NodeRecord.Access(Optional.of(shutOutUntil), Optional.of(lastLogin), true),
-            RelayRecord.LOCAL));
+            RelayRecord.LOCAL,
+            Optional.empty()));
     control.publish(script.status());
 
     Condition untried =

@@ -59,8 +59,11 @@ class LayeringTest {
           .put("loop", ImmutableList.of("core..", "spi"))
           .put("status", ImmutableList.of("core..", "loop", "wire", PROTO))
           .put("api", ImmutableList.of("core..", "loop", "status", "wire", "spi", "tls", PROTO))
-          .put("http", ImmutableList.of("core..", "loop", "status", "wire", "metrics", "spi", PROTO))
-          .put("page", ImmutableList.of("core..", "loop", "status", "api", "wire", "spi", "tls", PROTO))
+          .put(
+              "http", ImmutableList.of("core..", "loop", "status", "wire", "metrics", "spi", PROTO))
+          .put(
+              "page",
+              ImmutableList.of("core..", "loop", "status", "api", "wire", "spi", "tls", PROTO))
           .put("metrics", ImmutableList.of("core..", "loop", "spi"))
           .put("log", ImmutableList.of("config"))
           .put("undertaker", ImmutableList.of())

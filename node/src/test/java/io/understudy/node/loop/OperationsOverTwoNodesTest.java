@@ -86,11 +86,18 @@ class OperationsOverTwoNodesTest extends LivePair {
   }
 
   @Test
-  void aFailoverEndsWithThePhasesOfBothNodes() {
+  void aFailoverEndsWithThePhasesOfBothNodesAndAComparisonThatFailsSaysSo() {
     Result result = failover(apiOfA);
     assertThat(result.getOutcome()).as(result.getSentence()).isEqualTo(Outcome.OUTCOME_DONE);
     assertThat(result.getSentence()).startsWith("b serves live under epoch");
     assertThat(result.getPhaseMillisMap()).containsKey("CEDING");
+    assertThat(b.serves()).isTrue();
+    assertThat(b.cell().recorded().switchover()).isNotEmpty();
+
+    b.cannotReadPositions();
+    Result compared = reconcile(apiOfB);
+    assertThat(compared.getOutcome()).isEqualTo(Outcome.OUTCOME_FAILED);
+    assertThat(compared.getSentence()).contains("p.csv: no such file");
     assertThat(b.serves()).isTrue();
   }
 

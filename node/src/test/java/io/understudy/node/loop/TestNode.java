@@ -55,6 +55,7 @@ final class TestNode {
       new AtomicReference<>(ImmutableList.of());
   private final AtomicReference<Optional<ControlLoop.End>> end =
       new AtomicReference<>(Optional.empty());
+  private volatile boolean positionsLost;
 
   /** Starts the node, which keeps no journal; {@code all} is how nodes find each other. */
   TestNode(
@@ -120,7 +121,13 @@ final class TestNode {
   }
 
   private CellDrivers drivers(SecondFactorKind factor) {
-    PositionSource source = () -> new PositionSource.Expected(expected.get(), OptionalInt.empty());
+    PositionSource source =
+        () -> {
+          if (positionsLost) {
+            throw DriverException.permanentError("p.csv: no such file");
+          }
+          return new PositionSource.Expected(expected.get(), OptionalInt.empty());
+        };
     return new CellDrivers(
         LIVE,
         gateway,
@@ -184,6 +191,10 @@ final class TestNode {
 
   void expects(ImmutableList<Position> positions) {
     expected.set(positions);
+  }
+
+  void cannotReadPositions() {
+    positionsLost = true;
   }
 
   NodeRecord.CellRecord cell() {

@@ -153,6 +153,10 @@ class HeadlineTest {
             "CRITICAL No orders pass: paused by an operator", Phase.LOGGING_IN, "AutomationPaused"),
         phase("WARNING No orders pass yet: a waits for its session with IBKR", Phase.VERIFYING, ""),
         phase("WARNING No orders pass yet: a compares positions", Phase.RECONCILING, ""),
+        row(
+            "CRITICAL No orders pass: a cannot compare positions",
+            cluster -> cluster.cell(A, Phase.RECONCILING, 7).notCompared(A, "no such file")),
+        phase("CRITICAL No orders pass: the clock of a is wrong", Phase.LOGGING_IN, "ClockSkew"),
         phase("WARNING No orders pass yet: a logs out", Phase.CEDING, ""),
         row(
             "WARNING No orders pass yet: a logs out and hands over to b",

@@ -72,6 +72,7 @@ class OneVerdictTest {
             true,
             "`understudy unhalt`",
             cluster -> cluster.gate(A, false).directives(d -> d.withTradingHalted(true))),
+        row("WARNING", false, "no such file; when that", c -> c.notCompared(A, "no such file")),
         row("CRITICAL", true, "stop `understudyd` on a", c -> c.cell(B, Phase.SERVING, 8)),
         row("CRITICAL", true, "it has no quorum", cluster -> cluster.connected(false)));
   }

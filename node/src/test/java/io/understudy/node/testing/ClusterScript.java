@@ -18,6 +18,7 @@ import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Observations.AccountLook;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -154,6 +155,32 @@ public final class ClusterScript {
     return cell(node, cellOf(node).withReconciliation(report));
   }
 
+  public ClusterScript results(NodeId node, TermResults results) {
+    CellRecord c = cellOf(node);
+    return cell(
+        node,
+        new CellRecord(
+            c.gateway(),
+            c.phase(),
+            c.epoch(),
+            c.phaseSince(),
+            c.reason(),
+            c.ready(),
+            c.gateOpen(),
+            c.process(),
+            c.session(),
+            c.gatewayDetail(),
+            c.reconciliation(),
+            c.access(),
+            c.relay(),
+            results.ifAny()));
+  }
+
+  /** The last comparison of positions has just failed. */
+  public ClusterScript notCompared(NodeId node, String why) {
+    return results(node, TermResults.NONE.notCompared("", new TermResults.Failure(now, why)));
+  }
+
   public ClusterScript reason(NodeId node, String code, String sentence) {
     return cell(node, cellOf(node).withReason(new Reason(code, sentence)));
   }
@@ -218,8 +245,12 @@ public final class ClusterScript {
 
   /** The request's acceptance becomes part of what is read from coordination. */
   public ClusterScript accepted(String requestId) {
+    return accepted(requestId, "Command");
+  }
+
+  public ClusterScript accepted(String requestId, String command) {
     return directives(d ->
-        d.withCompleted(new CompletedRequest(requestId, "Command", "olga", "why", claimed, now)));
+        d.withCompleted(new CompletedRequest(requestId, command, "olga", "why", claimed, now)));
   }
 
   public ClusterScript switchover(NodeId from, NodeId target, long asOf, String requestId) {

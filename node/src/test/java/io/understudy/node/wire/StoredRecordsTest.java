@@ -21,6 +21,7 @@ import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.RelayRecord;
+import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Claim;
@@ -508,6 +509,10 @@ final class StoredRecordsTest {
         "Answers on its port",
         Optional.of(report),
         new NodeRecord.Access(Optional.of(AT), Optional.of(AT.minusSeconds(1)), true),
-        new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30)));
+        new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30)),
+        TermResults.claimedFor("r0")
+            .compared("r1", report)
+            .notCompared("r2", new TermResults.Failure(AT, "no such file"))
+            .ifAny());
   }
 }

@@ -3,6 +3,7 @@ package io.understudy.node.core.failover;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
@@ -229,6 +230,10 @@ class CellMemory extends CellFacts {
     return term.report();
   }
 
+  TermResults results() {
+    return term.results().orElse(TermResults.NONE);
+  }
+
   Optional<NodeId> outlived() {
     return term.outlived();
   }
@@ -317,7 +322,12 @@ class CellMemory extends CellFacts {
   // ---- leadership
 
   void claimed(Epoch next) {
-    term = CellState.Term.of(next);
+    String request =
+        switchover()
+            .filter(order -> order.target().equals(node.self()))
+            .map(Directives.Switchover::requestId)
+            .orElse("");
+    term = CellState.Term.of(next).recording(TermResults.claimedFor(request));
     actedUnder = next;
     candidacy = candidacy.withFailure(Optional.empty());
   }
@@ -370,9 +380,18 @@ class CellMemory extends CellFacts {
     handledReconcile = directives().reconcileRequest();
   }
 
-  /** Empty when one side could not be read: what differed before may agree by now. */
-  void compared(Optional<ReconciliationReport> comparison) {
-    term = term.compared(comparison);
+  /** The comparison that began with {@link #reconcileHandled} has ended. */
+  void compared(ReconciliationReport report) {
+    term =
+        term.compared(Optional.of(report)).recording(results().compared(handledReconcile, report));
+  }
+
+  /** One side could not be read. Differences are forgotten, since they may have ended by now. */
+  void notCompared(String why) {
+    TermResults.Failure failure = new TermResults.Failure(now.wall(), why);
+    term =
+        term.compared(report().filter(_ -> phase == Phase.SERVING))
+            .recording(results().notCompared(handledReconcile, failure));
   }
 
   void poll(AccountPoll next) {

@@ -67,19 +67,27 @@ record CellState(
    * @param outlived the former leader that answers as if it still led
    */
   @Immutable
-  record Term(Epoch epoch, Optional<ReconciliationReport> report, Optional<NodeId> outlived) {
+  record Term(
+      Epoch epoch,
+      Optional<ReconciliationReport> report,
+      Optional<NodeId> outlived,
+      Optional<TermResults> results) {
     static final Term NONE = of(Epoch.NONE);
 
     static Term of(Epoch epoch) {
-      return new Term(epoch, Optional.empty(), Optional.empty());
+      return new Term(epoch, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     Term compared(Optional<ReconciliationReport> latest) {
-      return new Term(epoch, latest, outlived);
+      return new Term(epoch, latest, outlived, results);
     }
 
     Term outliving(NodeId former) {
-      return new Term(epoch, report, Optional.of(former));
+      return new Term(epoch, report, Optional.of(former), results);
+    }
+
+    Term recording(TermResults next) {
+      return new Term(epoch, report, outlived, next.ifAny());
     }
   }
 

@@ -57,10 +57,7 @@ final class CommandRules {
     Command.Meta meta = received.command().meta();
     Optional<Directives.CompletedRequest> before = cell.directives().request(meta.requestId());
     if (before.isPresent() && cell.elected()) {
-      node.answer(
-          received.call(),
-          new CommandAnswer.Accepted(
-              received.command(), before.orElseThrow().epoch(), true, "already accepted"));
+      node.answer(received.call(), repeated(received.command(), before.orElseThrow()));
     } else if (refusal.isPresent()) {
       reject(node, received.call(), refusal.orElseThrow());
     } else if (received.command() instanceof Command.PlanDrill plan) {
@@ -80,6 +77,20 @@ final class CommandRules {
 
   private static void reject(NodePass node, long call, Rejection rejection) {
     node.answer(call, new CommandAnswer.Rejected(rejection));
+  }
+
+  /** The record of one command must not pass for the acceptance of another. */
+  static CommandAnswer repeated(Command command, Directives.CompletedRequest before) {
+    if (!before.command().equals(name(command))) {
+      return new CommandAnswer.Rejected(
+          new Rejection.InvalidField(
+              "request_id",
+              "request_id: used before for '%s' (expected: a new id for each request)"
+                  .formatted(before.command())));
+    }
+    return command.meta().dryRun()
+        ? new CommandAnswer.WouldDo("would do nothing: this request was accepted before")
+        : new CommandAnswer.Accepted(command, before.epoch(), true, "already accepted");
   }
 
   /** Writes the directive, or answers when it can be read back. */

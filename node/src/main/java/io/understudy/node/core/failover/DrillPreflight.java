@@ -163,15 +163,16 @@ final class DrillPreflight {
   }
 
   private static PreflightCheck discrepancies(CellPass cell) {
-    boolean clean = cell.report().filter(report -> report.clean()).isPresent();
+    boolean failed = cell.results().failure().isPresent();
+    boolean clean = !failed && cell.report().filter(report -> report.clean()).isPresent();
     return check(
         "DISCREPANCY_OPEN",
         clean,
         cell.report()
             .map(report -> report.compared() + " positions match the expected ones")
             .orElse(""),
-        cell.report().isEmpty()
-            ? "positions have not been compared in this epoch: run 'understudy reconcile' first"
+        failed || cell.report().isEmpty()
+            ? "the last comparison of positions failed, or there was none: run 'understudy reconcile' first"
             : "positions differ from the expected ones: run 'understudy reconcile' first");
   }
 

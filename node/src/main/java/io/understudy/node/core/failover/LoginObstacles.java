@@ -138,7 +138,7 @@ final class LoginObstacles {
     if (!cell.reached(usable.minus(CODE_PATIENCE))) {
       return Optional.of(
           new Reason(
-              "CodeStepFarAhead",
+              ReasonCode.CODE_STEP_FAR_AHEAD,
               "this node's clock is behind: one-time codes are used up until "
                   + usable
                   + "; set the clock"));
@@ -148,7 +148,7 @@ final class LoginObstacles {
         .filter(skew -> skew.abs().compareTo(cell.settings.loginBudget().clockSkewMax()) > 0)
         .map(skew ->
             new Reason(
-                "ClockSkew",
+                ReasonCode.CLOCK_SKEW,
                 "this node's clock is "
                     + skew.abs().toMillis()
                     + (skew.isNegative() ? " ms ahead of" : " ms behind")

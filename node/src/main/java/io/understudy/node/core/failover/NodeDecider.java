@@ -252,6 +252,7 @@ public final class NodeDecider {
         status.detail(),
         cell.report(),
         AddressRules.access(cell),
-        RouteRules.announcement(cell));
+        RouteRules.announcement(cell),
+        cell.results().ifAny());
   }
 }

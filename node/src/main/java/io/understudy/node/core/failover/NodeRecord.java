@@ -48,7 +48,8 @@ public record NodeRecord(
       String gatewayDetail,
       Optional<ReconciliationReport> reconciliation,
       Access access,
-      RelayRecord relay) {
+      RelayRecord relay,
+      Optional<TermResults> results) {
     /**
      * A cell on a node that IBKR neither refuses nor distrusts, with a relay for this node alone.
      */
@@ -77,7 +78,13 @@ public record NodeRecord(
           gatewayDetail,
           reconciliation,
           Access.PLAIN,
-          RelayRecord.LOCAL);
+          RelayRecord.LOCAL,
+          Optional.empty());
+    }
+
+    /** What the cell has done under its epoch. */
+    public TermResults recorded() {
+      return results.orElse(TermResults.NONE);
     }
 
     public CellRecord withReason(Reason value) {
@@ -121,7 +128,8 @@ public record NodeRecord(
           gatewayDetail,
           report,
           access,
-          relay);
+          relay,
+          results);
     }
   }
 

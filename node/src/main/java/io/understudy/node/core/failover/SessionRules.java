@@ -66,7 +66,7 @@ final class SessionRules {
 
   private static void compared(
       CellPass cell, Stage.Reconciling stage, Observation.PositionsCompared compared) {
-    cell.compared(compared.report());
+    record(cell, compared);
     if (compared.report().isEmpty()) {
       cell.explain(ReasonCode.NOT_COMPARED, compared.sentence());
       Duration pause = COMPARE_AGAIN.multipliedBy(stage.failures() + 1);
@@ -85,6 +85,10 @@ final class SessionRules {
     } else {
       positionsDiffer(cell, compared.report().orElseThrow());
     }
+  }
+
+  private static void record(CellPass cell, Observation.PositionsCompared compared) {
+    compared.report().ifPresentOrElse(cell::compared, () -> cell.notCompared(compared.sentence()));
   }
 
   private static EffectId compare(CellPass cell, boolean strict) {
@@ -124,7 +128,9 @@ final class SessionRules {
     Stage.Serving next = stage.with(loss.orElseThrow());
     cell.stay(next);
     cell.loginOrderDone();
-    cell.explain("Serving", sentence(cell));
+    if (!relayKeepsFailing(cell)) {
+      cell.explain("Serving", sentence(cell));
+    }
     if (AddressRules.shutOut(cell)) {
       return;
     }
@@ -139,6 +145,13 @@ final class SessionRules {
       cell.stay(next.comparing(compare(cell, true)));
       explainRecheck(cell);
     }
+  }
+
+  /** The reason why the relay did not open stays until it opens. */
+  private static boolean relayKeepsFailing(CellPass cell) {
+    return cell.reason().is(ReasonCode.RELAY_FAILED)
+        && !cell.gateOpen()
+        && !cell.directives().tradingHalted();
   }
 
   /** Records that the last logins led to a stable service. */
@@ -213,14 +226,11 @@ final class SessionRules {
       // An operator has asked again in the meantime.
       cell.wakeIn(Duration.ZERO);
     }
-    if (compared.report().isEmpty()) {
-      cell.explain(ReasonCode.NOT_COMPARED, compared.sentence());
-      return;
-    }
-    cell.compared(compared.report());
-    if (!compared.report().orElseThrow().clean()) {
-      positionsDiffer(cell, compared.report().orElseThrow());
-    }
+    record(cell, compared);
+    compared
+        .report()
+        .filter(report -> !report.clean())
+        .ifPresent(report -> positionsDiffer(cell, report));
   }
 
   // ---- a session that goes away

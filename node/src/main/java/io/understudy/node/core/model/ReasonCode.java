@@ -14,6 +14,10 @@ public enum ReasonCode {
   CODE_AWAITED("CodeAwaited"),
   /** The login waits for the next time step. */
   CODE_STEP_AWAITED("CodeStepAwaited"),
+  /** This node's clock is so far behind that its one-time codes are used up. */
+  CODE_STEP_FAR_AHEAD("CodeStepFarAhead"),
+  /** This node's clock differs from IBKR's, so IBKR would refuse one-time codes. */
+  CLOCK_SKEW("ClockSkew"),
   /** Positions are being compared. */
   COMPARING("Reconciling"),
   /** Positions could not be compared. */

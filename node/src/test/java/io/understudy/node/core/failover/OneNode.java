@@ -82,6 +82,7 @@ final class OneNode implements CoordinationDriver.Listener {
   private Observations seen = Observations.none(monotonic);
   private NodeState state;
   private boolean relaySlow;
+  private boolean relayOpensSlowly;
   private GatewayStatus gateway =
       GatewayStatus.of(ProcessState.STOPPED, SessionState.LOGGED_OUT, "stopped");
 
@@ -202,7 +203,8 @@ final class OneNode implements CoordinationDriver.Listener {
                 "logged out",
                 Optional.empty(),
                 new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
-                RelayRecord.LOCAL)));
+                RelayRecord.LOCAL,
+                Optional.empty())));
   }
 
   Optional<MonotonicTime> leaseEnd() {
@@ -402,6 +404,11 @@ final class OneNode implements CoordinationDriver.Listener {
             Optional.of(wall.plus(duration)));
   }
 
+  /** From now on the test says whether the relay opens. */
+  void relayOpensSlowly() {
+    relayOpensSlowly = true;
+  }
+
   /** From now on the relay is not shut before the test says so. */
   void relayIsSlow() {
     relaySlow = true;
@@ -511,9 +518,10 @@ final class OneNode implements CoordinationDriver.Listener {
           mailbox.add(new Observation.WriteFinished(write.id(), coordination.write(write.write())));
       case Effect.ProbeGateway probe ->
           mailbox.add(new Observation.GatewayProbed(probe.id(), LIVE, gateway));
-      case Effect.OpenRelay open -> finish(open, () -> {});
+      case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
-      case Effect.ShutRelay _,
+      case Effect.OpenRelay _,
+          Effect.ShutRelay _,
           Effect.CallFormerHolder _,
           Effect.ProbePeer _,
           Effect.StartGateway _,
