@@ -23,6 +23,7 @@ import io.understudy.node.driver.fault.SelfInflicted;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.peer.GrpcPeerClient;
 import io.understudy.node.driver.postgresql.PostgresqlPositionSource;
+import io.understudy.node.driver.prohibitions.ProhibitionFiles;
 import io.understudy.node.driver.relay.NettyRelays;
 import io.understudy.node.driver.systemd.NotifySocket;
 import io.understudy.node.driver.totp.TotpCodeSource;
@@ -133,6 +134,7 @@ final class Wiring {
                 tunnels(config),
                 ServerProbes.of(config.coordination().connect(), coordinationTls)),
             this::cells,
+            new ProhibitionFiles(config.node(), state, clock),
             new FileJournal(state.resolve("journal")),
             stopTimeout());
   }

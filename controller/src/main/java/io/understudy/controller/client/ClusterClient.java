@@ -27,6 +27,7 @@ import java.util.function.Consumer;
  */
 public final class ClusterClient implements AutoCloseable {
   private final Context context;
+  private final Channels channels;
   private final Connections connections;
   private final Lookout lookout;
   private final Consumer<String> notes;
@@ -40,6 +41,7 @@ public final class ClusterClient implements AutoCloseable {
   public ClusterClient(
       Context context, Channels channels, Consumer<String> notes, Pause pause, Duration timeout) {
     this.context = context;
+    this.channels = channels;
     this.connections = new Connections(channels);
     this.lookout = new Lookout(context, connections, notes);
     this.notes = notes;
@@ -146,6 +148,37 @@ public final class ClusterClient implements AutoCloseable {
     return new MutationRun(
             context, connections, lookout, notes, pause, mutation, patience, observer)
         .from(sighting);
+  }
+
+  /**
+   * Carries out a halt, logout or pause at every node that needs to be asked.
+   *
+   * @param subject for example "The halt of live"
+   */
+  public MutationOutcome forbid(
+      Sighting sighting,
+      Mutation mutation,
+      String subject,
+      Patience patience,
+      ProgressObserver observer) {
+    ProhibitionRun.Calls calls =
+        new ProhibitionRun.Calls() {
+          @Override
+          public MutationOutcome leader(ProgressObserver watcher) {
+            return mutate(sighting, mutation, patience, watcher);
+          }
+
+          @Override
+          public MutationOutcome node(Endpoint endpoint, ProgressObserver watcher) {
+            try (Connections own = new Connections(channels)) {
+              Lookout unused = new Lookout(context, own, notes);
+              return new MutationRun(
+                      context, own, unused, notes, pause, mutation, patience, watcher)
+                  .at(endpoint);
+            }
+          }
+        };
+    return new ProhibitionRun(context, sighting, mutation.gateway(), calls, observer).run(subject);
   }
 
   @Override

@@ -76,11 +76,27 @@ final class MutationRun {
         }
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw maybeHeard
-          ? unknown("Interrupted.")
-          : Failure.aborted("Interrupted before any request was sent.");
+      throw interrupted();
     }
+  }
+
+  /** One attempt at that node, whether it leads or not. */
+  MutationOutcome at(Endpoint target) {
+    try {
+      prove(target);
+      return follow(target);
+    } catch (StatusException e) {
+      throw given(RpcError.of(e).toFailure(context, target));
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
+  }
+
+  private Failure interrupted() {
+    Thread.currentThread().interrupt();
+    return maybeHeard
+        ? unknown("Interrupted.")
+        : Failure.aborted("Interrupted before any request was sent.");
   }
 
   /** A read that distinguishes an unreachable node from one that lost our request. */
@@ -138,7 +154,8 @@ final class MutationRun {
       if (progress.hasResult()) {
         return new MutationOutcome.Ended(progress.getResult());
       }
-      if (!patience.untilEnd()) {
+      // What only one node holds is not accepted by the cluster yet.
+      if (!patience.untilEnd() && !progress.getUnrecorded()) {
         return new MutationOutcome.Accepted(progress);
       }
       // Ask again only after a message without it: the same request may be reported more than once.

@@ -3,6 +3,7 @@ package io.understudy.controller.client;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.Node;
+import java.util.List;
 import java.util.Optional;
 
 /** The cluster as one node described it. */
@@ -23,6 +24,13 @@ public record Sighting(Cluster cluster, Endpoint endpoint) {
   /** Where that node answers; empty if the cluster has none of that name. */
   Optional<Endpoint> endpointOf(String node) {
     return node.equals(cluster.getAnsweredBy()) ? Optional.of(endpoint) : addressOf(node);
+  }
+
+  /** Where the nodes answer, as far as the cluster says. */
+  List<Endpoint> endpoints() {
+    return cluster.getNodesList().stream()
+        .flatMap(node -> endpointOf(node.getId()).stream())
+        .toList();
   }
 
   private Optional<Endpoint> addressOf(String node) {

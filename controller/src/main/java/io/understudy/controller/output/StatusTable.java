@@ -116,6 +116,7 @@ final class StatusTable {
   private void details(Gateway gateway) {
     List<Map.Entry<String, String>> lines = new ArrayList<>();
     lines.add(Map.entry("directives", directives(gateway.getDirectives())));
+    HeldLines.of(gateway, canvas.zone()).forEach(text -> lines.add(Map.entry("unrecorded", text)));
     lines.add(Map.entry("custody", custody(gateway)));
     lines.add(Map.entry("login budget", budget(gateway)));
     lines.add(

@@ -6,6 +6,7 @@ import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc.ControlPlaneBlockingV2Stub;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Shuts the trading gate. */
@@ -15,6 +16,11 @@ import picocli.CommandLine.Command;
 final class HaltVerb extends ChangeVerb {
   HaltVerb(Understudy root) {
     super(root);
+  }
+
+  @Override
+  public Optional<String> prohibition() {
+    return Optional.of("halt");
   }
 
   @Override

@@ -20,6 +20,11 @@ final class LogoutVerb extends ChangeVerb {
   }
 
   @Override
+  public Optional<String> prohibition() {
+    return Optional.of("logout");
+  }
+
+  @Override
   public Plan plan(Cluster cluster, Gateway gateway) {
     String login = Remedies.in(cluster).command("login", gateway);
     Optional<Cell> live = LiveLogin.of(gateway);

@@ -19,6 +19,8 @@ import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
+import io.understudy.v1.SeenProhibitions;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -57,13 +59,29 @@ final class Operation {
     explain(sighting.cluster(), gateway, plan);
     String reason = reason(plan);
     confirm(plan);
-    return MutationRequest.newBuilder()
-        .setGateway(gateway.getId())
-        .setRequestId(options.requestId().orElseGet(() -> UUID.randomUUID().toString()))
-        .setExpectedEpoch(gateway.getEpoch())
-        .setReason(reason)
-        .setDryRun(options.dryRun())
-        .build();
+    MutationRequest.Builder request =
+        MutationRequest.newBuilder()
+            .setGateway(gateway.getId())
+            .setRequestId(options.requestId().orElseGet(() -> UUID.randomUUID().toString()))
+            .setReason(reason)
+            .setDryRun(options.dryRun());
+    // A prohibition holds whichever node leads by now.
+    if (intent.prohibition().isEmpty()) {
+      request.setExpectedEpoch(gateway.getEpoch());
+      seen(sighting.cluster(), gateway).ifPresent(request::setSeen);
+    }
+    return request.build();
+  }
+
+  /** The prohibitions that the answering node knows; empty if its version does not say. */
+  private static Optional<SeenProhibitions> seen(Cluster cluster, Gateway gateway) {
+    return gateway.getCellsList().stream()
+        .filter(cell -> cell.getNode().equals(cluster.getAnsweredBy()) && cell.hasCompliance())
+        .findFirst()
+        .map(cell ->
+            SeenProhibitions.newBuilder()
+                .addAllRequestIds(cell.getCompliance().getKnownList())
+                .build());
   }
 
   /** Shows the state and the plan to the user who confirms it. */
@@ -122,11 +140,22 @@ final class Operation {
                       + request.getRequestId());
             });
     try {
-      return client.mutate(sighting, mutation, patience, watcher);
+      if (intent.prohibition().isEmpty() || request.getDryRun()) {
+        return client.mutate(sighting, mutation, patience, watcher);
+      }
+      String subject = "The " + intent.prohibition().get() + " of " + request.getGateway();
+      return firstTime(client.forbid(sighting, mutation, subject, patience, watcher));
     } finally {
       watcher.lines.finish();
       registration.close();
     }
+  }
+
+  /** A node that learned of a new request from another node takes it for a repetition. */
+  private MutationOutcome firstTime(MutationOutcome outcome) {
+    return options.requestId().isEmpty() && outcome instanceof MutationOutcome.Ended(Result result)
+        ? new MutationOutcome.Ended(result.toBuilder().clearRepeated().build())
+        : outcome;
   }
 
   int tell(String gateway, MutationOutcome outcome) {

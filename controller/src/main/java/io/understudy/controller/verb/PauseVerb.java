@@ -7,6 +7,7 @@ import io.understudy.v1.ControlPlaneGrpc.ControlPlaneBlockingV2Stub;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.SetAutomationRequest;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Suspends automatic logins and takeovers. */
@@ -17,6 +18,11 @@ import picocli.CommandLine.Command;
 final class PauseVerb extends ChangeVerb {
   PauseVerb(Understudy root) {
     super(root);
+  }
+
+  @Override
+  public Optional<String> prohibition() {
+    return Optional.of("pause");
   }
 
   @Override

@@ -42,9 +42,10 @@ final class MutationDeliveryTest {
     Cluster seenByB = Clusters.serving().toBuilder().setAnsweredBy("b").build();
     FakeControlPlane standby = harness.node(OTHER, seenByB);
     FakeControlPlane leader = leader().end(Outcome.OUTCOME_DONE, "done");
-    assertThat(harness.run("pause", "-m", "r").exitCode()).isZero();
+    assertThat(harness.run("resume", "-m", "r").exitCode()).isZero();
     assertThat(standby.mutations).isEmpty();
     assertThat(leader.mutations).hasSize(1);
+    assertThat(leader.mutations.getFirst().getExpectedEpoch()).isEqualTo(7);
   }
 
   @Test
@@ -52,7 +53,7 @@ final class MutationDeliveryTest {
     FakeControlPlane former = leader().refuse(notLeader(OTHER));
     FakeControlPlane next =
         harness.node(OTHER, Clusters.serving()).end(Outcome.OUTCOME_DONE, "done");
-    assertThat(harness.run("pause", "-m", "r").exitCode()).isZero();
+    assertThat(harness.run("resume", "-m", "r").exitCode()).isZero();
     assertThat(next.mutations).isEqualTo(former.mutations);
   }
 
@@ -60,7 +61,7 @@ final class MutationDeliveryTest {
   void notLeaderIsFollowedThreeTimesAtMost() {
     FakeControlPlane one = leader().refuse(notLeader(OTHER));
     FakeControlPlane other = harness.node(OTHER, Clusters.serving()).refuse(notLeader(LEADER));
-    Harness.Run run = harness.run("pause", "-m", "r");
+    Harness.Run run = harness.run("resume", "-m", "r");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("refused (NOT_LEADER): The leader of live kept changing");
     assertThat(one.mutations.size() + other.mutations.size()).isEqualTo(4);
@@ -73,7 +74,7 @@ final class MutationDeliveryTest {
             .refuse(FakeControlPlane.error(Code.UNAVAILABLE, "NO_QUORUM", "No quorum", Map.of()))
             .refuse(FakeControlPlane.error(Code.UNAVAILABLE, "NO_LEADER", "No leader", Map.of()))
             .end(Outcome.OUTCOME_DONE, "done");
-    assertThat(harness.run("pause", "-m", "r").exitCode()).isZero();
+    assertThat(harness.run("resume", "-m", "r").exitCode()).isZero();
     assertThat(node.mutations.stream().map(MutationRequest::getRequestId).distinct()).hasSize(1);
     assertThat(node.mutations).hasSize(3);
     assertThat(harness.pauses).hasSize(2);
@@ -92,7 +93,7 @@ final class MutationDeliveryTest {
           changed.getGatewaysBuilder(0).setLeader("b");
           b.become(changed.build());
         };
-    assertThat(harness.run("pause", "-m", "r").exitCode()).isZero();
+    assertThat(harness.run("resume", "-m", "r").exitCode()).isZero();
     assertThat(b.mutations).hasSize(1);
   }
 
@@ -102,7 +103,7 @@ final class MutationDeliveryTest {
         harness.node(OTHER, Clusters.serving().toBuilder().setAnsweredBy("b").build());
     harness.node(LEADER, Clusters.serving());
     harness.kill(LEADER);
-    Harness.Run run = harness.run("pause", "-m", "r", "--timeout", "1500ms");
+    Harness.Run run = harness.run("resume", "-m", "r", "--timeout", "1500ms");
     assertThat(run.exitCode()).isEqualTo(5);
     assertThat(b.mutations).isEmpty();
   }
@@ -110,7 +111,7 @@ final class MutationDeliveryTest {
   @Test
   void aConnectionLostAfterTheRequestIsRepeatedAndThenUnknown() {
     FakeControlPlane node = leader().refuse(Status.UNAVAILABLE.asRuntimeException());
-    Harness.Run run = harness.run("pause", "-m", "r", "--timeout", "1500ms");
+    Harness.Run run = harness.run("resume", "-m", "r", "--timeout", "1500ms");
     assertThat(run.exitCode()).isEqualTo(4);
     assertThat(run.err())
         .contains("It may or may not have been carried out")
@@ -124,7 +125,7 @@ final class MutationDeliveryTest {
     leader()
         .refuse(Status.UNAVAILABLE.asRuntimeException())
         .refuse(FakeControlPlane.error(Code.ABORTED, "STALE_EPOCH", "Epoch 8 now.", Map.of()));
-    assertThat(harness.run("pause", "-m", "r").exitCode()).isEqualTo(4);
+    assertThat(harness.run("resume", "-m", "r").exitCode()).isEqualTo(4);
   }
 
   @Test
@@ -183,7 +184,7 @@ final class MutationDeliveryTest {
   @Test
   void aNodeThatNeverAnswersLeavesTheOutcomeUnknown() {
     leader().reply(_ -> {});
-    Harness.Run run = harness.run("pause", "-m", "r", "--timeout", "1500ms");
+    Harness.Run run = harness.run("resume", "-m", "r", "--timeout", "1500ms");
     assertThat(run.exitCode()).isEqualTo(4);
     assertThat(run.err()).contains("No answer within 1.5 s.");
   }

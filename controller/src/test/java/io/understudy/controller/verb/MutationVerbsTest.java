@@ -59,7 +59,7 @@ final class MutationVerbsTest {
     MutationRequest request = node.mutations.getFirst();
     assertThat(request.getGateway()).isEqualTo("live");
     assertThat(request.getReason()).isEqualTo("maintenance at the broker");
-    assertThat(request.getExpectedEpoch()).isEqualTo(7);
+    assertThat(request.getExpectedEpoch()).as("a prohibition holds in any epoch").isZero();
     assertThat(request.getRequestId()).hasSize(36);
     assertThat(request.getDryRun()).isFalse();
   }

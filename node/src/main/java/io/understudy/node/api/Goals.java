@@ -89,11 +89,11 @@ final class Goals {
   static Verdict judge(Facts facts) {
     return switch (facts.accepted().command()) {
       case Command.Login _ -> login(facts);
-      case Command.Logout _ -> logout(facts);
       case Command.Failover failover -> failover(facts, failover);
       case Command.Reconcile _ -> reconcile(facts);
-      case Command.SetAutomation automation -> automation(facts, automation.paused());
-      case Command.HaltTrading _ -> halt(facts);
+      case Command.SetAutomation automation when !automation.paused() -> automation(facts);
+      case Command.HaltTrading _, Command.Logout _, Command.SetAutomation _ ->
+          throw new IllegalArgumentException("a prohibition (expected: at ProhibitionGoal)");
       case Command.ResumeTrading _ -> resume(facts);
       case Command.UnlockLogins _ -> unlock(facts);
       // The request is recorded; the list of drills shows the progress.
@@ -132,45 +132,6 @@ final class Goals {
       return needsOperator(facts, leading.get(), outcome);
     }
     return Verdict.RUNNING;
-  }
-
-  private static Verdict logout(Facts facts) {
-    if (!facts.now().directives().loggedOut()) {
-      return facts.visible()
-          ? new Settling(
-              ending(
-                  Outcome.OUTCOME_FAILED,
-                  facts,
-                  "A login of " + facts.gateway() + " was requested meanwhile"),
-              RECORDS_GRACE)
-          : Verdict.RUNNING;
-    }
-    boolean custody =
-        facts.now().records().flatMap(records -> records.custody().value()).isPresent();
-    boolean session = facts.now().located().anyMatch(l -> mayHoldSession(l.cell()));
-    if (custody || session) {
-      return Verdict.RUNNING;
-    }
-    String done =
-        facts.gateway()
-            + " is logged out everywhere, and no node logs in until a login is requested";
-    boolean doubted =
-        facts.now().located().anyMatch(l -> l.cell().reason().is(ReasonCode.LOGOUT_DOUBTED));
-    return new Reached(
-        ending(
-            Outcome.OUTCOME_DONE,
-            facts,
-            doubted
-                ? done
-                    + "; IBKR did not confirm it, so the session may live on there for some minutes"
-                : done));
-  }
-
-  private static boolean mayHoldSession(CellRecord cell) {
-    return switch (cell.phase()) {
-      case LOGGING_IN, VERIFYING, RECONCILING, SERVING, CEDING, SELF_FENCING -> true;
-      case STANDBY, CLAIMING, FENCING, NEEDS_OPERATOR -> false;
-    };
   }
 
   private static Verdict failover(Facts facts, Command.Failover command) {
@@ -293,32 +254,12 @@ final class Goals {
         ending(Outcome.OUTCOME_DEGRADED, facts, found + "; since then, " + standing(facts)));
   }
 
-  private static Verdict automation(Facts facts, boolean paused) {
-    if (facts.visible() && facts.now().directives().paused() == paused) {
-      return new Reached(
-          ending(
-              Outcome.OUTCOME_DONE,
-              facts,
-              paused
-                  ? "Automation of "
-                      + facts.gateway()
-                      + " is paused: no login or takeover by itself"
-                  : "Automation of " + facts.gateway() + " works again"));
-    }
-    return countermanded(facts);
-  }
-
-  private static Verdict halt(Facts facts) {
-    if (!facts.now().directives().tradingHalted()) {
-      return countermanded(facts);
-    }
-    return facts.now().located().anyMatch(l -> l.cell().gateOpen())
-        ? Verdict.RUNNING
-        : new Reached(
+  private static Verdict automation(Facts facts) {
+    return facts.visible() && !facts.now().directives().paused()
+        ? new Reached(
             ending(
-                Outcome.OUTCOME_DONE,
-                facts,
-                "Trading on " + facts.gateway() + " is halted: the gate is shut"));
+                Outcome.OUTCOME_DONE, facts, "Automation of " + facts.gateway() + " works again"))
+        : countermanded(facts);
   }
 
   private static Verdict resume(Facts facts) {

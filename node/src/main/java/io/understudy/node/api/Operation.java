@@ -39,6 +39,7 @@ final class Operation {
   private final Command request;
   private final NodeId self;
   private final MonotonicTime startedAt;
+  private final Optional<ProhibitionGoal> prohibition;
   private final List<Follower> followers = new ArrayList<>();
 
   /** The view before the command was submitted; empty once the operation is over. */
@@ -55,6 +56,7 @@ final class Operation {
     this.before = Optional.of(GatewayView.of(before, command.meta().gateway()));
     this.self = before.self().node();
     this.startedAt = startedAt;
+    this.prohibition = command.forbids().map(_ -> new ProhibitionGoal(request, startedAt));
     this.last = Progress.newBuilder().setGateway(command.meta().gateway().value()).build();
   }
 
@@ -113,7 +115,8 @@ final class Operation {
     Acceptance by = acceptance.get();
     view.leading().ifPresent(leading -> by.times().observe(leading, status.at()));
     show(describe(view, status).build());
-    switch (Goals.judge(new Goals.Facts(by.accepted(), before.orElseThrow(), view, switchover))) {
+    Goals.Facts facts = new Goals.Facts(by.accepted(), before.orElseThrow(), view, switchover);
+    switch (prohibition.map(goal -> goal.judge(status, now)).orElseGet(() -> Goals.judge(facts))) {
       case Verdict.Running _ -> settlingSince = Optional.empty();
       case Verdict.Reached(Ending ending) -> end(result(ending, by));
       case Verdict.Settling settling -> {
@@ -176,6 +179,7 @@ final class Operation {
             .setPhase(ShownMessages.phase(located.cell().phase()))
             .setSince(WireTimes.timestamp(located.cell().phaseSince()))
             .setReason(ShownMessages.reason(reason(located, status))));
+    prohibition.ifPresent(goal -> progress.setUnrecorded(!goal.recorded(status)));
     return progress.setCodeRequested(status.codeRequested().getOrDefault(gateway(), false));
   }
 
@@ -199,6 +203,7 @@ final class Operation {
       result.putAllPhaseMillis(by.times().millis());
     }
     ending.reconciliation().map(ShownMessages::reconciliation).ifPresent(result::setReconciliation);
+    prohibition.ifPresent(goal -> goal.describe(result));
     return result.build();
   }
 

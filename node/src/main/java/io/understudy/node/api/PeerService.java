@@ -14,6 +14,7 @@ import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.status.GatewayView;
+import io.understudy.node.wire.ProhibitionMessages;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.GatewaySight;
@@ -22,6 +23,7 @@ import io.understudy.v1.ProbeRequest;
 import io.understudy.v1.ProbeResponse;
 import io.understudy.v1.RelinquishRequest;
 import io.understudy.v1.RelinquishResponse;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,7 +46,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   @Override
   public void probe(ProbeRequest request, StreamObserver<ProbeResponse> observer) {
     Instant receivedAt = clock.instant();
-    if (!speaksForItself(request.getNode(), observer)) {
+    if (!speaksForItself(request.getNode(), observer) || !handOver(request, observer)) {
       return;
     }
     NodeStatus status = control.status();
@@ -64,6 +66,22 @@ final class PeerService extends PeerGrpc.PeerImplBase {
         .forEach(gateway -> response.addGateways(sight(status, GatewayView.of(status, gateway))));
     observer.onNext(response.setAnsweredAt(WireTimes.timestamp(clock.instant())).build());
     observer.onCompleted();
+  }
+
+  /** Gives the caller's prohibitions to the loop. False if the call was refused. */
+  private boolean handOver(ProbeRequest request, StreamObserver<?> observer) {
+    try {
+      if (request.getHeldCount() > 0) {
+        control.hold(ProhibitionMessages.prohibitions(request.getHeldList()));
+      }
+      return true;
+    } catch (IllegalArgumentException | DateTimeException | ArithmeticException _) {
+      observer.onError(
+          Refusals.status(
+              new Rejection.InvalidField(
+                  "held", "held: a prohibition cannot be read (expected: compatible versions)")));
+      return false;
+    }
   }
 
   private static GatewaySight sight(NodeStatus status, GatewayView view) {

@@ -2,16 +2,19 @@ package io.understudy.node.api;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.Rejection;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.wire.ProhibitionMessages;
 import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.ReconcileRequest;
 import io.understudy.v1.SetAutomationRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -123,7 +126,19 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
         epoch("expected_epoch", request.getExpectedEpoch()),
         reason(request, rule),
         caller.name(),
-        request.getDryRun());
+        request.getDryRun(),
+        seen(request));
+  }
+
+  private static Optional<ImmutableSet<String>> seen(MutationRequest request)
+      throws RefusedException {
+    List<String> ids = request.getSeen().getRequestIdsList();
+    check(
+        ids.size() <= ProhibitionMessages.LISTED_MAX
+            && ids.stream().allMatch(REQUEST_ID.asMatchPredicate()),
+        "seen",
+        "seen: malformed (expected: at most " + ProhibitionMessages.LISTED_MAX + " request ids)");
+    return request.hasSeen() ? Optional.of(ImmutableSet.copyOf(ids)) : Optional.empty();
   }
 
   private static String reason(MutationRequest request, ReasonRule rule) throws RefusedException {

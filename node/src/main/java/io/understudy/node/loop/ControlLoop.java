@@ -15,6 +15,7 @@ import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.failover.Observations;
 import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
@@ -27,6 +28,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Journal;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.PeerClient;
+import io.understudy.node.spi.ProhibitionStore;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.Tunnels;
 import java.time.Duration;
@@ -101,6 +103,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
       CoordinationDriver coordination,
       Watching watching,
       CellDriversFactory drivers,
+      ProhibitionStore prohibitions,
       Journal journal,
       Duration stopTimeout) {
     this.cluster = cluster;
@@ -122,6 +125,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
             coordination,
             lanes.buildOrThrow(),
             new PeerLanes(watching.peers(), watching.tunnels(), clocks, mailbox),
+            prohibitions,
             mailbox,
             clocks,
             calls);
@@ -130,6 +134,14 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     seen = Observations.none(now.monotonic());
     state = NodeState.initial(settings, now);
     journal.begin(settings, now);
+    // The first mail: the core has it before it can have read coordination or hold a lease.
+    ImmutableList<Prohibition> saved =
+        settings.cells().stream()
+            .flatMap(cell -> prohibitions.load(cell.gateway()).stream())
+            .collect(ImmutableList.toImmutableList());
+    if (!saved.isEmpty()) {
+      mailbox.post(new Observation.ProhibitionsLearned(saved, /* saved= */ true));
+    }
     status = shown(self(), now);
   }
 
@@ -273,8 +285,25 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     NodeStatus next = shown(decision.self(), now);
     status = next;
     PeerLog.tell(before.peers(), next.peers());
+    tellHeld(before.self(), next.self());
     for (Consumer<NodeStatus> listener : listeners) {
       listener.accept(next);
+    }
+  }
+
+  /** Without a quorum, the log is the only history. */
+  private static void tellHeld(NodeRecord before, NodeRecord now) {
+    for (NodeRecord.CellRecord cell : now.cells()) {
+      for (Prohibition held : cell.held()) {
+        if (before.cell(cell.gateway()).filter(was -> was.held().contains(held)).isEmpty()) {
+          log.info(
+              "Accepted a prohibition gateway={} command={} operator={} request={}",
+              held.gateway(),
+              held.kind().command(),
+              held.operator(),
+              held.requestId());
+        }
+      }
     }
   }
 
@@ -335,6 +364,11 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     CompletableFuture<CommandAnswer> answer = calls.command(call);
     mailbox.post(new Observation.CommandReceived(call, command));
     return answer;
+  }
+
+  @Override
+  public void hold(ImmutableList<Prohibition> prohibitions) {
+    mailbox.post(new Observation.ProhibitionsLearned(prohibitions, /* saved= */ false));
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.understudy.node.core.model.SessionId;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.ProhibitionStore;
 import io.understudy.node.spi.Secret;
 import java.util.Map;
 import java.util.Objects;
@@ -33,29 +34,34 @@ final class EffectRunner implements AutoCloseable {
   private final CoordinationDriver coordination;
   private final ImmutableMap<GatewayId, CellLanes> cells;
   private final PeerLanes peers;
+  private final ProhibitionStore prohibitions;
   private final Mailbox mailbox;
   private final Clocks clocks;
   private final Calls calls;
   private final Map<String, String> told = new ConcurrentHashMap<>();
   private final Lane leaseLane;
   private final Lane coordinationLane;
+  private final Lane prohibitionLane;
   private final LogSubject.Board subjects = new LogSubject.Board();
 
   EffectRunner(
       CoordinationDriver coordination,
       ImmutableMap<GatewayId, CellLanes> cells,
       PeerLanes peers,
+      ProhibitionStore prohibitions,
       Mailbox mailbox,
       Clocks clocks,
       Calls calls) {
     this.coordination = coordination;
     this.cells = cells;
     this.peers = peers;
+    this.prohibitions = prohibitions;
     this.mailbox = mailbox;
     this.clocks = clocks;
     this.calls = calls;
     leaseLane = new Lane("lease", mailbox);
     coordinationLane = new Lane("coordination", mailbox);
+    prohibitionLane = new Lane("prohibitions", mailbox);
   }
 
   /** Something that may fail as an operating error. */
@@ -94,6 +100,8 @@ final class EffectRunner implements AutoCloseable {
               line.id(), line.gateway(), () -> coordination.record(line.gateway(), line.entry()));
       case Effect.CallFormerHolder call -> cell(call.gateway()).call(call);
       case Effect.ProbePeer probe -> peers.probe(probe);
+      case Effect.SaveProhibitions save ->
+          prohibitionLane.run(() -> finish(mailbox, save.id(), () -> save(save)));
       case Effect.StartGateway start -> cell(start.gateway()).start(start.id());
       case Effect.ProbeGateway probe -> cell(probe.gateway()).probe(probe.id());
       case Effect.Login login -> cell(login.gateway()).login(login);
@@ -136,6 +144,17 @@ final class EffectRunner implements AutoCloseable {
     } catch (DriverException e) {
       tellOnce("renew the lease", e.getMessage());
       mailbox.post(new Observation.EffectFinished(id, false, e.getMessage()));
+    }
+  }
+
+  private void save(Effect.SaveProhibitions save) throws DriverException {
+    String what = "save the prohibitions of " + save.gateway();
+    try {
+      prohibitions.save(save.gateway(), save.held());
+      told.remove(what);
+    } catch (DriverException e) {
+      tellOnce(what, e.getMessage());
+      throw e;
     }
   }
 
@@ -213,6 +232,7 @@ final class EffectRunner implements AutoCloseable {
   public void close() {
     leaseLane.close();
     coordinationLane.close();
+    prohibitionLane.close();
     peers.close();
     cells.values().forEach(CellLanes::close);
   }

@@ -5,6 +5,7 @@ import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -29,6 +30,9 @@ public interface NodeControl {
 
   /** Completes with the core's answer; never exceptionally, except when the loop ends. */
   CompletableFuture<CommandAnswer> submit(Command command);
+
+  /** Hands over prohibitions that a peer holds. The status shows when they are obeyed. */
+  void hold(ImmutableList<Prohibition> prohibitions);
 
   /** Hands a one-time code from an operator to the login that waits for it; false if none waits. */
   boolean provideCode(GatewayId gateway, Secret code);

@@ -23,7 +23,8 @@ import java.util.Optional;
  * @param at wall clock of the pass
  * @param self this node's own record as of the pass (fresher than the one in {@code cluster})
  * @param connected whether coordination answers (not suspended, not expired)
- * @param cluster the last snapshot of coordination; empty before the first
+ * @param cluster the last snapshot of coordination, whose directives also forbid what this node
+ *     holds; empty before the first
  * @param clusterAge how old the snapshot was at {@code at}
  * @param lastContact per node: time since its record last changed, by our monotonic clock
  * @param mayLeadIn per gateway: what is left of the leader's lease as seen here; no other node can

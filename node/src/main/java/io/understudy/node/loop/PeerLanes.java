@@ -55,7 +55,8 @@ final class PeerLanes implements AutoCloseable {
     Optional<PeerAnswer> answer = Optional.empty();
     TunnelSight tunnel = new TunnelSight.Unreadable();
     try {
-      answer = Optional.of(peers.probe(probe.node(), probe.address(), probe.timeout()));
+      answer =
+          Optional.of(peers.probe(probe.node(), probe.address(), probe.held(), probe.timeout()));
       troubles.remove(probe.node());
     } catch (DriverException e) {
       unanswered(probe, e.getMessage());

@@ -39,7 +39,7 @@ final class StatusView {
         cluster,
         self,
         seen.connected(),
-        seen.snapshot(),
+        seen.snapshot().map(snapshot -> snapshot.withHeldBy(self)),
         now.monotonic().since(seen.snapshotStartedAt()),
         contacts(seen, now),
         mayLeadIn(seen, self, now),

@@ -1,5 +1,7 @@
 package io.understudy.node.spi;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -21,8 +23,10 @@ public interface PeerClient extends AutoCloseable {
    * Asks a node what it sees, and measures the way to it and its clock.
    *
    * @param address host:port of its peer service
+   * @param held prohibitions that it is to obey too
    */
-  PeerAnswer probe(NodeId node, String address, Duration timeout) throws DriverException;
+  PeerAnswer probe(NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout)
+      throws DriverException;
 
   @Override
   void close();

@@ -9,6 +9,7 @@ import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -260,6 +261,14 @@ public final class ClusterView {
     view.elected().map(NodeId::value).ifPresent(gateway::setLeader);
     view.located().forEach(located -> gateway.addCells(cell(status, view, located)));
     gateway.setEpoch(epoch(view).number());
+    // Before the first read of coordination, a node knows only what it holds itself.
+    status
+        .self()
+        .cell(view.gateway())
+        .map(CellRecord::held)
+        .filter(held -> !held.isEmpty())
+        .ifPresent(held ->
+            gateway.setDirectives(ShownMessages.directives(Directives.NONE.withHeld(held))));
     view.records().ifPresent(records -> fill(gateway, records, status.failuresMax()));
     return gateway;
   }

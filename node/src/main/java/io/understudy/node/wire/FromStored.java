@@ -16,6 +16,7 @@ import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.NodeLogin;
@@ -45,6 +46,7 @@ import io.understudy.v1.StoredMark;
 import io.understudy.v1.StoredMarks;
 import io.understudy.v1.StoredNode;
 import io.understudy.v1.StoredNodeLogin;
+import io.understudy.v1.StoredProhibitions;
 import io.understudy.v1.StoredRequest;
 import io.understudy.v1.StoredSecretMark;
 import io.understudy.v1.StoredSwitchover;
@@ -99,7 +101,8 @@ final class FromStored {
             : Optional.empty(),
         access(message),
         relay(message),
-        results(message).ifAny());
+        results(message).ifAny(),
+        ProhibitionMessages.compliance(message));
   }
 
   private static TermResults results(Cell message) {
@@ -272,6 +275,11 @@ final class FromStored {
         ImmutableList.copyOf(message.getAcceptedDiscrepanciesList()),
         new Epoch(message.getAcceptedEpoch()),
         message.getCompletedList().stream().map(FromStored::request).collect(toImmutableList()));
+  }
+
+  static ImmutableList<Prohibition> prohibitions(StoredProhibitions message) {
+    expectKnownFormat(message.getFormat());
+    return ProhibitionMessages.prohibitions(message.getHeldList());
   }
 
   private static Directives.Switchover switchover(StoredSwitchover message) {

@@ -58,6 +58,7 @@ public final class ShownMessages {
     message.setUntried(cell.access().untried());
     addRelay(message, cell.relay());
     cell.results().ifPresent(results -> add(message, results));
+    cell.compliance().map(ProhibitionMessages::message).ifPresent(message::setCompliance);
     return message.build();
   }
 

@@ -1,5 +1,6 @@
 package io.understudy.node.wire;
 
+import com.google.common.collect.ImmutableList;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.understudy.node.core.account.HighWaterMarks;
@@ -10,6 +11,7 @@ import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.v1.StoredClaim;
 import io.understudy.v1.StoredCustody;
@@ -18,7 +20,9 @@ import io.understudy.v1.StoredHistoryEntry;
 import io.understudy.v1.StoredLedger;
 import io.understudy.v1.StoredMarks;
 import io.understudy.v1.StoredNode;
+import io.understudy.v1.StoredProhibitions;
 import java.time.DateTimeException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -69,6 +73,18 @@ public final class StoredRecords {
 
   public static byte[] encode(HistoryEntry entry) {
     return ToStored.historyEntry(entry).toByteArray();
+  }
+
+  public static byte[] encodeProhibitions(List<Prohibition> held) {
+    return StoredProhibitions.newBuilder()
+        .addAllHeld(ProhibitionMessages.messages(held))
+        .build()
+        .toByteArray();
+  }
+
+  public static ImmutableList<Prohibition> decodeProhibitions(byte[] bytes)
+      throws MalformedMessageException {
+    return decode(bytes, StoredProhibitions.parser(), FromStored::prohibitions);
   }
 
   public static NodeRecord decodeNode(byte[] bytes) throws MalformedMessageException {

@@ -61,6 +61,9 @@ final class ToStored {
         cell.getComparisonFailureBuilder()
             .setSentence(Sentence.cut(cell.getComparisonFailure().getSentence(), SHORT));
       }
+      if (cell.hasCompliance()) {
+        cell.getComplianceBuilder().clearKnown().clearHeld().clearSaveFailure();
+      }
       if (cell.hasReconciliation()) {
         cell.getReconciliationBuilder().clearDiscrepancies().clearOrders();
       }

@@ -149,48 +149,6 @@ class GoalsTest {
     assertThat(settling(judge(new Command.Login(META), 0)).sentence()).contains("logout");
   }
 
-  // ---- logout
-
-  @Test
-  void aLogoutIsDoneWhenNobodyHasCustodyAndNoCellMayHoldASession() {
-    Command logout = new Command.Logout(META);
-    serving(A, 1);
-    commandComes();
-    runs(judge(logout, 1));
-    cluster.accepted("r1").directives(d -> d.withLoggedOut(true));
-    runs(judge(logout, 1));
-    cluster.cell(A, Phase.CEDING, 1);
-    runs(judge(logout, 1));
-    cluster.cell(A, Phase.STANDBY, 1);
-    runs(judge(logout, 1));
-    cluster.noCustody();
-    assertThat(reached(judge(logout, 1)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
-  }
-
-  @Test
-  void aLogoutThatIbkrDidNotConfirmSaysSo() {
-    serving(A, 1);
-    commandComes();
-    cluster
-        .accepted("r1")
-        .directives(d -> d.withLoggedOut(true))
-        .cell(A, Phase.STANDBY, 1)
-        .reason(A, "LogoutNotConfirmed", "logged out by an operator; IBKR did not confirm it")
-        .noCustody();
-    Verdict.Ending ending = reached(judge(new Command.Logout(META), 1));
-    assertThat(ending.outcome()).isEqualTo(Outcome.OUTCOME_DONE);
-    assertThat(ending.sentence()).contains("IBKR did not confirm it");
-  }
-
-  @Test
-  void aLogoutThatALoginCountermandsFails() {
-    serving(A, 1);
-    commandComes();
-    cluster.accepted("r1");
-    assertThat(settling(judge(new Command.Logout(META), 1)).outcome())
-        .isEqualTo(Outcome.OUTCOME_FAILED);
-  }
-
   // ---- failover
 
   private static Command failover() {
@@ -329,26 +287,12 @@ class GoalsTest {
   // ---- directives
 
   @Test
-  void pauseAndResumeAreDoneWhenTheDirectiveSaysSo() {
-    Command pause = new Command.SetAutomation(META, true);
-    runs(judge(pause, 0));
+  void aResumeIsDoneWhenTheDirectiveSaysSo() {
     cluster.directives(d -> d.withPaused(true)).accepted("r1");
-    assertThat(reached(judge(pause, 0)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
     Command resume = new Command.SetAutomation(META, false);
     assertThat(settling(judge(resume, 0)).outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
     cluster.directives(d -> d.withPaused(false));
     assertThat(reached(judge(resume, 0)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
-  }
-
-  @Test
-  void aHaltIsDoneOnlyWhenTheGateIsShut() {
-    Command halt = new Command.HaltTrading(META);
-    serving(A, 7);
-    runs(judge(halt, 7));
-    cluster.directives(d -> d.withTradingHalted(true)).accepted("r1");
-    runs(judge(halt, 7));
-    cluster.gate(A, false);
-    assertThat(reached(judge(halt, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.Rejection;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
@@ -38,6 +39,10 @@ import org.junit.jupiter.api.Test;
 /** Operations through the API, with statuses that the test scripts. */
 class OperationsTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
+
+  private static final Prohibition LOGOUT =
+      new Prohibition(
+          ClusterScript.LIVE, Prohibition.Kind.LOGOUT, "r1", "olga", "drill", Instant.EPOCH);
 
   private final ClusterScript cluster = new ClusterScript();
   private final FakeNodeControl control = new FakeNodeControl(cluster.status());
@@ -158,7 +163,7 @@ class OperationsTest {
     first.take();
     Received<Progress> second = logout(request("r1").setReason("pressed twice").build());
     second.take();
-    cluster.accepted("r1").directives(d -> d.withLoggedOut(true)).noCustody();
+    cluster.prohibited(LOGOUT).noCustody();
     cluster.cell(A, Phase.STANDBY, 7);
     publish();
     assertThat(first.untilResult().getRepeated()).isFalse();
@@ -172,7 +177,7 @@ class OperationsTest {
 
   @Test
   void aRequestThatTheCoreKnowsFromAnEarlierLifeIsARepeatedOne() {
-    cluster.accepted("r1").directives(d -> d.withLoggedOut(true));
+    cluster.prohibited(LOGOUT);
     publish();
     control.answer(command ->
         CompletableFuture.completedFuture(
@@ -295,7 +300,7 @@ class OperationsTest {
     Received<Progress> first = logout(request("r1").build());
     first.take();
     first.cancel();
-    cluster.accepted("r1").directives(d -> d.withLoggedOut(true)).noCustody();
+    cluster.prohibited(LOGOUT).noCustody();
     cluster.cell(A, Phase.STANDBY, 7);
     publish();
     assertThat(logout(request("r1").build()).untilResult().getOutcome())

@@ -1,5 +1,7 @@
 package io.understudy.node.loop;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -18,7 +20,9 @@ final class DeafPeers implements PeerClient {
   }
 
   @Override
-  public PeerAnswer probe(NodeId node, String address, Duration timeout) throws DriverException {
+  public PeerAnswer probe(
+      NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout)
+      throws DriverException {
     throw silent(node);
   }
 

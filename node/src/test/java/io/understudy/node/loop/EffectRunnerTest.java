@@ -8,6 +8,7 @@ import com.google.common.collect.Iterables;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -18,6 +19,7 @@ import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.TunnelSight;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.node.spi.FakeProhibitionStore;
 import io.understudy.node.spi.PeerClient;
 import io.understudy.node.spi.RecordingListener;
 import java.time.Duration;
@@ -42,7 +44,8 @@ class EffectRunnerTest {
           ImmutableList.of());
 
   private static final Effect.ProbePeer PROBE =
-      new Effect.ProbePeer(new EffectId(8), new NodeId("b"), "127.0.0.1:7421", PATIENCE);
+      new Effect.ProbePeer(
+          new EffectId(8), new NodeId("b"), "127.0.0.1:7421", ImmutableList.of(), PATIENCE);
   private static final TunnelSight HANDSHAKE =
       new TunnelSight.Handshake(Instant.parse("2026-11-20T09:59:00Z"));
 
@@ -61,6 +64,7 @@ class EffectRunnerTest {
             coordination,
             ImmutableMap.of(),
             new PeerLanes(peers, _ -> HANDSHAKE, clocks, mailbox),
+            new FakeProhibitionStore(),
             mailbox,
             clocks,
             new Calls())) {
@@ -116,7 +120,8 @@ class EffectRunnerTest {
     }
 
     @Override
-    public PeerAnswer probe(NodeId node, String address, Duration timeout) {
+    public PeerAnswer probe(
+        NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout) {
       throw bug.get();
     }
 

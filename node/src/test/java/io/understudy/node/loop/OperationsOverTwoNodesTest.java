@@ -155,9 +155,17 @@ class OperationsOverTwoNodesTest extends LivePair {
   }
 
   @Test
+  void aHaltAtTheStandbyEndsWhenTheGateOfTheLeaderIsShut() {
+    Received<Progress> halted = new Received<>();
+    stub(apiOfB).haltTrading(request(), halted);
+    assertThat(halted.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
+    assertThat(a.relay.isOpen()).isFalse();
+  }
+
+  @Test
   void theStandbyNamesTheLeaderAndShowsTheSamePicture() {
     Received<Progress> received = new Received<>();
-    stub(apiOfB).haltTrading(request(), received);
+    stub(apiOfB).resumeTrading(request(), received);
     assertThat(received.refusal().getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
     Cluster cluster =
         ControlPlaneGrpc.newBlockingStub(apiOfB.operator())

@@ -11,6 +11,7 @@ import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.LeaseTimings;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
@@ -25,6 +26,7 @@ import io.understudy.node.driver.zookeeper.ZooKeeperCoordination;
 import io.understudy.node.driver.zookeeper.ZooKeeperSettings;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.FakeProhibitionStore;
 import io.understudy.node.spi.Journal;
 import io.understudy.node.spi.PeerClient;
 import io.understudy.node.spi.PositionSource;
@@ -110,6 +112,7 @@ final class TestNode {
             coordination,
             new ControlLoop.Watching(peers(id, all), Tunnels.NONE, ImmutableList::of),
             guard -> ImmutableList.of(drivers(factor)),
+            new FakeProhibitionStore(),
             journal,
             Duration.ofSeconds(5));
     thread =
@@ -167,7 +170,8 @@ final class TestNode {
       }
 
       @Override
-      public PeerAnswer probe(NodeId node, String address, Duration timeout)
+      public PeerAnswer probe(
+          NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout)
           throws DriverException {
         TestNode peer = all.get(node);
         if (peer == null || peer.end().isPresent()) {

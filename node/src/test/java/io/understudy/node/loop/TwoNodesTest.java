@@ -204,7 +204,7 @@ class TwoNodesTest extends LivePair {
 
   @Test
   void aStandbyRefusesCommandsAndNamesTheLeader() throws Exception {
-    CommandAnswer answer = b.ask(new Command.HaltTrading(meta("test")));
+    CommandAnswer answer = b.ask(new Command.ResumeTrading(meta("test")));
     assertThat(answer)
         .isInstanceOfSatisfying(
             CommandAnswer.Rejected.class,

@@ -11,7 +11,8 @@ record Action(Kind kind, long number) implements Comparable<Action> {
     STRIKE,
     AMBUSH,
     COMMAND,
-    DRILL
+    DRILL,
+    OUTAGE
   }
 
   @Override

@@ -3,9 +3,12 @@ package io.understudy.node.sim;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
+import io.understudy.node.core.failover.Confirmations;
 import io.understudy.node.core.failover.Decision;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -18,6 +21,7 @@ import io.understudy.node.core.failover.Observations;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Lease;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -95,6 +99,12 @@ final class Daemon {
     edges = new Edges(world, cluster, this);
     client = new Client(world, cluster.ensemble(), this, settings.lease().sessionTimeout());
     world.note(() -> id() + " starts as " + settings.instance());
+    for (GatewayId gateway : machine.programs().keySet()) {
+      ImmutableList<Prohibition> saved = machine.prohibitions.load(gateway);
+      if (!saved.isEmpty()) {
+        mailbox.add(new Observation.ProhibitionsLearned(saved, /* saved= */ true));
+      }
+    }
     passWithin(0);
   }
 
@@ -141,10 +151,20 @@ final class Daemon {
               cell.gateway(),
               records.flatMap(all -> all.election().elected()),
               records.flatMap(all -> all.claim().value()).map(Claim::epoch).orElse(Epoch.NONE),
-              cell.phase().entitled() ? cell.epoch() : Epoch.NONE));
+              cell.phase().entitled() ? cell.epoch() : Epoch.NONE,
+              cell.compliance()));
     }
     return new PeerReport(
         Optional.of(self.instance()), self.version(), seen.connected(), gateways.build());
+  }
+
+  /** What its API would judge a prohibition by. */
+  Confirmations.Knowledge knowledge() {
+    return new Confirmations.Knowledge(
+        self,
+        seen.snapshot(),
+        ImmutableMap.copyOf(
+            Maps.transformValues(state.peers(), peer -> peer.watch().view(self.at()))));
   }
 
   /** Later in this run; postponed while the process is frozen. */
@@ -237,6 +257,7 @@ final class Daemon {
       }
     }
     if (alive) {
+      judge.prohibitions().published(this);
       passWithin(Math.max(0, machine.until(decision.wakeAt())) + chance.millis(0, 0.2));
     }
   }

@@ -56,6 +56,7 @@ final class Edges {
   private final Probes probes;
   private final DrillFaults faults;
   private final CoordinationLanes coordination;
+  private final Lane disk = new Lane();
   private final ImmutableList<Cell> cells;
   private final ImmutableMap<GatewayId, Cell> cellById;
 
@@ -111,6 +112,7 @@ final class Edges {
       case Effect.CallFormerHolder call ->
           cell(call.gateway()).peer.run(done -> callFormer(call, done));
       case Effect.ProbePeer probe -> probes.send(probe);
+      case Effect.SaveProhibitions save -> disk.run(done -> save(save, done));
       case Effect.StartGateway start ->
           cell(start.gateway()).action.run(done -> start(start, done));
       case Effect.ProbeGateway probe -> cell(probe.gateway()).probe.run(done -> probe(probe, done));
@@ -155,6 +157,20 @@ final class Edges {
   private void finish(EffectId id, boolean succeeded, Runnable done) {
     daemon.finish(id, succeeded);
     done.run();
+  }
+
+  /** The disk may be slow or full. */
+  private void save(Effect.SaveProhibitions save, Runnable done) {
+    Machine machine = daemon.machine();
+    daemon.later(
+        machine.disk.delay(NEAR, Duration.ofSeconds(2)),
+        () -> {
+          boolean works = machine.disk.of(0.8);
+          if (works) {
+            machine.prohibitions.save(save.gateway(), save.held());
+          }
+          finish(save.id(), works, done);
+        });
   }
 
   // ---- the former holder

@@ -394,7 +394,7 @@ final class Ensemble {
 
   /** Its writer knows that it gave up the entry under which this is to be written. */
   boolean isDisowned(GuardedWrite write) {
-    return store(write.gateway()).election.isDisowned(write.ticket());
+    return write.ticket().filter(store(write.gateway()).election::isDisowned).isPresent();
   }
 
   GuardedWrite.Result write(Session session, GuardedWrite write) {
@@ -402,7 +402,7 @@ final class Ensemble {
       return GuardedWrite.Result.INDETERMINATE;
     }
     Store store = store(write.gateway());
-    boolean stands = store.election.stands(write.ticket());
+    boolean stands = write.ticket().map(store.election::stands).orElse(true);
     boolean unchanged =
         write.conditions().stream().allMatch(c -> version(store, c.name()) == c.version())
             && write.updates().stream().allMatch(u -> version(store, name(u)) == u.version());
@@ -487,6 +487,10 @@ final class Ensemble {
   boolean electedEverywhere(NodeId node) {
     return stores.values().stream()
         .allMatch(store -> store.election.first().filter(node::equals).isPresent());
+  }
+
+  Optional<NodeId> elected(GatewayId gateway) {
+    return store(gateway).election.first();
   }
 
   /** The entry with which that node is the first in the election, if it is. */

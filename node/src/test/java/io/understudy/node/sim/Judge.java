@@ -36,7 +36,6 @@ final class Judge {
   private final World world;
   private final Cluster cluster;
   private final Map<GatewayId, Integer> failures = new HashMap<>();
-  private final Map<GatewayId, Long> haltedAt = new HashMap<>();
   private final Map<Place, Epoch> stoppedFor = new HashMap<>();
   private boolean ticketsGetLost;
   private long passes;
@@ -48,6 +47,7 @@ final class Judge {
   private final RecordJudge records;
   private final PaceJudge pace;
   private final SuccessionJudge succession;
+  private final ProhibitionJudge prohibitions;
 
   Judge(World world, Cluster cluster) {
     this.world = world;
@@ -56,6 +56,11 @@ final class Judge {
     records = new RecordJudge(world, cluster, this);
     pace = new PaceJudge(world, cluster, this);
     succession = new SuccessionJudge(cluster, this);
+    prohibitions = new ProhibitionJudge(world, cluster, this);
+  }
+
+  ProhibitionJudge prohibitions() {
+    return prohibitions;
   }
 
   DrillJudge drills() {
@@ -186,6 +191,7 @@ final class Judge {
       excused(daemon, "submits to " + gateway);
       return;
     }
+    prohibitions.submits(daemon, gateway);
     looks(Promise.NO_STALE_EFFECT);
     looks(Promise.SINGLE_SESSION);
     Optional<Epoch> highest = cluster.ensemble().claim(gateway).map(Claim::epoch);
@@ -307,10 +313,6 @@ final class Judge {
     return !(ticketsGetLost && custody);
   }
 
-  void halted(GatewayId gateway) {
-    haltedAt.putIfAbsent(gateway, world.now());
-  }
-
   // ---- after every event
 
   void check() {
@@ -396,22 +398,10 @@ final class Judge {
       throw new PromiseBroken(
           Promise.GATE_AFTER_RECONCILE, "a byte passes at " + daemon.id() + " while they differ");
     }
-    if (!haltedAt.isEmpty()) {
-      passesWhileHalted(daemon, gateway);
-    }
+    prohibitions.passes(daemon, gateway);
   }
 
-  private void passesWhileHalted(Daemon daemon, GatewayId gateway) {
-    if (!cluster.ensemble().directives(gateway).tradingHalted()) {
-      haltedAt.remove(gateway);
-    }
-    if (tooLate(haltedAt.get(gateway), daemon.machine().thawedAt)) {
-      throw new PromiseBroken(
-          Promise.GATE_AFTER_RECONCILE, "a byte passes at " + daemon.id() + " while halted");
-    }
-  }
-
-  private boolean tooLate(@Nullable Long since, long thawedAt) {
+  boolean tooLate(@Nullable Long since, long thawedAt) {
     return since != null && world.now() - Math.max(since, thawedAt) > STOP_MAX;
   }
 }

@@ -5,6 +5,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.spi.FakeProhibitionStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -35,6 +36,12 @@ final class Machine {
   private long moments;
   private long nextAnswerLate;
   private Optional<Daemon> daemon = Optional.empty();
+
+  /** The prohibitions in the state directory, which outlives the daemon. */
+  final FakeProhibitionStore prohibitions = new FakeProhibitionStore();
+
+  /** What happens by chance to its disk. */
+  final Chance disk;
 
   /** The wall clock's error; the monotonic clock knows nothing of it. */
   Duration wallOffset = Duration.ZERO;
@@ -74,6 +81,7 @@ final class Machine {
     this.id = id;
     this.chance = chance;
     watching = world.chance("watching " + id, 0);
+    disk = world.chance("disk " + id, 0);
     clockRatePpm = chance.below(4_001) - 2_000L;
     wallOffset = Duration.ofMillis(chance.below(2_001) - 1_000);
     near = chance.of(0.8) ? NEAR : NEAR.multipliedBy(1 + chance.below(20));

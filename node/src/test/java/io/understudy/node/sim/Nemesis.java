@@ -329,7 +329,7 @@ final class Nemesis {
   }
 
   /** The daemon dies; its gateways die with it, as a service manager sees to, or live on. */
-  private void kill(Machine machine, Chance chance) {
+  void kill(Machine machine, Chance chance) {
     machine
         .daemon()
         .ifPresent(daemon -> {

@@ -68,9 +68,27 @@ final class Operators {
     boolean again = !asked.isEmpty() && chance.of(0.2);
     Command command = again ? asked.get(chance.below(asked.size())) : command(chance);
     asked.add(command);
-    Machine machine = cluster.machines().get(chance.below(cluster.machines().size()));
+    Machine any = cluster.machines().get(chance.below(cluster.machines().size()));
+    // Every node takes a prohibition. Its end must be as likely, or the cluster would mostly rest.
+    Machine machine = command.ends().isPresent() ? elected(command).orElse(any) : any;
     if (machine.daemon().isPresent() && world.does(new Action(Action.Kind.COMMAND, number))) {
       ask(machine.daemon().orElseThrow(), command);
+    }
+  }
+
+  private Optional<Machine> elected(Command command) {
+    return cluster.ensemble().elected(command.meta().gateway()).map(cluster::machine);
+  }
+
+  /** Halts or logs out at every node that the command line reaches. */
+  void forbid(Chance chance) {
+    GatewayId gateway = cluster.cells().get(chance.below(cluster.cells().size())).gateway();
+    Command.Meta meta = meta(gateway, Epoch.NONE, false);
+    Command command = chance.of(0.7) ? new Command.HaltTrading(meta) : new Command.Logout(meta);
+    for (Machine machine : cluster.machines()) {
+      if (chance.of(0.8)) {
+        machine.daemon().ifPresent(daemon -> ask(daemon, command));
+      }
     }
   }
 
@@ -106,7 +124,19 @@ final class Operators {
 
   private Command.Meta meta(GatewayId gateway, Epoch epoch, boolean dryRun) {
     requests++;
-    return new Command.Meta(gateway, "request-" + requests, epoch, "simulated", "ops", dryRun);
+    return new Command.Meta(
+        gateway, "request-" + requests, epoch, "simulated", "ops", dryRun, seen(gateway));
+  }
+
+  /** What some node shows of prohibitions. Every third command line is too old to say. */
+  private Optional<ImmutableSet<String>> seen(GatewayId gateway) {
+    return cluster
+        .machines()
+        .get(requests % cluster.machines().size())
+        .daemon()
+        .filter(_ -> requests % 3 != 0)
+        .flatMap(daemon -> daemon.cell(gateway).compliance())
+        .map(compliance -> ImmutableSet.copyOf(compliance.known()));
   }
 
   private Optional<NodeId> target(Chance chance) {
@@ -118,18 +148,18 @@ final class Operators {
   void ask(Daemon daemon, Command command) {
     cluster.judge().looks(Promise.COMMAND_ANSWERED);
     world.note(() -> "operator asks " + daemon.id() + " " + command);
+    cluster.judge().prohibitions().asked(command);
     boolean[] answered = {false};
     daemon.command(
         command,
         answer -> {
           world.note(() -> "operator hears from " + daemon.id() + " " + answer);
           answered[0] = true;
-          boolean accepted = answer instanceof CommandAnswer.Accepted a && !a.repeated();
           if (command instanceof Command.Login) {
             cluster.judge().pace().loginOrdered(daemon, command.meta().gateway());
           }
-          if (accepted && command instanceof Command.HaltTrading) {
-            cluster.judge().halted(command.meta().gateway());
+          if (command.isProhibition() && answer instanceof CommandAnswer.Accepted) {
+            cluster.judge().prohibitions().accepted(daemon, command);
           }
         });
     expect(daemon, command, answered, world.now());

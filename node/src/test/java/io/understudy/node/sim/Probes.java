@@ -39,6 +39,9 @@ final class Probes {
     }
 
     private void answer(Daemon peer) {
+      if (!asked.held().isEmpty()) {
+        peer.observe(new Observation.ProhibitionsLearned(asked.held(), /* saved= */ false));
+      }
       PeerReport report = peer.report();
       Machine target = peer.machine();
       Duration offset = Duration.between(daemon.machine().now().wall(), target.now().wall());

@@ -13,6 +13,8 @@ enum Promise {
   ONE_CODE_PER_STEP,
   LOGIN_BUDGET,
   GATE_AFTER_RECONCILE,
+  /** A halt or logout holds until a command that has seen it ends it, and no longer. */
+  STOP_MEANS_STOP,
   /** A new gateway submits nothing before an operator's first login. */
   FIRST_LOGIN_ON_REQUEST,
   LIVENESS,

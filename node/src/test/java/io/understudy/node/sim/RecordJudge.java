@@ -54,8 +54,10 @@ final class RecordJudge {
             custody(node, write.gateway(), before, after, custody.custody());
         case GuardedWrite.LedgerUpdate ledger ->
             ledger(node, write, before, after, ledger.ledger());
-        case GuardedWrite.DirectivesUpdate directives ->
-            directives(write.gateway(), directives.directives().completed());
+        case GuardedWrite.DirectivesUpdate directives -> {
+          judge.prohibitions().written(before.directives().value(), directives.directives());
+          directives(write.gateway(), directives.directives().completed());
+        }
         case GuardedWrite.MarksUpdate marks -> marks(node, before, marks.marks());
         case GuardedWrite.DrillUpdate drill -> judge.drills().written(node, before, drill);
       }

@@ -118,6 +118,7 @@ final class Simulation {
       nemesis.begin();
       operators.begin();
       drills.begin();
+      new Outage(world, cluster, nemesis, operators).begin(troubled());
       until(troubled());
       nemesis.mendEverything();
       operators.goAway();

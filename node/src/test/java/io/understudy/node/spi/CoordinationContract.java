@@ -448,6 +448,22 @@ public abstract class CoordinationContract {
   }
 
   @Test
+  void aProhibitionNeedsNoTicketButTheVersionOfTheDirectives() throws Exception {
+    Member a = start(A);
+    GuardedWrite halt =
+        new GuardedWrite(
+            LIVE,
+            Optional.empty(),
+            ImmutableList.of(),
+            ImmutableList.of(new DirectivesUpdate(Directives.NONE.withTradingHalted(true), 0)),
+            Optional.empty());
+
+    assertThat(a.driver().write(halt)).isEqualTo(Result.COMMITTED);
+    assertThat(a.driver().write(halt)).isEqualTo(Result.REFUSED);
+    assertThat(a.gateway(LIVE).directives().value().tradingHalted()).isTrue();
+  }
+
+  @Test
   void aWriteNeedsTheWritersOwnTicket() throws Exception {
     Member a = start(A);
     Member b = start(B);

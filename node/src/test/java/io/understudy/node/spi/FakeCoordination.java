@@ -160,7 +160,7 @@ public final class FakeCoordination implements CoordinationDriver {
       }
       FakeGatewayRecords records = ensemble.gateway(write.gateway());
       boolean holds =
-          records.ticket(current).filter(write.ticket()::equals).isPresent()
+          (write.ticket().isEmpty() || records.ticket(current).equals(write.ticket()))
               && records.holds(write);
       if (holds) {
         ensemble.change(write.gateway(), changed -> changed.apply(write));

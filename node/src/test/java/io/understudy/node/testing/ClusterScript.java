@@ -23,11 +23,13 @@ import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.leadership.ElectionView;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.MaintenanceWindow;
@@ -173,7 +175,7 @@ public final class ClusterScript {
             c.reconciliation(),
             c.access(),
             c.relay(),
-            results.ifAny()));
+            results.ifAny(), Optional.empty()));
   }
 
   /** The last comparison of positions has just failed. */
@@ -251,6 +253,24 @@ public final class ClusterScript {
   public ClusterScript accepted(String requestId, String command) {
     return directives(d ->
         d.withCompleted(new CompletedRequest(requestId, command, "olga", "why", claimed, now)));
+  }
+
+  /** Coordination has the prohibition. */
+  public ClusterScript prohibited(Prohibition given) {
+    CompletedRequest request =
+        new CompletedRequest(
+            given.requestId(),
+            given.kind().command(),
+            given.operator(),
+            given.reason(),
+            claimed,
+            given.at());
+    return directives(d -> d.withHeld(ImmutableList.of(given)).withCompleted(request));
+  }
+
+  /** What the cell says of prohibitions; empty for an older version. */
+  public ClusterScript complies(NodeId node, Optional<Compliance> compliance) {
+    return cell(node, cellOf(node).withCompliance(compliance));
   }
 
   public ClusterScript switchover(NodeId from, NodeId target, long asOf, String requestId) {

@@ -6,6 +6,7 @@ import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.CommandAnswer.Accepted;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -31,6 +32,7 @@ public final class FakeNodeControl implements NodeControl {
   private final List<Command> submitted = new CopyOnWriteArrayList<>();
   private final List<String> codes = new CopyOnWriteArrayList<>();
   private final List<String> relinquished = new CopyOnWriteArrayList<>();
+  private final List<Prohibition> held = new CopyOnWriteArrayList<>();
   private volatile NodeStatus status;
   private volatile boolean codeAwaited;
   private volatile ImmutableList<HistoryEntry> history = ImmutableList.of();
@@ -112,6 +114,11 @@ public final class FakeNodeControl implements NodeControl {
     return ImmutableList.copyOf(relinquished);
   }
 
+  /** What peers have handed over. */
+  public ImmutableList<Prohibition> held() {
+    return ImmutableList.copyOf(held);
+  }
+
   public int listeners() {
     return listeners.size();
   }
@@ -131,6 +138,11 @@ public final class FakeNodeControl implements NodeControl {
   public CompletableFuture<CommandAnswer> submit(Command command) {
     submitted.add(command);
     return answers.apply(command);
+  }
+
+  @Override
+  public void hold(ImmutableList<Prohibition> prohibitions) {
+    held.addAll(prohibitions);
   }
 
   @Override

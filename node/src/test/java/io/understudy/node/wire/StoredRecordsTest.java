@@ -25,6 +25,7 @@ import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -513,6 +514,7 @@ final class StoredRecordsTest {
         TermResults.claimedFor("r0")
             .compared("r1", report)
             .notCompared("r2", new TermResults.Failure(AT, "no such file"))
-            .ifAny());
+            .ifAny(),
+        Optional.of(Compliance.NONE));
   }
 }

@@ -16,6 +16,12 @@ final class Awaited {
         return true;
       }
     }
+    for (Holding holding : state.holdings().values()) {
+      if (is(effect, holding.saving().inFlight().map(Effect::id))
+          || is(effect, holding.recording().write())) {
+        return true;
+      }
+    }
     for (CellState cell : state.cells().values()) {
       if (by(cell, effect)) {
         return true;

@@ -8,6 +8,7 @@ import io.understudy.node.core.failover.GuardedWrite.RecordName;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.EffectId;
@@ -30,12 +31,17 @@ class CellFacts {
   /** A switchover that has not happened by then is forgotten. */
   private static final Duration SWITCHOVER_MAX = Duration.ofMinutes(2);
 
+  /** For each kind: so many recorded prohibitions are told apart. */
+  private static final int IN_FORCE_MAX = 8;
+
   final NodeSettings node;
   final CellSettings settings;
   final Observations seen;
   final Now now;
   private final NodePass nodePass;
   private final Optional<GatewayRecords> records;
+  private final ImmutableList<Prohibition> held;
+  private final Directives directives;
   private final Optional<Observations.Look> look;
   private final GatewayStatus status;
 
@@ -46,6 +52,8 @@ class CellFacts {
     this.seen = nodePass.seen;
     this.now = nodePass.now;
     records = seen.snapshot().flatMap(s -> Optional.ofNullable(s.gateways().get(gateway())));
+    held = nodePass.held(gateway());
+    directives = records.map(r -> r.directives().value()).orElse(Directives.NONE).withHeld(held);
     look = Optional.ofNullable(seen.gateways().get(gateway()));
     status = look.map(Observations.Look::status).orElse(GatewayStatus.UNSEEN);
   }
@@ -72,13 +80,34 @@ class CellFacts {
     return records().map(r -> r.election().ownFirst()).orElse(false);
   }
 
+  /** What the rules obey: the record, and the prohibitions that this node holds. */
   Directives directives() {
-    return records().map(r -> r.directives().value()).orElse(Directives.NONE);
+    return directives;
+  }
+
+  /** The prohibitions that this node has not yet seen in coordination. */
+  ImmutableList<Prohibition> held() {
+    return held;
+  }
+
+  /** Those of that kind that are held, and the newest on record that have not ended. */
+  ImmutableList<Prohibition> inForce(Prohibition.Kind kind) {
+    Stream<Prohibition> recorded =
+        records.stream()
+            .flatMap(all -> all.directives().value().inForce(kind))
+            .limit(IN_FORCE_MAX)
+            .map(r ->
+                new Prohibition(gateway(), kind, r.requestId(), r.operator(), r.reason(), r.at()));
+    return Stream.concat(held.stream().filter(one -> one.kind() == kind), recorded)
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** The operators' directives without those of a drill. */
   Directives operatorsDirectives() {
-    return records().map(GatewayRecords::operatorsDirectives).orElse(Directives.NONE);
+    return records()
+        .map(GatewayRecords::operatorsDirectives)
+        .orElse(Directives.NONE)
+        .withHeld(held);
   }
 
   LoginLedger ledger() {

@@ -61,6 +61,14 @@ final class CellPass extends CellMemory {
     return Optional.of(effect(id -> new Effect.Write(id, write)));
   }
 
+  /** Records a prohibition, for which no node needs a ticket. */
+  EffectId forbid(ImmutableList<Update> updates, HistoryEntry line) {
+    GuardedWrite write =
+        new GuardedWrite(
+            gateway(), Optional.empty(), ImmutableList.of(), updates, Optional.of(line));
+    return effect(id -> new Effect.Write(id, write));
+  }
+
   /**
    * Whether a write is over and its result can be read in the records. While it is in flight:
    * false. After its end the records that were read before it no longer count.

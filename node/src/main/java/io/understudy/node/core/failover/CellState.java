@@ -1,6 +1,7 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.leadership.ElectionTicket;
 import io.understudy.node.core.model.EffectId;
@@ -153,16 +154,30 @@ record CellState(
   @Immutable
   record Shutting(EffectId effect) implements Gate {}
 
-  /** A command whose acceptance is being written. */
+  /**
+   * A command whose acceptance is being written.
+   *
+   * @param seen the request ids of the prohibitions that it may end
+   */
   @Immutable
   record PendingCommand(
-      long call, Command command, Epoch epoch, Optional<EffectId> write, MonotonicTime since) {
-    static PendingCommand of(Observation.CommandReceived received, Epoch epoch, MonotonicTime now) {
-      return new PendingCommand(received.call(), received.command(), epoch, Optional.empty(), now);
+      long call,
+      Command command,
+      Epoch epoch,
+      ImmutableSet<String> seen,
+      Optional<EffectId> write,
+      MonotonicTime since) {
+    static PendingCommand of(
+        Observation.CommandReceived received,
+        Epoch epoch,
+        ImmutableSet<String> seen,
+        MonotonicTime now) {
+      return new PendingCommand(
+          received.call(), received.command(), epoch, seen, Optional.empty(), now);
     }
 
     PendingCommand writing(Optional<EffectId> directive) {
-      return new PendingCommand(call, command, epoch, directive, since);
+      return new PendingCommand(call, command, epoch, seen, directive, since);
     }
   }
 

@@ -1,9 +1,11 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillMeasurement;
 import io.understudy.node.core.drill.DrillPlan;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -15,6 +17,38 @@ import java.util.Optional;
 public sealed interface Command {
   Meta meta();
 
+  /** What it forbids, if that is all that it does. */
+  default Optional<Prohibition.Kind> forbids() {
+    return Optional.empty();
+  }
+
+  /** The kind of prohibition that it ends. */
+  default Optional<Prohibition.Kind> ends() {
+    return Optional.empty();
+  }
+
+  /** Whether it forbids something, and is no dry run. */
+  default boolean isProhibition() {
+    return forbids().isPresent() && !meta().dryRun();
+  }
+
+  /** The command that gave the prohibition. */
+  static Command of(Prohibition given) {
+    Meta meta =
+        new Meta(
+            given.gateway(),
+            given.requestId(),
+            Epoch.NONE,
+            given.reason(),
+            given.operator(),
+            /* dryRun= */ false);
+    return switch (given.kind()) {
+      case HALT -> new HaltTrading(meta);
+      case LOGOUT -> new Logout(meta);
+      case PAUSE -> new SetAutomation(meta, true);
+    };
+  }
+
   /**
    * What every command carries.
    *
@@ -24,6 +58,8 @@ public sealed interface Command {
    * @param reason why, for the history
    * @param operator the name in the client certificate
    * @param dryRun check everything and change nothing
+   * @param seen the request ids of the prohibitions that the operator has seen; empty: those that
+   *     the leader knows when the command arrives
    */
   @Immutable
   record Meta(
@@ -32,18 +68,40 @@ public sealed interface Command {
       Epoch expectedEpoch,
       String reason,
       String operator,
-      boolean dryRun) {}
+      boolean dryRun,
+      Optional<ImmutableSet<String>> seen) {
+    /** From a caller that does not say which prohibitions it has seen. */
+    public Meta(
+        GatewayId gateway,
+        String requestId,
+        Epoch expectedEpoch,
+        String reason,
+        String operator,
+        boolean dryRun) {
+      this(gateway, requestId, expectedEpoch, reason, operator, dryRun, Optional.empty());
+    }
+  }
 
   /**
    * Log in; ends an earlier {@link Logout}, and tries again after a failure that needed an
    * operator.
    */
   @Immutable
-  record Login(Meta meta) implements Command {}
+  record Login(Meta meta) implements Command {
+    @Override
+    public Optional<Prohibition.Kind> ends() {
+      return Optional.of(Prohibition.Kind.LOGOUT);
+    }
+  }
 
   /** Log out everywhere; no node logs in until {@link Login}. */
   @Immutable
-  record Logout(Meta meta) implements Command {}
+  record Logout(Meta meta) implements Command {
+    @Override
+    public Optional<Prohibition.Kind> forbids() {
+      return Optional.of(Prohibition.Kind.LOGOUT);
+    }
+  }
 
   /** Let another node lead. {@code force}: also one that does not say that it is ready. */
   @Immutable
@@ -55,15 +113,35 @@ public sealed interface Command {
 
   /** Pause or resume automatic logins and takeovers. */
   @Immutable
-  record SetAutomation(Meta meta, boolean paused) implements Command {}
+  record SetAutomation(Meta meta, boolean paused) implements Command {
+    @Override
+    public Optional<Prohibition.Kind> forbids() {
+      return paused ? Optional.of(Prohibition.Kind.PAUSE) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Prohibition.Kind> ends() {
+      return paused ? Optional.empty() : Optional.of(Prohibition.Kind.PAUSE);
+    }
+  }
 
   /** Shut the trading gate until {@link ResumeTrading}. */
   @Immutable
-  record HaltTrading(Meta meta) implements Command {}
+  record HaltTrading(Meta meta) implements Command {
+    @Override
+    public Optional<Prohibition.Kind> forbids() {
+      return Optional.of(Prohibition.Kind.HALT);
+    }
+  }
 
   /** Allow the trading gate to open again. */
   @Immutable
-  record ResumeTrading(Meta meta) implements Command {}
+  record ResumeTrading(Meta meta) implements Command {
+    @Override
+    public Optional<Prohibition.Kind> ends() {
+      return Optional.of(Prohibition.Kind.HALT);
+    }
+  }
 
   /** Clear the failed logins and their lock. */
   @Immutable

@@ -9,7 +9,8 @@ import io.understudy.node.core.model.Epoch;
 @Immutable
 public sealed interface CommandAnswer {
   /**
-   * The command is recorded in coordination and will be carried out, even after a crash.
+   * The command is recorded in coordination and will be carried out, even after a crash. A
+   * prohibition is accepted as soon as this node holds it; {@link Confirmations} says the rest.
    *
    * @param acceptedEpoch the epoch at acceptance; a switchover or login is complete when a cell
    *     serves under a later one

@@ -6,6 +6,7 @@ import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
@@ -14,30 +15,35 @@ import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
  * Operators' commands. A command is checked, then written as a directive in one transaction with
  * its request id; the rules of the phases do the rest. A command that was accepted survives every
- * crash; one that was not has changed nothing.
+ * crash; one that was not has changed nothing. {@link ProhibitionRules} accepts those that only
+ * forbid.
  */
 final class CommandRules {
-  /** The name of that command on record. */
-  static final String LOGOUT = "logout";
-
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
   private CommandRules() {}
 
   static void commands(CellPass cell, NodePass node) {
     for (Observation.CommandReceived received : cell.seen.commands()) {
-      if (received.command().meta().gateway().equals(cell.gateway())) {
+      Command command = received.command();
+      if (command.meta().gateway().equals(cell.gateway()) && !command.isProhibition()) {
         command(cell, node, received);
       }
     }
   }
 
   private static void command(CellPass cell, NodePass node, Observation.CommandReceived received) {
+    if (received.command().forbids().isPresent()) {
+      // A dry run: nothing would stand in its way.
+      node.answer(received.call(), new CommandAnswer.WouldDo(wouldDo(cell, received.command())));
+      return;
+    }
     Optional<CellState.PendingCommand> pending = cell.command();
     if (pending.filter(p -> p.call() == received.call()).isPresent()) {
       goOn(cell, node, pending.orElseThrow());
@@ -53,8 +59,9 @@ final class CommandRules {
                   + " is in progress: try again in a moment"));
       return;
     }
-    Optional<Rejection> refusal = refusal(cell, received.command());
     Command.Meta meta = received.command().meta();
+    ImmutableSet<String> seen = meta.seen().orElseGet(() -> toEnd(cell, received.command()));
+    Optional<Rejection> refusal = refusal(cell, received.command(), seen);
     Optional<Directives.CompletedRequest> before = cell.directives().request(meta.requestId());
     if (before.isPresent() && cell.elected()) {
       node.answer(received.call(), repeated(received.command(), before.orElseThrow()));
@@ -70,7 +77,7 @@ final class CommandRules {
       node.answer(received.call(), new CommandAnswer.WouldDo(wouldDo(cell, received.command())));
     } else {
       CellState.PendingCommand fresh =
-          CellState.PendingCommand.of(received, current(cell), cell.now.monotonic());
+          CellState.PendingCommand.of(received, current(cell), seen, cell.now.monotonic());
       goOn(cell, node, fresh);
     }
   }
@@ -125,7 +132,7 @@ final class CommandRules {
           new CommandAnswer.Accepted(command, pending.epoch(), false, "accepted"));
       return;
     }
-    Optional<Rejection> refusal = refusal(cell, command);
+    Optional<Rejection> refusal = refusal(cell, command, pending.seen());
     if (refusal.isPresent() || late) {
       finish(
           cell,
@@ -136,7 +143,12 @@ final class CommandRules {
                   new Rejection.NoQuorum("coordination did not accept the command: try again"))));
       return;
     }
-    cell.pending(pending.writing(write(cell, records, command)));
+    // What this node holds is recorded first, so that this command can end it.
+    cell.pending(
+        pending.writing(
+            cell.held().isEmpty()
+                ? write(cell, records, command, cell.now.wall())
+                : Optional.empty()));
   }
 
   private static void finish(
@@ -151,7 +163,8 @@ final class CommandRules {
 
   // ---- refusals
 
-  private static Optional<Rejection> refusal(CellPass cell, Command command) {
+  private static Optional<Rejection> refusal(
+      CellPass cell, Command command, ImmutableSet<String> seen) {
     if (!cell.seen.connected() || cell.records().isEmpty()) {
       return Optional.of(
           new Rejection.NoQuorum(
@@ -162,16 +175,10 @@ final class CommandRules {
     if (!cell.elected()) {
       return Optional.of(notLeader(cell));
     }
-    Epoch expected = command.meta().expectedEpoch();
-    if (!expected.equals(Epoch.NONE) && !expected.equals(current(cell))) {
-      return Optional.of(
-          new Rejection.StaleEpoch(
-              current(cell),
-              "the current epoch is "
-                  + current(cell)
-                  + ", not "
-                  + expected
-                  + ": check 'understudy status', then try again"));
+    Optional<Rejection> outdated =
+        staleEpoch(command.meta(), current(cell)).or(() -> unseen(cell, command, seen));
+    if (outdated.isPresent()) {
+      return outdated;
     }
     return switch (command) {
       case Command.StartDrill start -> DrillCommands.refusal(cell, start);
@@ -188,6 +195,47 @@ final class CommandRules {
           Command.UnlockLogins _ ->
           Optional.empty();
     };
+  }
+
+  static Optional<Rejection> staleEpoch(Command.Meta meta, Epoch current) {
+    Epoch expected = meta.expectedEpoch();
+    if (expected.equals(Epoch.NONE) || expected.equals(current)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Rejection.StaleEpoch(
+            current,
+            "the current epoch is "
+                + current
+                + ", not "
+                + expected
+                + ": check 'understudy status', then try again"));
+  }
+
+  /** The request ids of the prohibitions that the command would end now. */
+  private static ImmutableSet<String> toEnd(CellPass cell, Command command) {
+    return command.ends().stream()
+        .flatMap(kind -> cell.inForce(kind).stream())
+        .map(Prohibition::requestId)
+        .collect(ImmutableSet.toImmutableSet());
+  }
+
+  /** An unhalt that has waited for the quorum must not end a halt that was given meanwhile. */
+  private static Optional<Rejection> unseen(
+      CellPass cell, Command command, ImmutableSet<String> seen) {
+    return command.ends().stream()
+        .flatMap(kind -> cell.inForce(kind).stream())
+        .filter(prohibition -> !seen.contains(prohibition.requestId()))
+        .findFirst()
+        .flatMap(given ->
+            precondition(
+                "UNSEEN_PROHIBITION",
+                "this command has not seen the %s by %s at %s (%s): repeat it to end that one too"
+                    .formatted(
+                        given.kind().command(),
+                        given.operator(),
+                        given.at().truncatedTo(ChronoUnit.SECONDS),
+                        given.reason())));
   }
 
   private static Rejection notLeader(CellPass cell) {
@@ -317,7 +365,9 @@ final class CommandRules {
 
   // ---- what is written
 
-  private static Optional<EffectId> write(CellPass cell, GatewayRecords records, Command command) {
+  /** {@code at}: when the operator gave the command. */
+  static Optional<EffectId> write(
+      CellPass cell, GatewayRecords records, Command command, Instant at) {
     Command.Meta meta = command.meta();
     Directives now = DrillCommands.freed(records, command);
     Directives next =
@@ -336,12 +386,7 @@ final class CommandRules {
         };
     Directives.CompletedRequest request =
         new Directives.CompletedRequest(
-            meta.requestId(),
-            name(command),
-            meta.operator(),
-            meta.reason(),
-            current(cell),
-            cell.now.wall());
+            meta.requestId(), name(command), meta.operator(), meta.reason(), current(cell), at);
     ImmutableList.Builder<GuardedWrite.Update> updates = ImmutableList.builder();
     updates.add(
         new GuardedWrite.DirectivesUpdate(
@@ -369,12 +414,15 @@ final class CommandRules {
     }
     HistoryEntry line =
         new HistoryEntry(
-            cell.now.wall(),
+            at,
             cell.node.self(),
             current(cell),
             HistoryKind.COMMAND.text(),
             meta.operator(),
             name(command) + ": " + (meta.reason().isBlank() ? "no reason given" : meta.reason()));
+    if (command.isProhibition()) {
+      return Optional.of(cell.forbid(updates.build(), line));
+    }
     return cell.write(
         records,
         DrillCommands.conditions(cell, records, command),
@@ -397,13 +445,16 @@ final class CommandRules {
 
   private static String name(Command command) {
     return switch (command) {
-      case Command.Login _ -> "login";
-      case Command.Logout _ -> LOGOUT;
+      case Command.Login _ -> Prohibition.Kind.LOGOUT.opposite();
+      case Command.Logout _ -> Prohibition.Kind.LOGOUT.command();
       case Command.Failover _ -> "failover";
       case Command.Reconcile _ -> "reconcile";
-      case Command.SetAutomation automation -> automation.paused() ? "pause" : "resume";
-      case Command.HaltTrading _ -> "halt";
-      case Command.ResumeTrading _ -> "unhalt";
+      case Command.SetAutomation automation ->
+          automation.paused()
+              ? Prohibition.Kind.PAUSE.command()
+              : Prohibition.Kind.PAUSE.opposite();
+      case Command.HaltTrading _ -> Prohibition.Kind.HALT.command();
+      case Command.ResumeTrading _ -> Prohibition.Kind.HALT.opposite();
       case Command.UnlockLogins _ -> "unlock";
       case Command.PlanDrill plan -> "drill plan " + plan.plan().kind().word();
       case Command.StartDrill start -> "drill run " + start.plan().kind().word();

@@ -10,6 +10,19 @@ import io.understudy.node.core.model.NodeId;
 public record CoordinationSnapshot(
     ImmutableMap<NodeId, NodeRecord> nodes, ImmutableMap<GatewayId, GatewayRecords> gateways) {
 
+  /** The same snapshot, whose directives also forbid what that node holds. For showing only. */
+  public CoordinationSnapshot withHeldBy(NodeRecord node) {
+    if (node.cells().stream().allMatch(cell -> cell.held().isEmpty())) {
+      return this;
+    }
+    ImmutableMap.Builder<GatewayId, GatewayRecords> all = ImmutableMap.builder();
+    gateways.forEach((gateway, records) ->
+        all.put(
+            gateway,
+            node.cell(gateway).map(cell -> records.withHeld(cell.held())).orElse(records)));
+    return new CoordinationSnapshot(nodes, all.buildOrThrow());
+  }
+
   /** The same snapshot, in which new gateways are logged out. */
   CoordinationSnapshot withFirstLoginsOnRequest() {
     ImmutableMap.Builder<GatewayId, GatewayRecords> all = ImmutableMap.builder();

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -63,9 +64,22 @@ public sealed interface Effect {
   @Immutable
   record StartGateway(EffectId id, GatewayId gateway) implements Effect {}
 
-  /** Ask another node what it sees. Ends with {@link Observation.PeerProbed}, answered or not. */
+  /**
+   * Ask another node what it sees, and pass on the prohibitions that this one holds. Ends with
+   * {@link Observation.PeerProbed}, answered or not.
+   */
   @Immutable
-  record ProbePeer(EffectId id, NodeId node, String address, Duration timeout) implements Effect {}
+  record ProbePeer(
+      EffectId id, NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout)
+      implements Effect {}
+
+  /**
+   * Replace the gateway's prohibitions in the state directory. Ends with {@link
+   * Observation.EffectFinished}.
+   */
+  @Immutable
+  record SaveProhibitions(EffectId id, GatewayId gateway, ImmutableList<Prohibition> held)
+      implements Effect {}
 
   /** Look at the gateway program and its session. Ends with {@link Observation.GatewayProbed}. */
   @Immutable

@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.LastDrill;
@@ -7,6 +8,7 @@ import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.ElectionView;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.TotpStep;
 import java.util.Optional;
@@ -61,12 +63,24 @@ public record GatewayRecords(
         : this;
   }
 
+  /** As they are shown by a node that holds these prohibitions. Never written. */
+  GatewayRecords withHeld(ImmutableList<Prohibition> held) {
+    return new GatewayRecords(
+        election,
+        claim,
+        custody,
+        ledger,
+        new Versioned<>(directives.value().withHeld(held), directives.version()),
+        marks,
+        drill);
+  }
+
   /** Whether the gateway is logged out because no operator has let it log in yet. */
   public boolean awaitsFirstLogin() {
     return claim.value().isEmpty()
         && directives.value().loggedOut()
         && directives.value().completed().stream()
-            .noneMatch(request -> request.command().equals(CommandRules.LOGOUT));
+            .noneMatch(request -> request.command().equals(Prohibition.Kind.LOGOUT.command()));
   }
 
   /** The operators' directives without those of a drill. */

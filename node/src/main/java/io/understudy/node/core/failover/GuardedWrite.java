@@ -17,7 +17,8 @@ import java.util.Optional;
  * One coordination transaction, all or nothing: it holds only if the writer's election ticket still
  * exists and every checked record still has the version that the writer has read.
  *
- * @param ticket the writer's own; a deposed leader's write fails on it
+ * @param ticket the writer's own; a deposed leader's write fails on it. Empty only for a
+ *     prohibition, which entitles no node
  * @param conditions records that must not have changed
  * @param updates records to write, each with the version it replaces
  * @param history a line to append in the same transaction
@@ -25,10 +26,27 @@ import java.util.Optional;
 @Immutable
 public record GuardedWrite(
     GatewayId gateway,
-    ElectionTicket ticket,
+    Optional<ElectionTicket> ticket,
     ImmutableList<Condition> conditions,
     ImmutableList<Update> updates,
     Optional<HistoryEntry> history) {
+  public GuardedWrite {
+    if (ticket.isEmpty()
+        && !updates.stream()
+            .allMatch(one -> one instanceof DirectivesUpdate || one instanceof DrillUpdate)) {
+      throw new IllegalArgumentException("ticket: none (expected: one, for " + updates + ")");
+    }
+  }
+
+  /** A write under that ticket. */
+  public GuardedWrite(
+      GatewayId gateway,
+      ElectionTicket ticket,
+      ImmutableList<Condition> conditions,
+      ImmutableList<Update> updates,
+      Optional<HistoryEntry> history) {
+    this(gateway, Optional.of(ticket), conditions, updates, history);
+  }
 
   /** The records of a gateway. */
   public enum RecordName {

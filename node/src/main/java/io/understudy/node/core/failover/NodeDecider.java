@@ -23,9 +23,10 @@ import java.util.Optional;
  * nothing new, because effects in flight are part of the state. Between two steps that cross a
  * safety boundary lies an observed outcome, and a write counts as done only when it was read back.
  *
- * <p>Order within a cell's pass: first what stops (the lease ends, deposed, asked to relinquish),
- * then commands, then giving up cleanly, then the rules of the phase, last the gate, which follows
- * from all of it, and drills, which only watch or ask. {@link PhaseTable} lists the transitions.
+ * <p>Prohibitions are taken in before any cell decides. Order within a cell's pass: first what
+ * stops (the lease ends, deposed, asked to relinquish), then commands, then giving up cleanly, then
+ * the rules of the phase, last the gate, which follows from all of it, and drills, which only watch
+ * or ask. {@link PhaseTable} lists the transitions.
  */
 public final class NodeDecider {
   private NodeDecider() {}
@@ -33,7 +34,8 @@ public final class NodeDecider {
   /** Decides once. Pure. */
   public static Decision decide(
       NodeSettings settings, Observations seen, NodeState state, Now now) {
-    NodePass pass = new NodePass(settings, seen, now, state.nextEffect());
+    NodePass pass = new NodePass(settings, seen, now, state);
+    ProhibitionRules.takeIn(pass, state);
     pass.peers = PeerRules.watch(pass, state);
     ImmutableMap.Builder<GatewayId, CellState> cells =
         ImmutableMap.builderWithExpectedSize(settings.cells().size());
@@ -68,6 +70,7 @@ public final class NodeDecider {
             reads,
             cells.buildOrThrow(),
             pass.peers,
+            pass.holdings(),
             state.exiting() || exit);
     return new Decision(
         next,
@@ -87,6 +90,7 @@ public final class NodeDecider {
       endSwitchover(cell);
     }
     GateRules.apply(cell);
+    ProhibitionRules.keep(cell, pass);
     PeerRules.noticeOutlived(cell);
     byPhase(cell);
     relinquishments(cell, pass);
@@ -225,7 +229,7 @@ public final class NodeDecider {
     ImmutableList.Builder<NodeRecord.CellRecord> records =
         ImmutableList.builderWithExpectedSize(cells.size());
     for (CellPass cell : cells) {
-      records.add(record(cell));
+      records.add(record(cell, pass));
     }
     return new NodeRecord(
         settings.self(),
@@ -237,7 +241,7 @@ public final class NodeDecider {
         records.build());
   }
 
-  private static NodeRecord.CellRecord record(CellPass cell) {
+  private static NodeRecord.CellRecord record(CellPass cell, NodePass pass) {
     GatewayStatus status = cell.status();
     return new NodeRecord.CellRecord(
         cell.gateway(),
@@ -253,6 +257,7 @@ public final class NodeDecider {
         cell.report(),
         AddressRules.access(cell),
         RouteRules.announcement(cell),
-        cell.results().ifAny());
+        cell.results().ifAny(),
+        Optional.of(ProhibitionRules.compliance(cell, pass)));
   }
 }

@@ -3,8 +3,11 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
@@ -44,13 +47,14 @@ final class NodePass {
   /** The other nodes as of this pass. */
   ImmutableMap<NodeId, WatchedPeer> peers = ImmutableMap.of();
 
+  private ImmutableMap<GatewayId, Holding> holdings;
   private final List<Effect> effects = new ArrayList<>();
   private final List<Decision.Transition> transitions = new ArrayList<>();
   private final List<Long> answered = new ArrayList<>();
   private long nextEffect;
   private MonotonicTime wakeAt;
 
-  NodePass(NodeSettings settings, Observations seen, Now now, long nextEffect) {
+  NodePass(NodeSettings settings, Observations seen, Now now, NodeState state) {
     this.settings = settings;
     this.seen = seen;
     this.now = now;
@@ -58,7 +62,8 @@ final class NodePass {
     leaseEnd = seen.lease().flatMap(lease -> lease.end(settings.lease()));
     selfFenceAt = seen.lease().flatMap(lease -> lease.selfFenceAt(settings.lease()));
     leaseHeld = selfFenceAt.filter(end -> now.monotonic().isBefore(end)).isPresent();
-    this.nextEffect = nextEffect;
+    holdings = state.holdings();
+    nextEffect = state.nextEffect();
     wakeAt = now.monotonic().plus(WAKE_MAX);
   }
 
@@ -68,6 +73,30 @@ final class NodePass {
     nextEffect++;
     effects.add(effect);
     return effect.id();
+  }
+
+  /** Only for gateways with a prohibition that is held, or was until a moment ago. */
+  ImmutableMap<GatewayId, Holding> holdings() {
+    return holdings;
+  }
+
+  Holding holding(GatewayId gateway) {
+    Holding holding = holdings.get(gateway);
+    return holding == null ? Holding.empty(now.monotonic()) : holding;
+  }
+
+  ImmutableList<Prohibition> held(GatewayId gateway) {
+    Holding holding = holdings.get(gateway);
+    return holding == null ? ImmutableList.of() : holding.held();
+  }
+
+  void hold(GatewayId gateway, Holding next) {
+    ImmutableMap.Builder<GatewayId, Holding> all = ImmutableMap.builder();
+    all.putAll(Maps.filterKeys(holdings, other -> !other.equals(gateway)));
+    if (!next.over()) {
+      all.put(gateway, next);
+    }
+    holdings = all.buildOrThrow();
   }
 
   void wakeAt(MonotonicTime time) {

@@ -3,6 +3,8 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.leadership.Compliance;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
@@ -32,7 +34,8 @@ public record NodeRecord(
 
   /**
    * One cell of the node. {@code ready}: it could take over now; otherwise {@code reason} says why
-   * not. {@code gateOpen}: until its shutting is confirmed.
+   * not. {@code gateOpen}: until its shutting is confirmed. {@code compliance}: empty from a
+   * version that does not report it.
    */
   @Immutable
   public record CellRecord(
@@ -49,7 +52,8 @@ public record NodeRecord(
       Optional<ReconciliationReport> reconciliation,
       Access access,
       RelayRecord relay,
-      Optional<TermResults> results) {
+      Optional<TermResults> results,
+      Optional<Compliance> compliance) {
     /**
      * A cell on a node that IBKR neither refuses nor distrusts, with a relay for this node alone.
      */
@@ -79,7 +83,13 @@ public record NodeRecord(
           reconciliation,
           Access.PLAIN,
           RelayRecord.LOCAL,
-          Optional.empty());
+          Optional.empty(),
+          Optional.of(Compliance.NONE));
+    }
+
+    /** The prohibitions that the cell has not yet seen in coordination. */
+    public ImmutableList<Prohibition> held() {
+      return compliance.map(Compliance::held).orElse(ImmutableList.of());
     }
 
     /** What the cell has done under its epoch. */
@@ -101,6 +111,25 @@ public record NodeRecord(
 
     public CellRecord withReconciliation(ReconciliationReport value) {
       return with(phase, reason, ready, gateOpen, session, Optional.of(value));
+    }
+
+    public CellRecord withCompliance(Optional<Compliance> value) {
+      return new CellRecord(
+          gateway,
+          phase,
+          epoch,
+          phaseSince,
+          reason,
+          ready,
+          gateOpen,
+          process,
+          session,
+          gatewayDetail,
+          reconciliation,
+          access,
+          relay,
+          results,
+          value);
     }
 
     /** The cell as a standby that could not take over. */
@@ -129,7 +158,8 @@ public record NodeRecord(
           report,
           access,
           relay,
-          results);
+          results,
+          compliance);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param nextEffect the number of the next effect
  * @param cells in the order of the settings
  * @param peers the other nodes, as they are watched, in the order of their ids
+ * @param holdings prohibitions that are not known to be in coordination
  * @param exiting {@link Effect.Exit} was issued
  */
 @Immutable
@@ -25,6 +26,7 @@ public record NodeState(
     Reads reads,
     ImmutableMap<GatewayId, CellState> cells,
     ImmutableMap<NodeId, WatchedPeer> peers,
+    ImmutableMap<GatewayId, Holding> holdings,
     boolean exiting) {
 
   /**
@@ -61,6 +63,7 @@ public record NodeState(
             .collect(
                 ImmutableMap.toImmutableMap(
                     CellSettings::gateway, cell -> CellState.initial(cell.gateway(), now))),
+        ImmutableMap.of(),
         ImmutableMap.of(),
         false);
   }

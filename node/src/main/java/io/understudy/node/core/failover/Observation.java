@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
@@ -127,6 +128,15 @@ public sealed interface Observation {
   /** An operator's command arrived. */
   @Immutable
   record CommandReceived(long call, Command command) implements Observation {}
+
+  /**
+   * Prohibitions were found that may not be in coordination yet.
+   *
+   * @param saved they come from the state directory, not from a peer
+   */
+  @Immutable
+  record ProhibitionsLearned(ImmutableList<Prohibition> prohibitions, boolean saved)
+      implements Observation {}
 
   /** A new leader asks us to stop acting for the gateway under any epoch below its own. */
   @Immutable

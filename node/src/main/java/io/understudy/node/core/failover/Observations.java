@@ -40,6 +40,7 @@ import java.util.function.Predicate;
  * @param operatorCodes per gateway: how many codes operators handed in
  * @param commands waiting for an answer, oldest first
  * @param relinquishments waiting for an answer, oldest first
+ * @param prohibitions learned since the last pass
  * @param unusableInputs what the last check of the configuration's files found
  */
 @Immutable
@@ -60,6 +61,7 @@ public record Observations(
     ImmutableMap<GatewayId, Integer> operatorCodes,
     ImmutableList<Observation.CommandReceived> commands,
     ImmutableList<Observation.RelinquishRequested> relinquishments,
+    ImmutableList<Observation.ProhibitionsLearned> prohibitions,
     ImmutableList<UnusableInput> unusableInputs) {
   private static final Duration ABSENT_KEPT = Duration.ofHours(24);
 
@@ -92,6 +94,7 @@ public record Observations(
         ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
+        ImmutableList.of(),
         ImmutableList.of(),
         ImmutableList.of(),
         ImmutableList.of());
@@ -145,6 +148,8 @@ public record Observations(
       case Observation.InputsChecked checked -> edit().unusableInputs(checked.unusable()).build();
       case Observation.CommandReceived received ->
           edit().commands(append(commands, received)).build();
+      case Observation.ProhibitionsLearned learned ->
+          edit().prohibitions(append(prohibitions, learned)).build();
       case Observation.RelinquishRequested requested ->
           edit().relinquishments(append(others(requested), requested)).build();
     };
@@ -161,7 +166,10 @@ public record Observations(
   /** What the next pass begins with: these observations after that decision on them. Pure. */
   public Observations after(Decision decision) {
     boolean nothingToForget =
-        outcomes.isEmpty() && codeRequests.isEmpty() && decision.answered().isEmpty();
+        outcomes.isEmpty()
+            && codeRequests.isEmpty()
+            && prohibitions.isEmpty()
+            && decision.answered().isEmpty();
     Observations kept =
         nothingToForget
             ? this
@@ -174,6 +182,7 @@ public record Observations(
     return edit()
         .outcomes(keep(outcomes, awaited))
         .codeRequests(keep(codeRequests, awaited))
+        .prohibitions(ImmutableList.of())
         .commands(unanswered(commands, Observation.CommandReceived::call, answeredCalls))
         .relinquishments(
             unanswered(relinquishments, Observation.RelinquishRequested::call, answeredCalls))
@@ -286,6 +295,7 @@ public record Observations(
     private ImmutableMap<GatewayId, Integer> operatorCodes;
     private ImmutableList<Observation.CommandReceived> commands;
     private ImmutableList<Observation.RelinquishRequested> relinquishments;
+    private ImmutableList<Observation.ProhibitionsLearned> prohibitions;
     private ImmutableList<UnusableInput> unusableInputs;
 
     Editor(Observations from) {
@@ -305,6 +315,7 @@ public record Observations(
       operatorCodes = from.operatorCodes;
       commands = from.commands;
       relinquishments = from.relinquishments;
+      prohibitions = from.prohibitions;
       unusableInputs = from.unusableInputs;
     }
 
@@ -393,6 +404,11 @@ public record Observations(
       return this;
     }
 
+    Editor prohibitions(ImmutableList<Observation.ProhibitionsLearned> value) {
+      prohibitions = value;
+      return this;
+    }
+
     Editor unusableInputs(ImmutableList<UnusableInput> value) {
       unusableInputs = value;
       return this;
@@ -416,6 +432,7 @@ public record Observations(
           operatorCodes,
           commands,
           relinquishments,
+          prohibitions,
           unusableInputs);
     }
   }

@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -34,6 +35,11 @@ import java.util.Optional;
 final class PeerRules {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** Probes carry a new prohibition and its confirmation, for which an operator waits. */
+  private static final Duration HURRIED_INTERVAL = Duration.ofMillis(100);
+
+  private static final Duration HURRY_MAX = Duration.ofSeconds(1);
 
   /**
    * One-time codes still work at this difference, but records of two nodes are hard to order. The
@@ -143,13 +149,24 @@ final class PeerRules {
       return peer;
     }
     MonotonicTime now = pass.now.monotonic();
-    if (now.isBefore(peer.probeAt())) {
-      pass.wakeAt(peer.probeAt());
+    PeerWatch watch = peer.watch();
+    // Quick failures in a hurry must not make a peer count as unreachable.
+    boolean hurry =
+        watch.misses() == 0
+            && pass.holdings().values().stream()
+                .anyMatch(h -> !h.held().isEmpty() && now.isBefore(h.newsAt().plus(HURRY_MAX)));
+    MonotonicTime dueAt =
+        hurry ? peer.probeAt().minus(INTERVAL).plus(HURRIED_INTERVAL) : peer.probeAt();
+    if (now.isBefore(dueAt)) {
+      pass.wakeAt(dueAt);
       return peer;
     }
-    PeerWatch watch = peer.watch();
+    ImmutableList<Prohibition> held =
+        pass.holdings().values().stream()
+            .flatMap(holding -> holding.held().stream())
+            .collect(ImmutableList.toImmutableList());
     EffectId probe =
-        pass.effect(id -> new Effect.ProbePeer(id, watch.node(), watch.address(), TIMEOUT));
+        pass.effect(id -> new Effect.ProbePeer(id, watch.node(), watch.address(), held, TIMEOUT));
     return new WatchedPeer(watch, Optional.of(probe), now.plus(INTERVAL), peer.told());
   }
 

@@ -5,7 +5,9 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What operators have ordered for a gateway, kept in coordination so that it survives every crash.
@@ -16,8 +18,8 @@ import java.util.Optional;
  * @param switchover a hand-over that is under way
  * @param reconcileRequest the id of the last request to compare positions; empty if there was none
  * @param acceptedDiscrepancies discrepancies that an operator accepts in {@code acceptedEpoch}
- * @param completed the newest requests that were carried out, oldest first, at most {@link
- *     #COMPLETED_MAX}
+ * @param completed the newest requests that were carried out, oldest first: {@link #COMPLETED_MAX}
+ *     of any kind, and before them at most {@link #OLDER_MAX} that gave or ended a prohibition
  */
 @Immutable
 public record Directives(
@@ -30,6 +32,13 @@ public record Directives(
     Epoch acceptedEpoch,
     ImmutableList<CompletedRequest> completed) {
   public static final int COMPLETED_MAX = 64;
+
+  /**
+   * A node that was away may still hold a prohibition that has ended. It drops it if it finds the
+   * request here. Otherwise it puts it into force again, which is the safe side.
+   */
+  public static final int OLDER_MAX = 128;
+
   public static final Directives NONE =
       new Directives(
           false,
@@ -52,11 +61,53 @@ public record Directives(
   /** One operator's request that was accepted: who, what, why. */
   @Immutable
   public record CompletedRequest(
-      String requestId, String command, String operator, String reason, Epoch epoch, Instant at) {}
+      String requestId, String command, String operator, String reason, Epoch epoch, Instant at) {
+    private boolean givesOrEndsProhibition() {
+      return Stream.of(Prohibition.Kind.values())
+          .anyMatch(kind -> kind.command().equals(command) || kind.opposite().equals(command));
+    }
+
+    private CompletedRequest withoutReason() {
+      return new CompletedRequest(requestId, command, operator, "", epoch, at);
+    }
+  }
 
   /** The request of that id, if it was accepted before. */
   public Optional<CompletedRequest> request(String requestId) {
     return completed.stream().filter(r -> r.requestId().equals(requestId)).findFirst();
+  }
+
+  /** Whether that prohibition was recorded, even if it has ended since. */
+  public boolean records(Prohibition.Kind kind, String requestId) {
+    return completed.stream()
+        .anyMatch(r -> r.requestId().equals(requestId) && r.command().equals(kind.command()));
+  }
+
+  /** The requests of that kind that no opposite command has ended, newest first. */
+  public Stream<CompletedRequest> inForce(Prohibition.Kind kind) {
+    boolean forbidden =
+        switch (kind) {
+          case HALT -> tradingHalted;
+          case LOGOUT -> loggedOut;
+          case PAUSE -> paused;
+        };
+    return completed.reverse().stream()
+        .takeWhile(r -> forbidden && !r.command().equals(kind.opposite()))
+        .filter(r -> r.command().equals(kind.command()));
+  }
+
+  /** With the effect of prohibitions that are not on record yet. */
+  public Directives withHeld(ImmutableList<Prohibition> held) {
+    Directives all = this;
+    for (Prohibition prohibition : held) {
+      all =
+          switch (prohibition.kind()) {
+            case HALT -> all.withTradingHalted(true);
+            case LOGOUT -> all.withLoggedOut(true);
+            case PAUSE -> all.withPaused(true);
+          };
+    }
+    return all;
   }
 
   public Directives withPaused(boolean value) {
@@ -119,6 +170,12 @@ public record Directives(
   public Directives withCompleted(CompletedRequest request) {
     ImmutableList<CompletedRequest> all =
         ImmutableList.<CompletedRequest>builder().addAll(completed).add(request).build();
+    int newest = Math.max(0, all.size() - COMPLETED_MAX);
+    List<CompletedRequest> older =
+        all.subList(0, newest).stream()
+            .filter(CompletedRequest::givesOrEndsProhibition)
+            .map(CompletedRequest::withoutReason)
+            .toList();
     return new Directives(
         paused,
         loggedOut,
@@ -127,6 +184,9 @@ public record Directives(
         reconcileRequest,
         acceptedDiscrepancies,
         acceptedEpoch,
-        all.subList(Math.max(0, all.size() - COMPLETED_MAX), all.size()));
+        ImmutableList.<CompletedRequest>builder()
+            .addAll(older.subList(Math.max(0, older.size() - OLDER_MAX), older.size()))
+            .addAll(all.subList(newest, all.size()))
+            .build());
   }
 }

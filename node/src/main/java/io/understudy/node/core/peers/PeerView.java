@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param handshakeAge since the tunnel to it last renewed its keys; empty where that cannot be read
  * @param version that it runs; empty before the first answer
  * @param conditions that hold, in the order of their types
+ * @param gateways as it saw them in its last answer; empty while it is out of reach
  */
 @Immutable
 public record PeerView(
@@ -28,4 +29,28 @@ public record PeerView(
     Optional<Duration> clockOffset,
     Optional<Duration> handshakeAge,
     Optional<String> version,
-    ImmutableList<PeerCondition> conditions) {}
+    ImmutableList<PeerCondition> conditions,
+    ImmutableList<GatewaySight> gateways) {
+
+  /** A peer that has said nothing about its gateways. */
+  public PeerView(
+      NodeId node,
+      boolean reachable,
+      Instant since,
+      Optional<Duration> roundTrip,
+      Optional<Duration> clockOffset,
+      Optional<Duration> handshakeAge,
+      Optional<String> version,
+      ImmutableList<PeerCondition> conditions) {
+    this(
+        node,
+        reachable,
+        since,
+        roundTrip,
+        clockOffset,
+        handshakeAge,
+        version,
+        conditions,
+        ImmutableList.of());
+  }
+}

@@ -229,6 +229,7 @@ public record PeerWatch(
         sharpest().map(PeerAnswer::clockOffset),
         handshakeAt.map(at -> Duration.between(at, now)).filter(age -> !age.isNegative()),
         answer().map(answer -> answer.report().version()),
-        conditions.build());
+        conditions.build(),
+        answer().map(answer -> answer.report().gateways()).orElse(ImmutableList.of()));
   }
 }

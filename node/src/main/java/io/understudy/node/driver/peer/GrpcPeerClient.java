@@ -2,6 +2,7 @@ package io.understudy.node.driver.peer;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import io.grpc.ManagedChannel;
@@ -17,6 +18,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -158,9 +160,11 @@ public final class GrpcPeerClient implements PeerClient {
   }
 
   @Override
-  public PeerAnswer probe(NodeId node, String address, Duration timeout) throws DriverException {
+  public PeerAnswer probe(
+      NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout)
+      throws DriverException {
     try {
-      return probed.probe(node, address, timeout);
+      return probed.probe(node, address, held, timeout);
     } catch (StatusRuntimeException e) {
       throw failure(node, address, "answer", e);
     }

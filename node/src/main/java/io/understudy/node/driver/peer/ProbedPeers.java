@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.protobuf.Timestamp;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
@@ -13,6 +14,7 @@ import io.understudy.node.core.peers.GatewaySight;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerReport;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.wire.ProhibitionMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.PeerGrpc;
 import io.understudy.v1.ProbeRequest;
@@ -65,7 +67,7 @@ final class ProbedPeers {
     kept.keySet().forEach(this::giveUp);
   }
 
-  PeerAnswer probe(NodeId node, String address, Duration timeout)
+  PeerAnswer probe(NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout)
       throws DriverException, StatusRuntimeException {
     ManagedChannel channel = connection(node, address, timeout);
     boolean answered = false;
@@ -79,6 +81,7 @@ final class ProbedPeers {
                   ProbeRequest.newBuilder()
                       .setNode(self.value())
                       .setSentAt(WireTimes.timestamp(sentAt))
+                      .addAllHeld(ProhibitionMessages.messages(held))
                       .build());
       Duration elapsed = Duration.ofNanos(System.nanoTime() - begun);
       if (!response.getNode().equals(node.value())) {
@@ -152,7 +155,7 @@ final class ProbedPeers {
         shortText(response.getVersion()),
         response.getConnected(),
         response.getGatewaysList().stream()
-            .map(ProbedPeers::sight)
+            .map(sight -> sight(sight, response))
             .collect(ImmutableList.toImmutableList()));
   }
 
@@ -164,11 +167,15 @@ final class ProbedPeers {
     return said;
   }
 
-  private static GatewaySight sight(io.understudy.v1.GatewaySight sight) {
+  private static GatewaySight sight(io.understudy.v1.GatewaySight sight, ProbeResponse response) {
     return new GatewaySight(
         new GatewayId(sight.getGateway()),
         Optional.of(sight.getLeader()).filter(id -> !id.isEmpty()).map(NodeId::new),
         new Epoch(sight.getEpoch()),
-        new Epoch(sight.getActsUnder()));
+        new Epoch(sight.getActsUnder()),
+        response.getCellsList().stream()
+            .filter(cell -> cell.getGateway().equals(sight.getGateway()))
+            .findFirst()
+            .flatMap(ProhibitionMessages::compliance));
   }
 }

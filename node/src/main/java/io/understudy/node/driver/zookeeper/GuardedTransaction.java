@@ -62,8 +62,10 @@ final class GuardedTransaction {
 
   private ImmutableList<Op> operations(CoordinationSession session, GuardedWrite write) {
     ImmutableList.Builder<Op> operations = ImmutableList.builder();
-    operations.add(
-        Op.check(paths.election(write.gateway()) + "/" + write.ticket().name(), ANY_VERSION));
+    write
+        .ticket()
+        .map(ticket -> Op.check(paths.election(write.gateway()) + "/" + ticket.name(), ANY_VERSION))
+        .ifPresent(operations::add);
     write.conditions().stream()
         .map(condition ->
             Op.check(paths.record(write.gateway(), condition.name()), exact(condition.version())))

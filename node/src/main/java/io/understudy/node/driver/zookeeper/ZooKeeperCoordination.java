@@ -170,10 +170,8 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
       return GuardedWrite.Result.INDETERMINATE;
     }
     boolean ours =
-        all.elections()
-            .ticket(write.gateway(), session.id())
-            .filter(write.ticket()::equals)
-            .isPresent();
+        write.ticket().isEmpty()
+            || all.elections().ticket(write.gateway(), session.id()).equals(write.ticket());
     return ours ? transaction.commit(session, write, deadline) : GuardedWrite.Result.REFUSED;
   }
 

@@ -204,7 +204,7 @@ final class OneNode implements CoordinationDriver.Listener {
                 Optional.empty(),
                 new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
                 RelayRecord.LOCAL,
-                Optional.empty())));
+                Optional.empty(), Optional.empty())));
   }
 
   Optional<MonotonicTime> leaseEnd() {
@@ -524,6 +524,7 @@ final class OneNode implements CoordinationDriver.Listener {
           Effect.ShutRelay _,
           Effect.CallFormerHolder _,
           Effect.ProbePeer _,
+          Effect.SaveProhibitions _,
           Effect.StartGateway _,
           Effect.Login _,
           Effect.GrantCode _,

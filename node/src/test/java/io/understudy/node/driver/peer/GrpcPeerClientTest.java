@@ -10,6 +10,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.api.ApiServer;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.leadership.Compliance;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.GatewaySight;
@@ -105,29 +107,53 @@ class GrpcPeerClientTest {
   }
 
   @Test
+  void aProbeCarriesProhibitionsBothWays() throws DriverException {
+    ImmutableList<Prohibition> held =
+        ImmutableList.of(
+            new Prohibition(LIVE, Prohibition.Kind.HALT, "h1", "olga", "why", Instant.EPOCH));
+    Optional<Compliance> said =
+        Optional.of(
+            new Compliance(ImmutableList.of("h1"), ImmutableList.of(), held, false, "disk full"));
+    control.publish(new ClusterScript().complies(A, said).status());
+
+    PeerAnswer answer = client.probe(A, address(), held, PATIENCE);
+
+    assertThat(control.held()).isEqualTo(held);
+    assertThat(answer.report().sight(LIVE).orElseThrow().compliance()).isEqualTo(said);
+  }
+
+  @Test
   void aProbeTellsWhatThePeerSeesAndHowFarItsClockIs() throws DriverException {
     control.publish(
         new ClusterScript().cell(ClusterScript.A, Phase.SERVING, 7).claimed(7).status());
-    PeerAnswer answer = client.probe(A, address(), PATIENCE);
+    PeerAnswer answer = client.probe(A, address(), ImmutableList.of(), PATIENCE);
     assertThat(answer.report().connected()).isTrue();
     assertThat(answer.report().instance()).isPresent();
     assertThat(answer.report().sight(ClusterScript.LIVE))
-        .contains(new GatewaySight(ClusterScript.LIVE, Optional.of(A), new Epoch(7), new Epoch(7)));
+        .contains(
+            new GatewaySight(
+                ClusterScript.LIVE,
+                Optional.of(A),
+                new Epoch(7),
+                new Epoch(7),
+                Optional.of(Compliance.NONE)));
     assertThat(answer.clockOffset().abs()).isLessThan(PATIENCE);
     assertThat(answer.roundTrip()).isBetween(Duration.ZERO, PATIENCE);
   }
 
   @Test
   void probesGoOnOverANewConnectionAfterThePeerWasRestarted() throws DriverException {
-    PeerAnswer _ = client.probe(A, address(), PATIENCE);
+    PeerAnswer _ = client.probe(A, address(), ImmutableList.of(), PATIENCE);
     int port = server.addresses().getFirst().getPort();
     server.close();
     DriverException gone =
         catchThrowableOfType(
-            DriverException.class, () -> client.probe(A, "127.0.0.1:" + port, PATIENCE));
+            DriverException.class,
+            () -> client.probe(A, "127.0.0.1:" + port, ImmutableList.of(), PATIENCE));
     assertThat(gone.kind()).isEqualTo(DriverException.Kind.TRANSIENT);
     server = startServer(port);
-    assertThat(client.probe(A, "127.0.0.1:" + port, PATIENCE).report().version())
+    assertThat(
+            client.probe(A, "127.0.0.1:" + port, ImmutableList.of(), PATIENCE).report().version())
         .isEqualTo("0.1.0");
   }
 
@@ -135,7 +161,8 @@ class GrpcPeerClientTest {
   void aNodeThatIsProbedUnderAnotherNameIsNotBelieved() {
     DriverException other =
         catchThrowableOfType(
-            DriverException.class, () -> client.probe(new NodeId("c"), address(), PATIENCE));
+            DriverException.class,
+            () -> client.probe(new NodeId("c"), address(), ImmutableList.of(), PATIENCE));
     assertThat(other).isNotNull();
   }
 

@@ -3,6 +3,7 @@ package io.understudy.node.driver.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.common.collect.ImmutableList;
 import com.google.protobuf.Timestamp;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -79,7 +80,8 @@ class ProbedPeersTest {
   private void isNotRead(ProbeResponse said) {
     response = said;
     DriverException unread =
-        catchThrowableOfType(DriverException.class, () -> peers.probe(B, "b:1", PATIENCE));
+        catchThrowableOfType(
+            DriverException.class, () -> peers.probe(B, "b:1", ImmutableList.of(), PATIENCE));
     assertThat(unread)
         .isNotNull()
         .hasMessageContaining("answered a probe with what cannot be read");
@@ -88,7 +90,8 @@ class ProbedPeersTest {
 
   @Test
   void whatAPeerSaysIsRead() throws DriverException {
-    assertThat(peers.probe(B, "b:1", PATIENCE).report().version()).isEqualTo("0.1.0");
+    assertThat(peers.probe(B, "b:1", ImmutableList.of(), PATIENCE).report().version())
+        .isEqualTo("0.1.0");
   }
 
   @Test
@@ -125,7 +128,8 @@ class ProbedPeersTest {
   void aNameOfAnotherNodeIsShownShort() {
     response = sane().setNode("c".repeat(500_000)).build();
     DriverException other =
-        catchThrowableOfType(DriverException.class, () -> peers.probe(B, "b:1", PATIENCE));
+        catchThrowableOfType(
+            DriverException.class, () -> peers.probe(B, "b:1", ImmutableList.of(), PATIENCE));
     assertThat(other).hasMessageContaining("cc...' answered instead of node 'b'");
     assertThat(other.getMessage()).hasSizeLessThan(200);
   }
@@ -134,6 +138,7 @@ class ProbedPeersTest {
   void theNextAnswerCountsAgain() throws DriverException {
     isNotRead(sane().setVersion("1".repeat(65)).build());
     response = sane().build();
-    assertThat(peers.probe(B, "b:1", PATIENCE).report().version()).isEqualTo("0.1.0");
+    assertThat(peers.probe(B, "b:1", ImmutableList.of(), PATIENCE).report().version())
+        .isEqualTo("0.1.0");
   }
 }

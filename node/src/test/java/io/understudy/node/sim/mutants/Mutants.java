@@ -12,6 +12,7 @@ final class Mutants {
   private static final String GATE = "core/failover/GateRules.java";
   private static final String DECIDER = "core/failover/NodeDecider.java";
   private static final String CELL = "core/failover/CellPass.java";
+  private static final String PROHIBITIONS = "core/failover/ProhibitionRules.java";
   private static final String FACTS = "core/failover/CellFacts.java";
 
   private Mutants() {}
@@ -225,6 +226,27 @@ final class Mutants {
               "core/failover/SessionRules.java",
               "} else if (compared.report().orElseThrow().clean()) {",
               "} else if (compared.report().isPresent()) {"),
+          // ---- prohibitions
+          new Mutant(
+              "a halt is obeyed only when it is on record",
+              FACTS,
+              "r.directives().value()).orElse(Directives.NONE).withHeld(held);",
+              "r.directives().value()).orElse(Directives.NONE);"),
+          new Mutant(
+              "a halt is forgotten in a restart",
+              PROHIBITIONS,
+              "        hold(pass, prohibition);\n      }",
+              "        if (!learned.saved()) hold(pass, prohibition);\n      }"),
+          new Mutant(
+              "the record of a halt is believed to stop a leader that is cut off",
+              "core/failover/Confirmations.java",
+              "return recorded && awaited.isEmpty();",
+              "return recorded;"),
+          new Mutant(
+              "an unhalt ends a halt that it has not seen",
+              "core/failover/CommandRules.java",
+              "-> !seen.contains(prohibition.requestId())",
+              "-> seen.size() < 0"),
           // ---- what IBKR allows
           new Mutant(
               "a comparison that failed is made again at once",

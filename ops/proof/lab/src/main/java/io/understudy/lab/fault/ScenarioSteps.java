@@ -47,6 +47,7 @@ final class ScenarioSteps {
   private final GatewayExpectations gateways;
   private final OrderExpectations orders;
   private final LargeAccount account;
+  private final Halting halting;
   private Optional<ForeignClient> foreigner = Optional.empty();
 
   private record Step(Pattern words, BiConsumer<ScenarioSteps, MatchResult> action) {}
@@ -58,6 +59,7 @@ final class ScenarioSteps {
     this.gateways = new GatewayExpectations(world);
     this.orders = new OrderExpectations(world);
     this.account = new LargeAccount(world, expectations);
+    this.halting = new Halting(world);
   }
 
   static boolean knows(String line) {
@@ -161,6 +163,8 @@ final class ScenarioSteps {
             "expect HOST to trade for N s",
             (lab, m) -> lab.expectations.trading(m.group(1), lab.stretched(m.group(2)))),
         step("an operator logs in", (lab, _) -> lab.expectations.logIn()),
+        step("an operator halts trading", (lab, _) -> lab.halting.halt()),
+        step("expect the halt to hold", (lab, _) -> lab.halting.expectToHold()),
         step("expect service", (lab, _) -> lab.expectations.service()),
         step("expect the cluster to be whole", (lab, _) -> lab.expectations.whole()),
         step(

@@ -1,0 +1,255 @@
+package io.understudy.node.api;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.understudy.node.api.Verdict.Ending;
+import io.understudy.node.core.failover.Command;
+import io.understudy.node.core.failover.Confirmations;
+import io.understudy.node.core.failover.Confirmations.State;
+import io.understudy.node.core.failover.GatewayRecords;
+import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Compliance;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.peers.PeerView;
+import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.GatewayView;
+import io.understudy.v1.Result;
+import io.understudy.v1.Result.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Decides when a halt, logout or pause is done, and says which nodes have not confirmed it. For the
+ * API lane. {@link Confirmations} says when it is certain.
+ */
+final class ProhibitionGoal {
+  /** For coordination to record it, and for the other nodes to answer a few probes. */
+  static final Duration ANSWERS_MAX = Duration.ofSeconds(4);
+
+  /** For a logout to end, or for the session of a leader that is cut off to expire. */
+  static final Duration STOPPING_MAX = Duration.ofMinutes(2);
+
+  /** A node that is still in touch with coordination this long after a change has read it. */
+  private static final Duration READ_MAX = Duration.ofSeconds(1);
+
+  private final Command command;
+  private final Prohibition.Kind kind;
+  private final GatewayId gateway;
+  private final MonotonicTime startedAt;
+  private Optional<MonotonicTime> recordedSince = Optional.empty();
+  private io.understudy.v1.Confirmations last = io.understudy.v1.Confirmations.getDefaultInstance();
+
+  ProhibitionGoal(Command command, MonotonicTime startedAt) {
+    this.command = command;
+    this.kind = command.forbids().orElseThrow();
+    this.gateway = command.meta().gateway();
+    this.startedAt = startedAt;
+  }
+
+  boolean recorded(NodeStatus status) {
+    return records(status)
+        .filter(all -> all.directives().value().records(kind, command.meta().requestId()))
+        .isPresent();
+  }
+
+  /** Adds what the last judgement has counted. */
+  void describe(Result.Builder result) {
+    result.setConfirmations(last);
+  }
+
+  Verdict judge(NodeStatus status, MonotonicTime now) {
+    Confirmations.Knowledge known =
+        new Confirmations.Knowledge(status.self(), status.cluster(), status.peers());
+    Confirmations state = Confirmations.of(command, known, members(status));
+    last = message(state, allKnown(status));
+    if (state.recorded()) {
+      recordedSince = recordedSince.or(() -> Optional.of(now));
+      if (ended(status)) {
+        return reached(
+            Outcome.OUTCOME_FAILED,
+            status,
+            "It was carried out, but is no longer in effect: see the status");
+      }
+    }
+    boolean answersDue = now.since(startedAt).compareTo(ANSWERS_MAX) >= 0;
+    boolean stoppingDue = now.since(startedAt).compareTo(STOPPING_MAX) >= 0;
+    boolean olderOnesStopped =
+        state.recorded()
+            && state.awaited().stream().allMatch(node -> olderHasStopped(node, known, status, now));
+    if (state.certainByRecord() || olderOnesStopped) {
+      return clearsCustody(status) && !stoppingDue
+          ? Verdict.RUNNING
+          : reached(Outcome.OUTCOME_DONE, status, done(status) + unreached(state, known));
+    }
+    if (state.certainByNodes() && allKnown(status) && (answersDue || !status.connected())) {
+      return reached(Outcome.OUTCOME_DONE, status, done(status) + heldOnly(state));
+    }
+    boolean stopping =
+        (state.recorded() && status.connected()) || !state.in(State.STOPPING).isEmpty();
+    return (stopping ? stoppingDue : answersDue)
+        ? reached(Outcome.OUTCOME_DEGRADED, status, uncertain(state, known, allKnown(status)))
+        : Verdict.RUNNING;
+  }
+
+  private Optional<GatewayRecords> records(NodeStatus status) {
+    return status.cluster().map(cluster -> cluster.gateways().get(gateway));
+  }
+
+  /** Every node that this one has seen lately, or that has tried to log in. */
+  private ImmutableSortedSet<NodeId> members(NodeStatus status) {
+    ImmutableSortedSet.Builder<NodeId> members = ImmutableSortedSet.naturalOrder();
+    members.addAll(status.lastContact().keySet()).addAll(status.peers().keySet());
+    records(status)
+        .ifPresent(all -> all.ledger().value().logins().forEach(one -> members.add(one.node())));
+    return members.build();
+  }
+
+  private static boolean allKnown(NodeStatus status) {
+    return status.cluster().isPresent();
+  }
+
+  private boolean ended(NodeStatus status) {
+    return records(status).stream()
+        .flatMap(all -> all.directives().value().inForce(kind))
+        .noneMatch(request -> request.requestId().equals(command.meta().requestId()));
+  }
+
+  /** A version that confirms nothing: its record must show the effect, and be new enough. */
+  private boolean olderHasStopped(
+      NodeId node, Confirmations.Knowledge known, NodeStatus status, MonotonicTime now) {
+    Duration silence = status.lastContact().get(node);
+    return silence != null
+        && silence.plus(READ_MAX).compareTo(now.since(recordedSince.orElse(now))) < 0
+        && known
+            .cell(node, gateway)
+            .filter(cell -> cell.compliance().isEmpty() && !Confirmations.acts(kind, cell))
+            .isPresent();
+  }
+
+  /** The last step of a logout, after which the status is at rest. */
+  private boolean clearsCustody(NodeStatus status) {
+    return kind == Prohibition.Kind.LOGOUT
+        && status.connected()
+        && status.self().cell(gateway).filter(cell -> cell.phase() == Phase.CEDING).isPresent();
+  }
+
+  // ---- the answer
+
+  private Verdict reached(Outcome outcome, NodeStatus status, String sentence) {
+    Epoch epoch =
+        records(status).flatMap(all -> all.claim().value()).map(Claim::epoch).orElse(Epoch.NONE);
+    return new Verdict.Reached(new Ending(outcome, sentence, epoch, Optional.empty()));
+  }
+
+  private static io.understudy.v1.Confirmations message(Confirmations state, boolean allKnown) {
+    io.understudy.v1.Confirmations.Builder message =
+        io.understudy.v1.Confirmations.newBuilder()
+            .setRecorded(state.recorded())
+            .setAllNodesKnown(allKnown);
+    state
+        .nodes()
+        .forEach((node, said) -> {
+          if (said == State.CONFIRMED) {
+            message.addConfirmed(node.value());
+          } else {
+            message.addUnconfirmed(node.value());
+          }
+        });
+    return message.build();
+  }
+
+  private String done(NodeStatus status) {
+    return switch (kind) {
+      case HALT -> "Trading on " + gateway + " is halted: the gate is shut";
+      case PAUSE -> "Automation of " + gateway + " is paused: no login or takeover by itself";
+      case LOGOUT ->
+          gateway
+              + " is logged out everywhere, and no node logs in until a login is requested"
+              + (GatewayView.of(status, gateway)
+                      .located()
+                      .anyMatch(there -> there.cell().reason().is(ReasonCode.LOGOUT_DOUBTED))
+                  ? "; IBKR did not confirm it, so the session may live on there for some minutes"
+                  : "");
+    };
+  }
+
+  /** A standby that is in touch is not named: it merely has not answered yet. */
+  private String unreached(Confirmations state, Confirmations.Knowledge known) {
+    List<NodeId> away =
+        state.in(State.SILENT).stream()
+            .filter(node -> !node.equals(known.self().node()))
+            .filter(node -> {
+              PeerView link = known.peers().get(node);
+              return known.cell(node, gateway).isEmpty() || (link != null && !link.reachable());
+            })
+            .toList();
+    return away.isEmpty()
+        ? ""
+        : "; %s could not be reached, but will find the %s in ZooKeeper before acting"
+            .formatted(names(away), kind.command());
+  }
+
+  private String heldOnly(Confirmations state) {
+    return state.recorded()
+        ? ""
+        : "; the %s is saved on %s, and goes to ZooKeeper when that answers again"
+            .formatted(kind.command(), names(state.nodes().keySet()));
+  }
+
+  private String uncertain(Confirmations state, Confirmations.Knowledge known, boolean allKnown) {
+    List<NodeId> obeying = new ArrayList<>(state.in(State.CONFIRMED));
+    obeying.addAll(state.in(State.UNSAVED));
+    List<String> clauses = new ArrayList<>();
+    clauses.add(
+        "The %s of %s is %s, and is %s ZooKeeper"
+            .formatted(
+                kind.command(),
+                gateway,
+                obeying.isEmpty() ? "not carried out yet" : "in force on " + names(obeying),
+                state.recorded() ? "in" : "not yet in"));
+    for (NodeId node : state.in(State.UNSAVED)) {
+      clauses.add(
+          "it would not survive a restart of node %s: %s"
+              .formatted(
+                  node,
+                  known
+                      .saidBy(node, gateway)
+                      .map(Compliance::saveFailure)
+                      .filter(failure -> !failure.isEmpty())
+                      .findFirst()
+                      .orElse("its disk has not answered yet")));
+    }
+    if (!state.in(State.STOPPING).isEmpty()) {
+      clauses.add(
+          "it is still under way on %s: see `understudy status`"
+              .formatted(names(state.in(State.STOPPING))));
+    }
+    if (!state.in(State.SILENT).isEmpty()) {
+      clauses.add(
+          "%s could not be reached and may act without it: repeat the command there, or stop understudyd there"
+              .formatted(names(state.in(State.SILENT))));
+    }
+    if (!allKnown) {
+      clauses.add(
+          "node %s has not read ZooKeeper since its start, so the cluster may have nodes that it does not know"
+              .formatted(known.self().node()));
+    }
+    return String.join("; ", clauses);
+  }
+
+  private static String names(Collection<NodeId> nodes) {
+    return nodes.stream()
+        .sorted()
+        .map(NodeId::value)
+        .collect(Collectors.joining(", ", nodes.size() == 1 ? "node " : "nodes ", ""));
+  }
+}

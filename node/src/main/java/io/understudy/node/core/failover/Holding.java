@@ -1,0 +1,111 @@
+package io.understudy.node.core.failover;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.MonotonicTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The prohibitions of one gateway that this node has not yet seen in coordination.
+ *
+ * @param held oldest first
+ * @param newsAt when the last one arrived
+ */
+@Immutable
+record Holding(
+    ImmutableList<Prohibition> held, MonotonicTime newsAt, Saving saving, Recording recording) {
+
+  /** For each kind. A script may repeat a halt for as long as the quorum is away. */
+  static final int HELD_MAX = 4;
+
+  private static final Comparator<Prohibition> OLDEST_FIRST =
+      Comparator.comparing(Prohibition::at).thenComparing(Prohibition::requestId);
+
+  /**
+   * The way to the state directory.
+   *
+   * @param saved what is known to be there
+   * @param failure why the last attempt failed; empty if it did not
+   */
+  @Immutable
+  record Saving(
+      ImmutableList<Prohibition> saved,
+      Optional<Effect.SaveProhibitions> inFlight,
+      String failure,
+      MonotonicTime notBefore) {}
+
+  /** The way to coordination. */
+  @Immutable
+  record Recording(Optional<EffectId> write, MonotonicTime notBefore) {}
+
+  static Holding empty(MonotonicTime now) {
+    return new Holding(
+        ImmutableList.of(),
+        now,
+        new Saving(ImmutableList.of(), Optional.empty(), "", now),
+        new Recording(Optional.empty(), now));
+  }
+
+  /** With one more. Of too many of one kind, the first ones and the newest stay. */
+  Holding with(Prohibition prohibition, MonotonicTime now) {
+    if (held.stream().anyMatch(prohibition::sameRequest)) {
+      return this;
+    }
+    List<Prohibition> all = new ArrayList<>(held);
+    all.add(prohibition);
+    all.sort(OLDEST_FIRST);
+    List<Prohibition> alike = all.stream().filter(one -> one.kind() == prohibition.kind()).toList();
+    if (alike.size() > HELD_MAX) {
+      all.remove(alike.get(HELD_MAX - 1));
+    }
+    return all.equals(held) ? this : new Holding(ImmutableList.copyOf(all), now, saving, recording);
+  }
+
+  /** Without those that are on record: from then on the record says whether they are in force. */
+  Holding without(Directives recorded) {
+    ImmutableList<Prohibition> rest =
+        held.stream()
+            .filter(one -> !recorded.records(one.kind(), one.requestId()))
+            .collect(toImmutableList());
+    return new Holding(rest, newsAt, saving, recording);
+  }
+
+  /** These were read from the state directory. */
+  Holding found(Prohibition prohibition) {
+    ImmutableList<Prohibition> saved =
+        Stream.concat(saving.saved().stream(), Stream.of(prohibition))
+            .sorted(OLDEST_FIRST)
+            .collect(toImmutableList());
+    return saving(new Saving(saved, saving.inFlight(), saving.failure(), saving.notBefore()));
+  }
+
+  Holding saving(Saving next) {
+    return new Holding(held, newsAt, next, recording);
+  }
+
+  Holding recording(Recording next) {
+    return new Holding(held, newsAt, saving, next);
+  }
+
+  /** After a failure the files may hold the old or the new state. */
+  boolean needsSaving() {
+    return !held.equals(saving.saved()) || !saving.failure().isEmpty();
+  }
+
+  /** Nothing is held, and nothing remains to be done. */
+  boolean over() {
+    return held.isEmpty()
+        && !needsSaving()
+        && saving.inFlight().isEmpty()
+        && recording.write().isEmpty();
+  }
+}

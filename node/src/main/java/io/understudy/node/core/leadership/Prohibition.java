@@ -1,0 +1,45 @@
+package io.understudy.node.core.leadership;
+
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.GatewayId;
+import java.time.Instant;
+
+/**
+ * An operator's halt, logout or pause. It only forbids, so any node may accept it without a quorum.
+ *
+ * @param at when the first node received it
+ */
+@Immutable
+public record Prohibition(
+    GatewayId gateway, Kind kind, String requestId, String operator, String reason, Instant at) {
+
+  /** What is forbidden. */
+  public enum Kind {
+    HALT("halt", "unhalt"),
+    LOGOUT("logout", "login"),
+    PAUSE("pause", "resume");
+
+    private final String command;
+    private final String opposite;
+
+    Kind(String command, String opposite) {
+      this.command = command;
+      this.opposite = opposite;
+    }
+
+    /** The command's name, on record and on the command line. */
+    public String command() {
+      return command;
+    }
+
+    /** The name of the command that ends it. */
+    public String opposite() {
+      return opposite;
+    }
+  }
+
+  /** Whether both come from one request. Each node that is asked directly notes its own time. */
+  public boolean sameRequest(Prohibition other) {
+    return kind == other.kind && requestId.equals(other.requestId);
+  }
+}

@@ -1,0 +1,229 @@
+package io.understudy.node.core.failover;
+
+import static io.understudy.node.core.failover.OneNode.LIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.leadership.Compliance;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.HistoryKind;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.leadership.Prohibition.Kind;
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.FakeEnsemble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A halt, logout or pause at a node without a quorum, and its way into the records. */
+final class ProhibitionRulesTest {
+  private static final Instant EARLIER = Instant.parse("2026-03-02T09:00:00Z");
+
+  private final FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(LIVE));
+  private OneNode node;
+  private long calls;
+
+  @BeforeEach
+  void begin() throws DriverException {
+    node = OneNode.begun(ensemble, SecondFactorKind.NONE);
+  }
+
+  private static Prohibition given(Kind kind, String id) {
+    return new Prohibition(LIVE, kind, id, "olga", "duplicates", EARLIER);
+  }
+
+  private CommandAnswer ask(Command command) {
+    node.sees(new Observation.CommandReceived(++calls, command));
+    return node.asked(Effect.AnswerCommand.class).answer();
+  }
+
+  private CommandAnswer unhalt(String id, String... seen) {
+    return ask(
+        new Command.ResumeTrading(
+            new Command.Meta(
+                LIVE,
+                id,
+                Epoch.NONE,
+                "fixed",
+                "olga",
+                false,
+                Optional.of(ImmutableSet.copyOf(seen)))));
+  }
+
+  private void learns(Prohibition prohibition, boolean saved) {
+    node.sees(new Observation.ProhibitionsLearned(ImmutableList.of(prohibition), saved));
+  }
+
+  private Compliance compliance() {
+    return node.record().compliance().orElseThrow();
+  }
+
+  private Directives recorded() throws DriverException {
+    return node.records().directives().value();
+  }
+
+  private ImmutableList<HistoryEntry> commands() throws DriverException {
+    return node.coordination().history(LIVE, 50).stream()
+        .filter(line -> line.is(HistoryKind.COMMAND))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  @Test
+  void aHaltWithoutAQuorumShutsTheGateBeforeTheDiskAnswers() {
+    node.serves();
+    ensemble.loseQuorum();
+
+    assertThat(ask(Command.of(given(Kind.HALT, "h1")))).isInstanceOf(CommandAnswer.Accepted.class);
+
+    assertThat(node.record().gateOpen()).isFalse();
+    assertThat(compliance().obeyed()).containsExactly("h1");
+    assertThat(compliance().remembers("h1")).isFalse();
+    node.ends(Effect.SaveProhibitions.class);
+    assertThat(compliance().remembers("h1")).isTrue();
+  }
+
+  @Test
+  void aFullDiskIsReportedAndTriedAgain() {
+    node.serves();
+    ensemble.loseQuorum();
+    var _ = ask(Command.of(given(Kind.HALT, "h1")));
+
+    node.fails(Effect.SaveProhibitions.class);
+
+    assertThat(node.record().gateOpen()).isFalse();
+    assertThat(compliance().saveFailure()).isEqualTo("it did not work");
+    assertThat(node.asks(Effect.SaveProhibitions.class)).isFalse();
+    node.waits(Duration.ofSeconds(2));
+    node.ends(Effect.SaveProhibitions.class);
+    assertThat(compliance().remembers("h1")).isTrue();
+  }
+
+  @Test
+  void theHistoryGetsItOnceWithItsTrueTimeAndTheFileIsRemoved() throws DriverException {
+    node.serves();
+    ensemble.loseQuorum();
+    Instant typed = node.now().wall();
+    var _ = ask(Command.of(given(Kind.HALT, "h1")));
+    node.ends(Effect.SaveProhibitions.class);
+    node.waits(Duration.ofSeconds(1));
+
+    ensemble.regainQuorum();
+    node.waits(Duration.ofSeconds(1));
+
+    assertThat(recorded().tradingHalted()).isTrue();
+    assertThat(commands())
+        .singleElement()
+        .returns(typed, HistoryEntry::at)
+        .returns("olga", HistoryEntry::actor)
+        .returns("halt: duplicates", HistoryEntry::sentence);
+    assertThat(node.asked(Effect.SaveProhibitions.class).held()).isEmpty();
+    assertThat(node.record().gateOpen()).isFalse();
+  }
+
+  @Test
+  void aNodeThatIsNotInTheElectionRecordsIt() throws DriverException {
+    learns(given(Kind.PAUSE, "p1"), /* saved= */ false);
+    node.waits(Duration.ofMillis(100));
+
+    assertThat(node.records().election().candidates()).isEmpty();
+    assertThat(recorded().paused()).isTrue();
+  }
+
+  @Test
+  void aLogoutWithoutAQuorumLogsOut() {
+    node.serves();
+    ensemble.loseQuorum();
+    var _ = ask(Command.of(given(Kind.LOGOUT, "l1")));
+    assertThat(compliance().obeyed()).isEmpty();
+
+    node.ends(Effect.Logout.class);
+
+    assertThat(compliance().obeyed()).containsExactly("l1");
+  }
+
+  @Test
+  void aSavedLogoutKeepsTheNextRunFromLoggingIn() throws DriverException {
+    learns(given(Kind.LOGOUT, "l1"), /* saved= */ true);
+    node.standsBy();
+
+    assertThat(node.phase()).isEqualTo(Phase.STANDBY);
+    assertThat(commands()).singleElement().returns(EARLIER, HistoryEntry::at);
+  }
+
+  @Test
+  void anUnhaltNeedsAQuorum() {
+    node.serves();
+    var _ = ask(Command.of(given(Kind.HALT, "h1")));
+    ensemble.loseQuorum();
+
+    assertThat(unhalt("u1", "h1"))
+        .isInstanceOfSatisfying(
+            CommandAnswer.Rejected.class,
+            no -> assertThat(no.rejection()).isInstanceOf(Rejection.NoQuorum.class));
+  }
+
+  @Test
+  void anUnhaltEndsOnlyWhatItHasSeen() {
+    node.serves();
+    var _ = ask(Command.of(given(Kind.HALT, "h1")));
+    learns(given(Kind.HALT, "h2"), /* saved= */ false);
+
+    assertThat(unhalt("u1", "h1"))
+        .isInstanceOfSatisfying(
+            CommandAnswer.Rejected.class,
+            no ->
+                assertThat(no.rejection().sentence())
+                    .contains("has not seen the halt by olga at 2026-03-02T09:00:00Z"));
+    node.waits(Duration.ofMillis(300));
+    assertThat(unhalt("u2", "h1", "h2")).isInstanceOf(CommandAnswer.Accepted.class);
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  @Test
+  void aNodeThatReturnsBringsOnlyTheHaltsThatWereNeverSeen() {
+    node.serves();
+    var _ = ask(Command.of(given(Kind.HALT, "h1")));
+    var _ = unhalt("u1", "h1");
+
+    learns(given(Kind.HALT, "h1"), /* saved= */ false);
+    assertThat(node.record().gateOpen()).isTrue();
+
+    learns(given(Kind.HALT, "h2"), /* saved= */ false);
+    assertThat(node.record().gateOpen()).isFalse();
+  }
+
+  @Test
+  void aRepeatedHaltFillsNeitherMemoryNorHistory() {
+    ensemble.loseQuorum();
+    for (int i = 0; i < 10; i++) {
+      var _ = ask(Command.of(given(Kind.HALT, "h" + i)));
+      node.waits(Duration.ofMillis(50));
+    }
+
+    assertThat(compliance().known()).containsExactly("h0", "h1", "h2", "h9");
+  }
+
+  @Test
+  void theRecordRemembersProhibitionsLongerThanOtherRequestsButNotWithoutLimit() {
+    Directives directives = Directives.NONE;
+    for (int i = 0; i < 100; i++) {
+      directives = directives.withCompleted(request("h" + i, "halt"));
+      directives = directives.withCompleted(request("u" + i, "unhalt"));
+      directives = directives.withCompleted(request("r" + i, "reconcile"));
+    }
+
+    assertThat(directives.completed()).hasSize(Directives.COMPLETED_MAX + Directives.OLDER_MAX);
+    assertThat(directives.records(Kind.HALT, "h20")).isTrue();
+    assertThat(directives.request("r20")).isEmpty();
+  }
+
+  private static Directives.CompletedRequest request(String id, String command) {
+    return new Directives.CompletedRequest(id, command, "olga", "why", Epoch.NONE, EARLIER);
+  }
+}

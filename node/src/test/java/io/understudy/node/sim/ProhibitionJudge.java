@@ -1,0 +1,145 @@
+package io.understudy.node.sim;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.failover.Command;
+import io.understudy.node.core.failover.Confirmations;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.NodeId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * StopMeansStop. A node that has accepted a halt shuts its gate at once. From the moment at which
+ * an operator would be told "done", no node lets a byte pass, or logs in after a logout, until a
+ * command that has seen the prohibition ends it.
+ */
+final class ProhibitionJudge {
+  /** A node that holds this many of one kind may drop one. */
+  private static final int HELD_MAX = 4;
+
+  /** One that has not ended yet. */
+  private static final class Given {
+    final Command command;
+    final Map<Daemon, Long> acceptedAt = new HashMap<>();
+    final Set<NodeId> confirmed = new HashSet<>();
+    boolean certain;
+
+    Given(Command command) {
+      this.command = command;
+    }
+
+    boolean is(GatewayId gateway, Prohibition.Kind kind) {
+      return command.meta().gateway().equals(gateway) && command.forbids().orElseThrow() == kind;
+    }
+  }
+
+  private final World world;
+  private final Cluster cluster;
+  private final Judge judge;
+  private final Map<String, Given> open = new LinkedHashMap<>();
+  private final Map<String, Command> opposites = new HashMap<>();
+  private final Set<String> ended = new HashSet<>();
+
+  ProhibitionJudge(World world, Cluster cluster, Judge judge) {
+    this.world = world;
+    this.cluster = cluster;
+    this.judge = judge;
+  }
+
+  private static PromiseBroken broken(String sentence) {
+    return new PromiseBroken(Promise.STOP_MEANS_STOP, sentence);
+  }
+
+  void asked(Command command) {
+    if (command.ends().isPresent()) {
+      opposites.put(command.meta().requestId(), command);
+    }
+  }
+
+  void accepted(Daemon daemon, Command command) {
+    String id = command.meta().requestId();
+    if (!ended.contains(id)) {
+      open.computeIfAbsent(id, _ -> new Given(command)).acceptedAt.putIfAbsent(daemon, world.now());
+    }
+  }
+
+  /** After a pass: the command line adds up what each node that it has asked can tell. */
+  void published(Daemon daemon) {
+    if (open.isEmpty()) {
+      return;
+    }
+    open.values().removeIf(given -> mayBeDropped(daemon, given));
+    for (Given given : open.values()) {
+      if (!given.certain && given.acceptedAt.containsKey(daemon)) {
+        ImmutableList<NodeId> nodes =
+            cluster.machines().stream().map(Machine::id).collect(ImmutableList.toImmutableList());
+        Confirmations state = Confirmations.of(given.command, daemon.knowledge(), nodes);
+        given.confirmed.addAll(state.in(Confirmations.State.CONFIRMED));
+        if (state.certainByRecord() || given.confirmed.containsAll(nodes)) {
+          world.note(() -> "operator is told that it is done: " + given.command);
+          given.certain = true;
+        }
+      }
+    }
+  }
+
+  private static boolean mayBeDropped(Daemon daemon, Given given) {
+    return daemon.cell(given.command.meta().gateway()).held().stream()
+            .filter(held -> given.is(held.gateway(), held.kind()))
+            .count()
+        >= HELD_MAX;
+  }
+
+  /** The directives were written. */
+  void written(Directives before, Directives after) {
+    for (Prohibition.Kind kind : Prohibition.Kind.values()) {
+      if (after.inForce(kind).anyMatch(request -> ended.contains(request.requestId()))) {
+        throw broken("a " + kind.command() + " that had ended is in force again: " + after);
+      }
+      if (after.inForce(kind).findAny().isEmpty()) {
+        before.inForce(kind).forEach(request -> end(request.requestId(), before, after, kind));
+      }
+    }
+  }
+
+  private void end(String id, Directives before, Directives after, Prohibition.Kind kind) {
+    judge.looks(Promise.STOP_MEANS_STOP);
+    Command by = opposites.get(after.completed().getLast().requestId());
+    if (by == null || by.ends().orElseThrow() != kind) {
+      throw broken(id + " has ended without " + kind.opposite() + ": " + after);
+    }
+    boolean newest = before.inForce(kind).findFirst().orElseThrow().requestId().equals(id);
+    if (newest && by.meta().seen().filter(seen -> !seen.contains(id)).isPresent()) {
+      throw broken(id + " is ended by a command that has not seen it: " + by);
+    }
+    ended.add(id);
+    open.remove(id);
+  }
+
+  /** A client's byte would pass at this instant. */
+  void passes(Daemon daemon, GatewayId gateway) {
+    for (Given given : open.values()) {
+      if (given.is(gateway, Prohibition.Kind.HALT)) {
+        judge.looks(Promise.STOP_MEANS_STOP);
+        if (given.certain
+            || judge.tooLate(given.acceptedAt.get(daemon), daemon.machine().thawedAt)) {
+          throw broken("a byte passes at " + daemon.id() + " after " + given.command);
+        }
+      }
+    }
+  }
+
+  void submits(Daemon daemon, GatewayId gateway) {
+    judge.looks(Promise.STOP_MEANS_STOP);
+    for (Given given : open.values()) {
+      if (given.certain && given.is(gateway, Prohibition.Kind.LOGOUT)) {
+        throw broken(daemon.id() + " logs in after " + given.command);
+      }
+    }
+  }
+}
