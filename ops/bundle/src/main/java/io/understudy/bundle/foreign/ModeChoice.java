@@ -49,12 +49,16 @@ final class ModeChoice {
           "is neither live nor paper (expected: %s)"
               .formatted(String.join(", ", program.modes().keySet())));
     }
-    if (modes.equals(LIVE) && paper.isPresent()) {
+    if (modes.size() > 1) {
+      requireNoPaperMode(settings, stated);
+    }
+    Optional<String> dispute =
+        modes.equals(LIVE)
+            ? paper.map(other -> "says live, but %s says paper".formatted(other.place()))
+            : otherFile(setup, program, stated).map(other -> "differs from " + other.place());
+    if (dispute.isPresent()) {
       return settled(
-          asked.orElseThrow(() ->
-              stated.refused(
-                  "says live, but %s says paper: make them agree, or %s"
-                      .formatted(paper.get().place(), ASK))),
+          asked.orElseThrow(() -> stated.refused(dispute.get() + ": make them agree, or " + ASK)),
           paper,
           checks);
     }
@@ -67,6 +71,27 @@ final class ModeChoice {
       checks.put(stated.name(), "says live, but IBC's start script wins: check its TRADING_MODE");
     }
     return modes;
+  }
+
+  /** Beside two logins, only a mode disagrees: other settings may well be for the paper login. */
+  private static void requireNoPaperMode(Settings settings, Setting both) throws ConfigException {
+    for (Setting other : settings.stated()) {
+      if (ForeignProgram.all(ForeignProgram::mode).contains(other.name()) && saysPaper(other)) {
+        throw both.refused(
+            "runs a live login too, but %s says paper: make them agree".formatted(other.place()));
+      }
+    }
+  }
+
+  /** Outside compose, no rule says that paper in one file wins over live in another. */
+  private static Optional<Setting> otherFile(Setup setup, ForeignProgram program, Setting stated) {
+    if (setup.container().isPresent() || !PAPER.equals(program.modes().get(stated.word()))) {
+      return Optional.empty();
+    }
+    return setup.settings().stated().stream()
+        .filter(other -> other.name().equals(stated.name()))
+        .filter(other -> program.modes().getOrDefault(other.word(), PAPER).contains(Mode.LIVE))
+        .findFirst();
   }
 
   private static ImmutableSet<Mode> settled(

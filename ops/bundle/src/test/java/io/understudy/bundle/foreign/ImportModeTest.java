@@ -165,11 +165,39 @@ final class ImportModeTest {
 
   @Test
   void dualModeRunsBothLogins() throws Exception {
-    folder.file("e", "TWS_USERID=a", "TWS_USERID_PAPER=b", "TRADING_MODE=paper", "DUAL_MODE=yes");
+    folder.file("e", "TWS_USERID=a", "TWS_USERID_PAPER=b", "TRADING_MODE=live", "DUAL_MODE=yes");
 
     assertThat(folder.imported("e").secrets())
         .containsEntry("live-username", "a")
         .containsEntry("paper-username", "b");
+  }
+
+  @Test
+  void paperNeverGainsALiveLoginBesideIt() throws Exception {
+    String refusal = "runs a live login too, but TRADING_MODE in paper says paper";
+    folder.file("paper", "TWS_USERID=a", "TRADING_MODE=paper");
+
+    assertThat(folder.file("e", "TRADING_MODE=both").refusal("paper", "e")).contains(refusal);
+    assertThat(folder.file("e", "DUAL_MODE=yes").refusal("paper", "e")).contains(refusal);
+    assertThat(
+            folder
+                .file("e", "TWS_USERID=a", "TRADING_MODE=both", "BOT=paper")
+                .imported("e")
+                .gateways())
+        .hasSize(2);
+  }
+
+  @Test
+  void theOrderOfTheArgumentsDoesNotChooseTheMode() throws Exception {
+    folder.file("live", "TWS_USERID=a", "TRADING_MODE=live").file("paper", "TRADING_MODE=paper");
+
+    assertThat(folder.refusal("live", "paper")).contains("TRADING_MODE in live", "--mode");
+    assertThat(folder.refusal("paper", "live")).contains("TRADING_MODE in paper", "--mode");
+    for (Mode mode : Mode.values()) {
+      folder.mode(mode);
+      assertThat(modes("live", "paper")).containsExactly(mode);
+      assertThat(modes("paper", "live")).containsExactly(mode);
+    }
   }
 
   @Test
