@@ -7,6 +7,7 @@ import io.understudy.node.driver.file.Holdings.Detail;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
@@ -80,7 +81,12 @@ final class TablePositions {
   }
 
   private Places places(TableHeader header, boolean flex) throws DriverException {
-    Columns used = flex && columns.withoutSide().equals(Columns.DEFAULT) ? FLEX : columns;
+    // An engine may copy IBKR's column of the account into a table with the usual names.
+    boolean flexNames =
+        flex
+            && columns.withoutSide().equals(Columns.DEFAULT)
+            && header.find(columns.instrumentClass()) == TableHeader.NOWHERE;
+    Columns used = flexNames ? FLEX : columns;
     String remedy = used.equals(FLEX) ? FLEX_REMEDY : COLUMNS_REMEDY;
     if (!flex
         && header.find(used.instrument()) == TableHeader.NOWHERE
@@ -93,11 +99,20 @@ final class TablePositions {
         header.require(used.instrument(), remedy),
         header.require(used.instrumentClass(), remedy),
         header.require(used.quantity(), remedy),
-        columns.side().isPresent()
-            ? header.require(columns.side().get(), COLUMNS_REMEDY)
-            : header.find(Columns.USUAL_SIDE),
+        sideColumn(header),
         flex ? header.find("LevelOfDetail") : TableHeader.NOWHERE,
         flex ? header.find("ReportDate") : TableHeader.NOWHERE);
+  }
+
+  private int sideColumn(TableHeader header) throws DriverException {
+    if (columns.side().isPresent()) {
+      return header.require(columns.side().get(), COLUMNS_REMEDY);
+    }
+    if (Collections.frequency(header.names(), Columns.USUAL_SIDE) > 1) {
+      holdings.remark("ignored the columns side, because there are several");
+      return TableHeader.NOWHERE;
+    }
+    return header.find(Columns.USUAL_SIDE);
   }
 
   private void requireWidth(Row row, int width) throws DriverException {

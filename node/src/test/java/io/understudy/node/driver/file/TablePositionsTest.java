@@ -131,6 +131,16 @@ final class TablePositionsTest {
         .containsExactly(position("U1", "1", "STK", named));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"side,side | BUY,SELL", "ClientAccountID | U1"})
+  void furtherColumnsWithKnownNamesDoNotRefuseAFile(String names, String values) throws Exception {
+    file.holds("%s,%s\nU1,1,STK,100,%s\n".formatted(HEADER.strip(), names, values));
+
+    assertThat(file.read().positions()).containsExactly(position("U1", "1", "STK", "100"));
+  }
+
   @Test
   void anIgnoredSideIsMentionedOnce() throws Exception {
     file.holds(WITH_SIDE.formatted("100", "SELL") + "U1,2,OPT,1,CALL\n");
