@@ -56,6 +56,8 @@ final class MutantsTest {
           .put("a drill begins while another one is under way", 172L)
           .put("an address that waits for a person logs in again by itself", 331L)
           .put("renewals are spaced from send to send", 433L)
+          .put("a password that never worked is tried again", 22L)
+          .put("a node logs in with an outdated secret", 50L)
           .buildOrThrow();
 
   static ImmutableList<Mutant> mutants() {
