@@ -15,6 +15,7 @@ import io.understudy.v1.Directives;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Node;
+import io.understudy.v1.RelayRefusals;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -22,6 +23,9 @@ import java.util.stream.Stream;
 
 /** What an operator should do about the gateways, or know of them. Pure. */
 final class GatewayAttention {
+  /** The threshold of the alert ClientsRefused. */
+  private static final int SILENT_MANY = 20;
+
   private GatewayAttention() {}
 
   /** Empty for a node without coordination: what it knew of the gateways may be out of date. */
@@ -40,6 +44,7 @@ final class GatewayAttention {
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
             logins(gateway, commands, status.at()),
             view.located().flatMap(located -> notCompared(gateway, located, commands)),
+            gateway.getCellsList().stream().flatMap(cell -> refusals(gateway, cell)),
             standby(gateway, cluster, view, OrderFlow.madeForOneNode(view, status)),
             gateway.getCellsList().stream()
                 .filter(Cell::getUntried)
@@ -157,6 +162,29 @@ final class GatewayAttention {
   /** Unlike a standby's other obstacles, this one does not end without an operator. */
   static boolean doesNotStart(CellRecord cell) {
     return StandbyObstacle.of(cell).equals(Optional.of(StandbyObstacle.GATEWAY_DOES_NOT_START));
+  }
+
+  /** A client without a place cannot trade. Silent connections harm no client. */
+  private static Stream<Attention> refusals(Gateway gateway, Cell cell) {
+    RelayRefusals refused = cell.getRelayRefusals();
+    Stream.Builder<Attention> all = Stream.builder();
+    if (refused.getFull() > 0) {
+      all.add(
+          warning(gateway, refusedBy(cell, refused.getFull(), "because all places were taken")));
+    }
+    if (refused.getSilent() > 0) {
+      all.add(
+          Attention.ofGateway(
+              refused.getSilent() < SILENT_MANY ? Level.INFO : Level.WARNING,
+              gateway.getId(),
+              refusedBy(cell, refused.getSilent(), "that sent nothing")));
+    }
+    return all.build().map(each -> each.named("ClientsRefused"));
+  }
+
+  private static String refusedBy(Cell cell, int count, String why) {
+    return "in the last 5 minutes the relay of %s refused %d %s %s: that node's log names the sender"
+        .formatted(cell.getNode(), count, count == 1 ? "connection" : "connections", why);
   }
 
   private static Attention untried(Gateway gateway, Cell cell, GatewayCommands commands) {

@@ -101,6 +101,27 @@ class AttentionTest {
   }
 
   @Test
+  void refusalsAreAWarningUnlessTheyAreAFewSilentConnections() {
+    NodeStatus status = cluster.status();
+    Cluster.Builder shown = ClusterView.of(status, ImmutableMap.of()).toBuilder();
+    shown
+        .getGatewaysBuilder(0)
+        .getCellsBuilder(0)
+        .getRelayRefusalsBuilder()
+        .setFull(1)
+        .setSilent(19);
+    shown.getGatewaysBuilder(0).getCellsBuilder(1).getRelayRefusalsBuilder().setSilent(20);
+    String line =
+        "%s in the last 5 minutes the relay of %s refused %s: that node's log names the sender";
+    assertThat(Attention.of(shown.build(), status))
+        .extracting(note -> note.level() + " " + note.sentence())
+        .containsExactly(
+            line.formatted("WARNING", "a", "1 connection because all places were taken"),
+            line.formatted("WARNING", "b", "20 connections that sent nothing"),
+            line.formatted("INFO", "a", "19 connections that sent nothing"));
+  }
+
+  @Test
   void aPersonWhoIsNeededComesFirst() {
     cluster
         .cell(A, Phase.NEEDS_OPERATOR, 7)

@@ -172,7 +172,7 @@ final class ClientsTest {
 
   @Test
   void bothNodesLogTheAddressOfAClientOfTheStandby() throws Exception {
-    // A connection to any loopback address comes from 127.0.0.1.
+    // The connection of the standby comes from 127.0.0.1, as all do that name no source.
     peers = peer("b", LOOPBACK);
     var _ = serving(LONG);
     peers = peer("a", OWN);
