@@ -7,6 +7,7 @@ import io.understudy.bundle.doctor.HostManifest.Peer;
 import io.understudy.bundle.doctor.HostManifest.TunnelInterface;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
+import io.understudy.bundle.doctor.machine.RouteFacts;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 
@@ -42,12 +43,21 @@ final class PacketSizeCheck implements Check {
         .filter(TunnelInterface::preferred)
         .flatMap(tunnel ->
             tunnel.peers().stream()
+                .filter(peer -> routedThrough(tunnel, peer, machine))
                 .gather(
                     Gatherers.mapConcurrent(
                         PEERS_AT_ONCE, peer -> examine(peer, tunnel.mtu(), machine))))
         .flatMap(Optional::stream)
         .distinct()
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** Outside the tunnel, the peer's address may be a stranger's. */
+  private static boolean routedThrough(TunnelInterface tunnel, Peer peer, Machine machine) {
+    return machine.output(RouteCheck.command(peer.address()))
+            instanceof Answer.Known<String>(String output)
+        && RouteFacts.parse(output).stream()
+            .anyMatch(route -> route.device().equals(tunnel.name()));
   }
 
   private Optional<Finding> examine(Peer peer, int mtu, Machine machine) {

@@ -95,6 +95,15 @@ final class NetworkChecksTest {
   }
 
   @Test
+  void noPacketIsSentOutsideTheTunnel() {
+    machine.edit(RouteCheck.command(BETA), "dev wg0", "via 198.51.100.254 dev eth0");
+
+    assertThat(new PacketSizeCheck().findings(ALPHA, machine))
+        .extracting(Finding::subject)
+        .containsExactly("packets to gamma", "packets to desk");
+  }
+
+  @Test
   void aMissingPingIsOneFinding() {
     machine.outputs.keySet().removeIf(command -> command.startsWith("ping "));
 
