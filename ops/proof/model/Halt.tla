@@ -82,7 +82,7 @@ Restart(n) ==
 
 Answer(h) ==
   /\ \/ \A n \in Nodes : h \in view[n].force \/ (h \in held[n] /\ (AwaitsTheDisk => h \in disk[n]))
-     \/ h \in rec.known /\ (AwaitsTheHolder => (rec.cust = None \/ h \in Forbidden(rec.cust)))
+     \/ h \in rec.known /\ (AwaitsTheHolder => \A n \in Nodes : rec.cust = n => h \in Forbidden(n))
   /\ certain' = certain \cup {h}
   /\ UNCHANGED <<rec, held, disk, view, acts, gate, seen, ended>>
 

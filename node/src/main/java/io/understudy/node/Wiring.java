@@ -19,6 +19,7 @@ import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.driver.fault.SelfInflicted;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.peer.GrpcPeerClient;
@@ -130,6 +131,7 @@ final class Wiring {
             settings,
             coordination,
             new ControlLoop.Watching(
+                configuredPeers(config),
                 peers,
                 tunnels(config),
                 ServerProbes.of(config.coordination().connect(), coordinationTls)),
@@ -203,6 +205,13 @@ final class Wiring {
                 lasting -> {
                   var _ = socket.ask("cut " + Math.max(1, lasting.toSeconds()));
                 }));
+  }
+
+  private static ImmutableSet<NodeId> configuredPeers(NodeConfig config) {
+    return config.gateways().values().stream()
+        .flatMap(gateway -> gateway.get(GatewayKeys.RELAY_PEERS).keySet().stream())
+        .map(NodeId::new)
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   private static Tunnels tunnels(NodeConfig config) {

@@ -104,9 +104,16 @@ final class ProhibitionGoal {
     return status.cluster().map(cluster -> cluster.gateways().get(gateway));
   }
 
-  /** Every node that this one has seen lately, or that has tried to log in. */
+  /** The configured nodes; without such a list, all that were seen lately or have logged in. */
   private ImmutableSortedSet<NodeId> members(NodeStatus status) {
     ImmutableSortedSet.Builder<NodeId> members = ImmutableSortedSet.naturalOrder();
+    if (!status.configuredPeers().isEmpty()) {
+      members.addAll(status.configuredPeers());
+      status.peers().values().stream()
+          .filter(PeerView::reachable)
+          .forEach(peer -> members.add(peer.node()));
+      return members.build();
+    }
     members.addAll(status.lastContact().keySet()).addAll(status.peers().keySet());
     records(status)
         .ifPresent(all -> all.ledger().value().logins().forEach(one -> members.add(one.node())));
@@ -114,7 +121,7 @@ final class ProhibitionGoal {
   }
 
   private static boolean allKnown(NodeStatus status) {
-    return status.cluster().isPresent();
+    return status.cluster().isPresent() || !status.configuredPeers().isEmpty();
   }
 
   private boolean ended(NodeStatus status) {

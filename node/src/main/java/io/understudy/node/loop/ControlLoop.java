@@ -2,6 +2,7 @@ package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
@@ -80,6 +81,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final EpochGuard guard;
   private final EffectRunner effects;
   private final ServerWatch servers;
+  private final ImmutableSet<NodeId> configuredPeers;
   private final Map<GatewayId, String> loginProgress = new ConcurrentHashMap<>();
   private final CopyOnWriteArrayList<Consumer<NodeStatus>> listeners = new CopyOnWriteArrayList<>();
   private final Duration stopTimeout;
@@ -129,6 +131,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
             mailbox,
             clocks,
             calls);
+    configuredPeers = watching.configured();
     servers = new ServerWatch(watching.servers(), clocks::monotonic);
     Now now = clocks.now();
     seen = Observations.none(now.monotonic());
@@ -145,8 +148,16 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     status = shown(self(), now);
   }
 
-  /** What a node sees of the others besides what coordination says of them. */
-  public record Watching(PeerClient peers, Tunnels tunnels, CoordinationServers servers) {}
+  /**
+   * What a node knows of the others besides what coordination says of them.
+   *
+   * @param configured the other nodes; empty if the configuration does not name them
+   */
+  public record Watching(
+      ImmutableSet<NodeId> configured,
+      PeerClient peers,
+      Tunnels tunnels,
+      CoordinationServers servers) {}
 
   /** Makes the edges of all cells around the guard that the loop owns. */
   @FunctionalInterface
@@ -314,6 +325,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
         state,
         self,
         loginProgress,
+        configuredPeers,
         servers.latest(),
         failuresMax(),
         lastPass,

@@ -2,6 +2,7 @@ package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.NodeRecord;
@@ -33,6 +34,7 @@ import java.util.Optional;
  *     gateways are present)
  * @param loginProgress per gateway: what the login says of itself (only while one runs)
  * @param peers what the probes of the other nodes say; a node that was never probed is absent
+ * @param configuredPeers the other nodes; empty if the configuration does not name them
  * @param servers the coordination servers as last asked, in the order of the connect string; empty
  *     before the first time
  * @param accounts per gateway: the last reading of its account in this run, however old
@@ -54,6 +56,7 @@ public record NodeStatus(
     ImmutableMap<GatewayId, Boolean> codeRequested,
     ImmutableMap<GatewayId, String> loginProgress,
     ImmutableMap<NodeId, PeerView> peers,
+    ImmutableSet<NodeId> configuredPeers,
     ImmutableList<ServerView> servers,
     ImmutableMap<GatewayId, AccountLook> accounts,
     ImmutableList<UnusableInput> unusableInputs,

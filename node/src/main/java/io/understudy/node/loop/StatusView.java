@@ -2,6 +2,7 @@ package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeState;
@@ -29,6 +30,7 @@ final class StatusView {
       NodeState state,
       NodeRecord self,
       Map<GatewayId, String> loginProgress,
+      ImmutableSet<NodeId> configuredPeers,
       ImmutableList<ServerView> servers,
       int failuresMax,
       Duration lastPass,
@@ -46,6 +48,7 @@ final class StatusView {
         codeRequested(self),
         ImmutableMap.copyOf(loginProgress),
         peers(state, now),
+        configuredPeers,
         servers,
         seen.accounts(),
         unusableInputs(seen, self, now),

@@ -154,6 +154,14 @@ final class ProhibitionGoalTest {
   }
 
   @Test
+  void aConfiguredNodeCountsAlthoughItWasNeverSeen() {
+    cluster.alone().configured(B).connected(false).complies(A, holds(""));
+
+    assertThat(ends(ProhibitionGoal.ANSWERS_MAX, Outcome.OUTCOME_DEGRADED))
+        .contains("node b could not be reached");
+  }
+
+  @Test
   void aHaltThatWasEndedMeanwhileHasFailed() {
     recorded();
     cluster.directives(all ->

@@ -3,6 +3,7 @@ package io.understudy.node.loop;
 import static io.understudy.node.testing.DriverWaits.await;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.Command;
@@ -110,7 +111,7 @@ final class TestNode {
             "test",
             settings,
             coordination,
-            new ControlLoop.Watching(peers(id, all), Tunnels.NONE, ImmutableList::of),
+            new ControlLoop.Watching(ImmutableSet.of(), peers(id, all), Tunnels.NONE, ImmutableList::of),
             guard -> ImmutableList.of(drivers(factor)),
             new FakeProhibitionStore(),
             journal,

@@ -47,6 +47,7 @@ final class LivingLoop implements AutoCloseable {
         s.codeRequested(),
         s.loginProgress(),
         s.peers(),
+        s.configuredPeers(),
         s.servers(),
         s.accounts(),
         s.unusableInputs(),

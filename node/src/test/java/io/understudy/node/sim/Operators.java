@@ -158,8 +158,8 @@ final class Operators {
           if (command instanceof Command.Login) {
             cluster.judge().pace().loginOrdered(daemon, command.meta().gateway());
           }
-          if (command.isProhibition() && answer instanceof CommandAnswer.Accepted) {
-            cluster.judge().prohibitions().accepted(daemon, command);
+          if (command.isProhibition() && answer instanceof CommandAnswer.Accepted accepted) {
+            cluster.judge().prohibitions().accepted(daemon, accepted);
           }
         });
     expect(daemon, command, answered, world.now());

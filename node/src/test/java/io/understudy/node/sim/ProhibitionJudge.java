@@ -2,6 +2,7 @@ package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.failover.Command;
+import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.Confirmations;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
@@ -61,9 +62,10 @@ final class ProhibitionJudge {
     }
   }
 
-  void accepted(Daemon daemon, Command command) {
+  void accepted(Daemon daemon, CommandAnswer.Accepted answer) {
+    Command command = answer.command();
     String id = command.meta().requestId();
-    if (!ended.contains(id)) {
+    if (answer.repeated() ? open.containsKey(id) : !ended.contains(id)) {
       open.computeIfAbsent(id, _ -> new Given(command)).acceptedAt.putIfAbsent(daemon, world.now());
     }
   }
@@ -97,6 +99,10 @@ final class ProhibitionJudge {
 
   /** The directives were written. */
   void written(Directives before, Directives after) {
+    if (after.completed().size() >= Directives.COMPLETED_MAX + Directives.OLDER_MAX) {
+      // The record is full: a request that it has forgotten counts as a new one.
+      ended.removeIf(id -> after.request(id).isEmpty());
+    }
     for (Prohibition.Kind kind : Prohibition.Kind.values()) {
       if (after.inForce(kind).anyMatch(request -> ended.contains(request.requestId()))) {
         throw broken("a " + kind.command() + " that had ended is in force again: " + after);

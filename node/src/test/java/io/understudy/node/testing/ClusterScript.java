@@ -102,6 +102,7 @@ public final class ClusterScript {
   private ImmutableMap<NodeId, PeerView> peers = ImmutableMap.of();
   private ImmutableList<ServerView> servers = ImmutableList.of();
   private ImmutableList<UnusableInput> unusableInputs = ImmutableList.of();
+  private ImmutableSet<NodeId> configured = ImmutableSet.of();
   private boolean alone;
   private int version;
   private long passes;
@@ -316,6 +317,12 @@ public final class ClusterScript {
     return this;
   }
 
+  /** The configuration of node {@code a} names these other nodes. */
+  public ClusterScript configured(NodeId... others) {
+    configured = ImmutableSet.copyOf(others);
+    return this;
+  }
+
   public ClusterScript servers(ServerView... views) {
     servers = ImmutableList.copyOf(views);
     return this;
@@ -356,6 +363,7 @@ public final class ClusterScript {
         codeRequested,
         loginProgress,
         peers,
+        configured,
         servers,
         accounts,
         unusableInputs,
