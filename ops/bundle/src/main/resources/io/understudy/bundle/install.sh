@@ -412,7 +412,8 @@ put_firewall_into_force() {
 }
 put_ufw_into_force() {
   local script=/etc/understudy/firewall-ufw.sh
-  if among "$script" "${CHANGED[@]}" || [ ! -e "$FIREWALL_DROP_INS/ufw.conf" ] || ! ufw status 2>/dev/null | grep -q '^Status: active'; then
+  # Also newer when there is no drop-in, or when an earlier run had --no-start.
+  if among "$script" "${CHANGED[@]}" || [ "$script" -nt "$FIREWALL_DROP_INS/ufw.conf" ] || ! ufw status 2>/dev/null | grep -q '^Status: active'; then
     change "ufw has its rules" quietly "$script"
   fi
 }
