@@ -9,6 +9,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.EffectId;
@@ -112,6 +113,10 @@ class CellFacts {
 
   LoginLedger ledger() {
     return records().map(r -> r.ledger().value()).orElse(LoginLedger.EMPTY);
+  }
+
+  HeldSecrets secrets() {
+    return seen.secrets().getOrDefault(gateway(), HeldSecrets.NONE);
   }
 
   GatewayStatus status() {

@@ -1,7 +1,6 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Reason;
 import java.util.Optional;
@@ -13,12 +12,8 @@ import java.util.Optional;
 final class SecretRules {
   private SecretRules() {}
 
-  static HeldSecrets held(CellPass cell) {
-    return cell.seen.secrets().getOrDefault(cell.gateway(), HeldSecrets.NONE);
-  }
-
   static Optional<String> outdated(CellPass cell) {
-    return held(cell).outdated(cell.ledger(), cell.node.self(), cell.now.wall());
+    return cell.secrets().outdated(cell.ledger(), cell.node.self(), cell.now.wall());
   }
 
   /** A standby writes the mark itself: the leader may be gone, or of a version without marks. */
@@ -29,7 +24,7 @@ final class SecretRules {
     }
     GatewayRecords records = fresh.orElseThrow();
     LoginLedger ledger = records.ledger().value();
-    LoginLedger marked = held(cell).markedIn(ledger, cell.node.self(), cell.now.wall());
+    LoginLedger marked = cell.secrets().markedIn(ledger, cell.node.self(), cell.now.wall());
     if (marked.secrets().equals(ledger.secrets())) {
       return;
     }

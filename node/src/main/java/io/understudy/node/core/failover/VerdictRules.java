@@ -109,7 +109,7 @@ final class VerdictRules {
           result.lockedUntil().orElse(Instant.MAX), "IBKR says: " + result.detail());
     }
     if (result.kind() == LoginResult.Kind.CREDENTIALS_REFUSED
-        && SecretRules.held(cell).passwordNeverWorked(ledger)) {
+        && cell.secrets().passwordNeverWorked(ledger)) {
       return ledger.locked(
           Instant.MAX,
           "this password has never worked, so it is not tried again: " + result.detail());

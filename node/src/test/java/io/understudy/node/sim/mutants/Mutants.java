@@ -112,12 +112,12 @@ final class Mutants {
           new Mutant(
               "a node logs in with an outdated secret",
               "core/failover/SecretRules.java",
-              "return held(cell).outdated(",
-              "return HeldSecrets.NONE.outdated("),
+              "cell.secrets().outdated(cell.ledger(),",
+              "cell.secrets().outdated(LoginLedger.EMPTY,"),
           new Mutant(
               "a password that never worked is tried again",
               "core/failover/VerdictRules.java",
-              "SecretRules.held(cell).passwordNeverWorked(ledger)",
+              "cell.secrets().passwordNeverWorked(ledger)",
               "ledger.attempts().isEmpty()"),
           new Mutant(
               "a permit is written without the leadership check",

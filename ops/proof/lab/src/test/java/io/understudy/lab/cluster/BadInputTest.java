@@ -189,9 +189,9 @@ final class BadInputTest {
     LabNode node =
         start(config().replace(world().secrets().passwordFile().toString(), wrong.toString()));
 
-    String why = awaitWhy(node, "password");
+    String why = awaitWhy(node, "never worked");
 
-    assertThat(why).doesNotContain("guess");
+    assertThat(why).contains("correct " + wrong).doesNotContain("guess");
     assertThat(submissions()).isEqualTo(before + 1);
     assertQuiet(node);
   }
