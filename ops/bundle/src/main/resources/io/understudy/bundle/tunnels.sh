@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # For install.sh beside it: it changes WireGuard interfaces in place, and removes none before the remaining one carries its traffic. Sourced,
-# not run; needs host.sh, and of install.sh TARGETS, FORMER, CHANGED, START, FORCE, FORCE_SUBNET and enable.
+# not run; needs host.sh, and of install.sh TARGETS, FORMER, CHANGED, START, FIREWALL, FORCE, FORCE_SUBNET and enable.
 
 # The last handshake of a healthy tunnel is never older.
 HANDSHAKE_MAX=180
@@ -53,6 +53,10 @@ overlap() {
     }
     END { if (found) print found }'
 }
+# nothing_new_is_dropped SUBNET: whether the host has that subnet already, and does not get our firewall only now.
+nothing_new_is_dropped() {
+  [ -e "$INSTALLED" ] && [ "$(json_text "$INSTALLED" subnet)" = "$1" ] && [[ $FIREWALL == none || ! -e $FIREWALL_DROP_INS/none.conf ]]
+}
 # The firewall drops the subnet's addresses on all other interfaces, ssh included. Where it does so already, a refusal would only hold up
 # an upgrade or new keys.
 check_subnet() {
@@ -62,7 +66,7 @@ check_subnet() {
   found=$(overlap "$subnet" "${own[@]}")
   [ -n "$found" ] || return 0
   sentence="the tunnel's subnet $subnet overlaps this host's $found, and the firewall drops these addresses outside the tunnel, also for ssh; choose another tunnel.subnet in cluster.yaml and render again"
-  $FORCE_SUBNET || { [ -e "$INSTALLED" ] && [ "$(json_text "$INSTALLED" subnet)" = "$subnet" ]; } ||
+  $FORCE_SUBNET || nothing_new_is_dropped "$subnet" ||
     fail "$sentence, or add --force-subnet if nothing there uses an address of $subnet"
   echo "warning: $sentence"
 }

@@ -34,7 +34,7 @@ final class SubnetScriptTest {
     return Tool.runIsolated(
         """
         cd %s; . ./host.sh; . ./tunnels.sh
-        BUNDLE=$PWD INSTALLED=%s FORCE_SUBNET=false TARGETS=(/etc/wireguard/wg0.conf) FORMER=()
+        BUNDLE=$PWD INSTALLED=%s FIREWALL=nftables FORCE_SUBNET=false TARGETS=(/etc/wireguard/wg0.conf) FORMER=()
         # Debian's awk is a link through /etc.
         hash -p "$(realpath /usr/bin/awk)" awk
         mount -t tmpfs none /etc
@@ -76,6 +76,20 @@ final class SubnetScriptTest {
       assertThat(ended.output()).startsWith("warning: the tunnel's subnet");
       assertThat(ended.status()).isZero();
     }
+  }
+
+  @Test
+  void aSubnetThatIsInstalledIsRefusedWhenTheHostGetsTheFirewallOnlyNow() {
+    String unguarded =
+        CLOUD
+            + "; cp -r files/etc/understudy /etc/"
+            + "; mkdir -p $FIREWALL_DROP_INS; touch $FIREWALL_DROP_INS/none.conf";
+
+    Tool.Ended ended = check(unguarded);
+
+    assertThat(ended.output()).contains("or add --force-subnet");
+    assertThat(ended.status()).isEqualTo(1);
+    assertThat(check(unguarded + "; FIREWALL=none").status()).isZero();
   }
 
   @Test
