@@ -120,7 +120,7 @@ class TwoNodesTest extends LivePair {
     assertThat(a.ask(new Command.HaltTrading(meta("test"))))
         .isInstanceOf(CommandAnswer.Accepted.class);
     await("the gate is shut").until(() -> !a.relay.isOpen());
-    assertThat(a.loop.status().self().cells().getFirst().gateOpen()).isFalse();
+    await("the status says so").until(() -> !a.cell().gateOpen());
   }
 
   @Test

@@ -167,7 +167,7 @@ final class Edges {
         () -> {
           boolean works = machine.disk.of(0.8);
           if (works) {
-            machine.prohibitions.save(save.gateway(), save.held());
+            machine.prohibitions.put(save.gateway(), save.held());
           }
           finish(save.id(), works, done);
         });

@@ -1,14 +1,17 @@
 package io.understudy.node.sim;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
-import io.understudy.node.spi.FakeProhibitionStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -38,7 +41,7 @@ final class Machine {
   private Optional<Daemon> daemon = Optional.empty();
 
   /** The prohibitions in the state directory, which outlives the daemon. */
-  final FakeProhibitionStore prohibitions = new FakeProhibitionStore();
+  final Map<GatewayId, ImmutableList<Prohibition>> prohibitions = new HashMap<>();
 
   /** What happens by chance to its disk. */
   final Chance disk;
