@@ -63,6 +63,12 @@ final class CellPass extends CellMemory {
 
   /** Records a prohibition, for which no node needs a ticket. */
   EffectId forbid(ImmutableList<Update> updates, HistoryEntry line) {
+    for (Update update : updates) {
+      if (!(update instanceof GuardedWrite.DirectivesUpdate
+          || update instanceof GuardedWrite.DrillUpdate)) {
+        throw new IllegalArgumentException("update: " + update + " (expected: with a ticket)");
+      }
+    }
     GuardedWrite write =
         new GuardedWrite(
             gateway(), Optional.empty(), ImmutableList.of(), updates, Optional.of(line));

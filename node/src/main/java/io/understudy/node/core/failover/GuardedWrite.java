@@ -30,13 +30,6 @@ public record GuardedWrite(
     ImmutableList<Condition> conditions,
     ImmutableList<Update> updates,
     Optional<HistoryEntry> history) {
-  public GuardedWrite {
-    if (ticket.isEmpty()
-        && !updates.stream()
-            .allMatch(one -> one instanceof DirectivesUpdate || one instanceof DrillUpdate)) {
-      throw new IllegalArgumentException("ticket: none (expected: one, for " + updates + ")");
-    }
-  }
 
   /** A write under that ticket. */
   public GuardedWrite(

@@ -43,6 +43,7 @@ final class MutantsTest {
           .put("the fault of a drill is asked for again", 12L)
           .put("the login does not ask again whether the lease runs", 13L)
           .put("a permit is written without the leadership check", 29L)
+          .put("a halt is obeyed only when it is on record", 33L)
           .put("a fence that failed counts as done", 33L)
           .put("a cell confirms that it stopped before it has", 38L)
           .put("leadership is released before the logout is confirmed", 39L)
