@@ -3,6 +3,7 @@ package io.understudy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
+import io.understudy.simulator.ports.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
@@ -10,9 +11,9 @@ import org.junit.jupiter.api.Test;
 final class RelayPortsTest {
   @Test
   void aPortIsTakenWhileAnotherProgramListensOnIt() throws Exception {
-    HostAndPort address;
-    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      address = HostAndPort.fromParts("127.0.0.1", other.getLocalPort());
+    HostAndPort address = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
+    try (ServerSocket _ =
+        new ServerSocket(address.getPort(), 1, InetAddress.getLoopbackAddress())) {
       assertThat(RelayPorts.isTaken(address)).isTrue();
     }
     assertThat(RelayPorts.isTaken(address)).isFalse();

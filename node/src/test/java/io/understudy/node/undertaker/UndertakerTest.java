@@ -8,6 +8,7 @@ import io.understudy.node.testing.ServerSpecs;
 import io.understudy.node.undertaker.LifeRecord.Gateway;
 import io.understudy.node.undertaker.LifeRecord.Life;
 import io.understudy.node.undertaker.LifeRecord.Session;
+import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -157,10 +158,8 @@ class UndertakerTest {
     return process;
   }
 
-  private static int closedPort() throws Exception {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
+  private static int closedPort() {
+    return FreePorts.next();
   }
 
   private static long startedOf(Process process) {

@@ -7,6 +7,7 @@ import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.Postgresql;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
+import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -267,11 +268,7 @@ final class PostgresqlPositionSourceTest {
 
   @Test
   void aServerThatIsAwayIsNamed() throws Exception {
-    int port;
-    try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = closed.getLocalPort();
-    }
-    assertNotReachable(port);
+    assertNotReachable(FreePorts.next());
   }
 
   private void assertNotReachable(int port) {

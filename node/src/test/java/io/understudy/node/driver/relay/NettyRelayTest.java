@@ -68,11 +68,13 @@ final class NettyRelayTest {
 
   private final NettyRelays relays =
       new NettyRelays((gateway, epoch) -> {
+        boolean holds = entitled.get() == epoch.number();
         whenAsked.getAndSet(() -> {}).run();
-        return entitled.get() == epoch.number();
+        return holds;
       });
   private final List<Socket> clients = new ArrayList<>();
   private FakeGateway gateway;
+  private HostAndPort target;
   private HostAndPort listen;
   private NettyRelay relay;
   private Dialect dialect = Dialect.DAEMON;
@@ -80,6 +82,7 @@ final class NettyRelayTest {
   @BeforeEach
   void relayBeforeAGateway() throws IOException {
     gateway = new FakeGateway();
+    target = gateway.address();
     listen = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
     relay = relay(CHECK_SOON);
   }
@@ -262,6 +265,32 @@ final class NettyRelayTest {
   }
 
   @Test
+  void aFirstByteThatComesAfterTheLeaseEndedTakesNoPlace() throws Exception {
+    relay = relay(CHECK_NEVER);
+    relay.open(SEVEN);
+    Socket client = waiting();
+
+    entitled.set(0);
+    client.getOutputStream().write(GREETING);
+
+    assertReset(client);
+    assertThat(relay.traffic().connections()).isZero();
+  }
+
+  @Test
+  void aClientThatHasSentNothingDoesNotOutliveItsEpoch() throws Exception {
+    relay = relay(CHECK_NEVER);
+    relay.open(SEVEN);
+    Socket client = waiting();
+
+    entitled.set(EIGHT.number());
+    relay.open(EIGHT);
+
+    assertReset(client);
+    assertThat(relay.traffic().refusedAsSilent()).isZero();
+  }
+
+  @Test
   void nothingPassesToClientsAfterTheLeaseEnded() throws Exception {
     relay = relay(CHECK_NEVER);
     relay.open(SEVEN);
@@ -425,11 +454,17 @@ final class NettyRelayTest {
 
   @Test
   void whileTheGatewayDoesNotListenClientsAreReset() throws Exception {
-    gateway.close();
-    relay.open(SEVEN);
+    // It holds the port without listening, so that no other test can take it.
+    try (Socket holder = new Socket()) {
+      holder.bind(new InetSocketAddress(target.getHost(), 0));
+      target = HostAndPort.fromParts(target.getHost(), holder.getLocalPort());
+      relay = relay(CHECK_SOON);
+      relay.open(SEVEN);
 
-    assertConnectionReset();
-    SOON.until(() -> relay.traffic().openConnections() == 0);
+      assertConnectionReset();
+      SOON.until(() -> relay.traffic().openConnections() == 0);
+      assertThat(relay.traffic().connections()).isEqualTo(1);
+    }
   }
 
   @Test
@@ -483,7 +518,7 @@ final class NettyRelayTest {
             LIVE,
             listen,
             /* loopback= */ false,
-            gateway.address(),
+            target,
             ImmutableMap.of(),
             limits,
             /* explains= */ false,
@@ -505,6 +540,15 @@ final class NettyRelayTest {
     clients.add(client);
     client.setSoTimeout(DEADLINE_MILLIS);
     client.connect(socketAddress(), DEADLINE_MILLIS);
+    return client;
+  }
+
+  /** A client that the relay has accepted, and that has sent nothing. Needs CHECK_NEVER. */
+  private Socket waiting() throws IOException {
+    CompletableFuture<Void> asked = new CompletableFuture<>();
+    whenAsked.set(() -> asked.complete(null));
+    Socket client = connect();
+    SOON.until(asked::isDone);
     return client;
   }
 

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.spi.DriverException;
+import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.IndependentTest;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -53,10 +52,7 @@ final class BrokenGatewayTest {
 
   @Test
   void saysThatNothingListens() throws Exception {
-    int port;
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = taken.getLocalPort();
-    }
+    int port = FreePorts.next();
     assertThatThrownBy(() -> askAll(port, LONG))
         .hasMessage(
             "IB Gateway's API cannot be reached on port "

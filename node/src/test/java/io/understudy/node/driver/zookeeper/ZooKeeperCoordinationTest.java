@@ -21,10 +21,9 @@ import io.understudy.node.core.model.SessionId;
 import io.understudy.node.spi.CoordinationDriver.Connection;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RecordingListener;
+import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.StoredLedger;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,10 +115,7 @@ final class ZooKeeperCoordinationTest {
 
   @Test
   void serversThatCannotBeReachedAreNamed() throws Exception {
-    String nobody;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      nobody = "127.0.0.1:" + socket.getLocalPort();
-    }
+    String nobody = "127.0.0.1:" + FreePorts.next();
     ZooKeeperCoordination driver = driver(nobody, T);
     long begin = System.nanoTime();
 
