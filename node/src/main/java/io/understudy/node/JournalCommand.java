@@ -32,7 +32,7 @@ final class JournalCommand extends CommandGroup {
     @Override
     public Integer call() {
       try {
-        JournalReplay.Result result = JournalReplay.replay(directory);
+        JournalReplay.Result result = JournalReplay.replay(directory, Version.text());
         PrintWriter out =
             result.exact() ? spec.commandLine().getOut() : spec.commandLine().getErr();
         out.println(result.sentence());

@@ -72,7 +72,7 @@ class RecordedRunTest {
   }
 
   private void assertReplays(String name) throws Exception {
-    JournalReplay.Result result = JournalReplay.replay(journals.resolve(name));
+    JournalReplay.Result result = JournalReplay.replay(journals.resolve(name), "test");
     assertThat(result.sentence()).contains("every decision was the same");
     assertThat(result.lives()).isEqualTo(1);
     assertThat(result.passes()).isGreaterThan(20);

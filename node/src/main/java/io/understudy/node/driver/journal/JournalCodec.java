@@ -14,6 +14,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Optional;
 
 /**
  * Converts a journal's lines to JSON and back without loss, except for account numbers: each
@@ -56,6 +57,15 @@ final class JournalCodec {
       return (JournalLine) LineReader.read(TREES.readTree(line), TypeToken.of(JournalLine.class));
     } catch (JsonProcessingException e) {
       throw new MalformedLineException("not JSON: " + e.getOriginalMessage(), e);
+    }
+  }
+
+  /** The version that a line names as its writer, also if this version cannot decode the line. */
+  static Optional<String> version(String line) {
+    try {
+      return Optional.ofNullable(TREES.readTree(line).at("/settings/version").textValue());
+    } catch (JsonProcessingException _) {
+      return Optional.empty();
     }
   }
 

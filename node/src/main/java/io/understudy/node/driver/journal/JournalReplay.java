@@ -19,21 +19,39 @@ import java.util.Optional;
 /**
  * Runs a journal through the core again, pass by pass, and compares the decisions with the recorded
  * ones. Ends at the first difference. Needs no lock: a journal may be replayed while it is written.
+ *
+ * <p>Lines and decisions change from version to version, and an upgrade appends to the same file.
+ * So a difference in a run of another version ends only that run, and the result names its version.
  */
 public final class JournalReplay {
   private static final int SHOWN_MAX = 400;
   private static final String CORE_FAILS = "the core fails: ";
 
+  private final String version;
+
+  /** The version that wrote the present run. */
+  private String writer;
+
   private Optional<Point> point = Optional.empty();
+
+  /** The first run of another version that this one could not repeat. */
+  private Optional<Difference> foreign = Optional.empty();
+
+  /** Whether the rest of the present run is left out, because it is such a run. */
+  private boolean skipping;
 
   /** A line that could not be read: it was cut off if no later line depends on it. */
   private Optional<Difference> broken = Optional.empty();
 
   private int lives;
   private long passes;
+  private long ownPasses;
   private long cutOff;
 
-  private JournalReplay() {}
+  private JournalReplay(String version) {
+    this.version = version;
+    this.writer = version;
+  }
 
   /** The state before the next pass. */
   private record Point(NodeSettings settings, Observations seen, NodeState state) {}
@@ -76,25 +94,26 @@ public final class JournalReplay {
    * Replays a journal.
    *
    * @param journal a journal's directory, or one of its files
+   * @param version of the program that replays it
    * @throws IOException if it cannot be read
    */
-  public static Result replay(Path journal) throws IOException {
+  public static Result replay(Path journal, String version) throws IOException {
     ImmutableList<Path> files =
         Files.isDirectory(journal) ? JournalFiles.inOrder(journal) : ImmutableList.of(journal);
-    JournalReplay replay = new JournalReplay();
+    JournalReplay replay = new JournalReplay(version);
     for (Path file : files) {
       Optional<Difference> difference = replay.file(file);
       if (difference.isPresent()) {
         return replay.result(difference);
       }
     }
-    return replay.result(Optional.empty());
+    return replay.result(replay.foreign.map(replay::withOwnPasses));
   }
 
   /** Replays a journal and returns the result as a sentence, also if it cannot be read. */
-  public static String describe(Path journal) {
+  public static String describe(Path journal, String version) {
     try {
-      return replay(journal).sentence();
+      return replay(journal, version).sentence();
     } catch (NoSuchFileException _) {
       return journal + ": no such journal (name its directory, or one of its files)";
     } catch (IOException e) {
@@ -106,15 +125,40 @@ public final class JournalReplay {
     return new Result(lives, passes, cutOff, difference);
   }
 
+  private Difference withOwnPasses(Difference found) {
+    return ownPasses == 0
+        ? found
+        : new Difference(
+            found.file(),
+            found.line(),
+            "%s. In the %d passes that version %s wrote, every decision was the same"
+                .formatted(found.sentence(), ownPasses, version));
+  }
+
+  private boolean own() {
+    return writer.equals(version);
+  }
+
+  private void skipRun(Difference found) {
+    if (foreign.isEmpty()) {
+      String sentence =
+          "version %s wrote this run, so replay it with that version (this is %s; %s)"
+              .formatted(writer, version, found.sentence());
+      foreign = Optional.of(new Difference(found.file(), found.line(), sentence));
+    }
+    skipping = true;
+  }
+
   private Optional<Difference> file(Path file) throws IOException {
     try (BufferedReader lines = JournalFiles.reader(file)) {
       long number = 0;
       for (String text = lines.readLine(); text != null; text = lines.readLine()) {
         number++;
         Optional<Difference> difference = line(file, number, text);
-        if (difference.isPresent()) {
+        if (difference.isPresent() && own()) {
           return difference;
         }
+        difference.ifPresent(this::skipRun);
       }
     }
     return Optional.empty();
@@ -125,6 +169,11 @@ public final class JournalReplay {
     try {
       line = JournalCodec.decode(text);
     } catch (MalformedLineException e) {
+      writer = JournalCodec.version(text).orElse(writer);
+      if (!own()) {
+        return Optional.of(new Difference(file, number, "it cannot read the line"));
+      }
+      skipping = false;
       Difference unreadable = new Difference(file, number, "cannot be read: " + e.getMessage());
       broken = Optional.of(broken.orElse(unreadable));
       cutOff++;
@@ -141,6 +190,7 @@ public final class JournalReplay {
       }
       case JournalLine.Resume resume ->
           from(new Point(resume.settings(), resume.seen(), resume.state()));
+      case JournalLine.Pass _, JournalLine.Failure _ when skipping -> Optional.empty();
       case JournalLine.Pass pass ->
           broken.or(() -> pass(pass).map(sentence -> new Difference(file, number, sentence)));
       case JournalLine.Failure failure ->
@@ -150,6 +200,8 @@ public final class JournalReplay {
 
   private Optional<Difference> from(Point begin) {
     broken = Optional.empty();
+    skipping = false;
+    writer = begin.settings().version();
     point = Optional.of(begin);
     return Optional.empty();
   }
@@ -161,6 +213,7 @@ public final class JournalReplay {
     }
     Point before = point.orElseThrow();
     passes++;
+    ownPasses += own() ? 1 : 0;
     Observations seen =
         fold(
             before.seen(),

@@ -40,7 +40,7 @@ class FileJournalTest {
     try (FileJournal journal = journal(LIMITS)) {
       new ScriptedRun(journal).run(100);
     }
-    JournalReplay.Result result = JournalReplay.replay(directory());
+    JournalReplay.Result result = JournalReplay.replay(directory(), "test");
     assertThat(result.sentence()).contains("every decision was the same");
     assertThat(result.lives()).isEqualTo(1);
     assertThat(result.passes()).isGreaterThan(20);
@@ -89,9 +89,9 @@ class FileJournalTest {
     assertThat(files.getLast()).hasFileName("journal.jsonl");
     assertThat(bytes(files)).isLessThan(40_000);
     for (Path file : files) {
-      assertThat(JournalReplay.describe(file)).contains("every decision was the same");
+      assertThat(JournalReplay.describe(file, "test")).contains("every decision was the same");
     }
-    assertThat(JournalReplay.replay(directory()).exact()).isTrue();
+    assertThat(JournalReplay.replay(directory(), "test").exact()).isTrue();
   }
 
   private static long bytes(ImmutableList<Path> files) throws IOException {
@@ -116,7 +116,7 @@ class FileJournalTest {
     long aDay = bytes(JournalFiles.inOrder(directory())) * Duration.ofDays(1).dividedBy(watched);
 
     assertThat(aDay).isLessThan(Limits.DEFAULT.bytesMax());
-    assertThat(JournalReplay.describe(directory())).contains("every decision was the same");
+    assertThat(JournalReplay.describe(directory(), "test")).contains("every decision was the same");
   }
 
   @Test
@@ -128,7 +128,7 @@ class FileJournalTest {
       new ScriptedRun(journal).run(500);
     }
     assertThat(directory().resolve("journal.1.jsonl")).exists();
-    assertThat(JournalReplay.replay(directory()).exact()).isTrue();
+    assertThat(JournalReplay.replay(directory(), "test").exact()).isTrue();
   }
 
   @Test
@@ -142,7 +142,7 @@ class FileJournalTest {
     try (FileJournal journal = journal(LIMITS)) {
       new ScriptedRun(journal).run(20);
     }
-    JournalReplay.Result result = JournalReplay.replay(directory());
+    JournalReplay.Result result = JournalReplay.replay(directory(), "test");
     assertThat(result.sentence()).contains("same (lines that were cut off: 1)");
     assertThat(result.lives()).isEqualTo(2);
   }
@@ -169,7 +169,7 @@ class FileJournalTest {
           return lines().contains("Resume");
         });
     journal.close();
-    assertThat(JournalReplay.describe(directory())).contains("every decision was the same");
+    assertThat(JournalReplay.describe(directory(), "test")).contains("every decision was the same");
   }
 
   /** What the file holds; nothing while it does not exist, as for a moment between two files. */
@@ -212,7 +212,7 @@ class FileJournalTest {
           return lines().contains("Resume");
         });
     journal.close();
-    assertThat(JournalReplay.describe(directory())).contains("every decision was the same");
+    assertThat(JournalReplay.describe(directory(), "test")).contains("every decision was the same");
   }
 
   private static OutputStream openFile(Path file) throws IOException {

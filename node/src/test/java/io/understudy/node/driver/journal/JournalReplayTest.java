@@ -46,7 +46,7 @@ class JournalReplayTest {
   void aChangedEffectIsFoundInItsLine() throws Exception {
     int line = lineWith("RenewLease");
     change(line, text -> text.replace("\"peerAddress\":\"a:1\"", "\"peerAddress\":\"a:2\""));
-    assertThat(JournalReplay.describe(file))
+    assertThat(JournalReplay.describe(file, "test"))
         .startsWith(file + ", line " + line + ": effect ")
         .contains("differs: the journal has RenewLease", "the core decides RenewLease");
   }
@@ -55,7 +55,8 @@ class JournalReplayTest {
   void aChangedTransitionIsFoundInItsLine() throws Exception {
     int line = lineWith("\"from\":\"SELF_FENCING\"");
     change(line, text -> text.replace("\"to\":\"STANDBY\"", "\"to\":\"SERVING\""));
-    assertThat(JournalReplay.describe(file)).contains("line " + line + ": transition 1 differs");
+    assertThat(JournalReplay.describe(file, "test"))
+        .contains("line " + line + ": transition 1 differs");
   }
 
   @Test
@@ -64,13 +65,13 @@ class JournalReplayTest {
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.remove(line - 1);
     Files.write(file, lines);
-    assertThat(JournalReplay.replay(file).exact()).isFalse();
+    assertThat(JournalReplay.replay(file, "test").exact()).isFalse();
   }
 
   @Test
   void aSpoiltLineInTheMiddleIsFound() throws Exception {
     change(5, text -> text.substring(0, text.length() / 2));
-    assertThat(JournalReplay.describe(file))
+    assertThat(JournalReplay.describe(file, "test"))
         .startsWith(file + ", line 5: cannot be read: not JSON");
   }
 
@@ -78,7 +79,7 @@ class JournalReplayTest {
   void aLastLineThatWasCutOffIsTolerated() throws Exception {
     String text = Files.readString(file);
     Files.writeString(file, text.substring(0, text.length() - 10));
-    JournalReplay.Result result = JournalReplay.replay(file);
+    JournalReplay.Result result = JournalReplay.replay(file, "test");
     assertThat(result.exact()).isTrue();
     assertThat(result.cutOff()).isEqualTo(1);
   }
@@ -93,13 +94,64 @@ class JournalReplayTest {
     }
     assertThat(Files.readString(directory.resolve("journal.jsonl")))
         .contains("\"type\":\"Failure\"", "a bug that is mended by now");
-    assertThat(JournalReplay.replay(directory).exact()).isTrue();
+    assertThat(JournalReplay.replay(directory, "test").exact()).isTrue();
+  }
+
+  /** Turns the run into one of the version "old", whose passes have a field that is gone. */
+  private List<String> ofOldVersion() throws IOException {
+    return Files.readAllLines(file).stream()
+        .map(line -> line.replace("\"version\":\"test\"", "\"version\":\"old\""))
+        .map(line -> line.replace("\"unchanged\":", "\"gone\":"))
+        .toList();
+  }
+
+  @Test
+  void linesOfAnotherVersionAreNotTakenForCutOff() throws Exception {
+    Files.write(file, ofOldVersion());
+    JournalReplay.Result result = JournalReplay.replay(file, "test");
+    assertThat(result.exact()).isFalse();
+    assertThat(result.sentence())
+        .startsWith(file + ", line 2: version old wrote this run, so replay it with that version");
+  }
+
+  @Test
+  void theVersionIsNamedAlsoIfItsSettingsCannotBeRead() throws Exception {
+    Files.write(file, ofOldVersion());
+    change(1, text -> text.replace("\"peerAddress\":", "\"gone\":"));
+    assertThat(JournalReplay.describe(file, "test")).contains("line 1: version old wrote this run");
+  }
+
+  @Test
+  void anotherVersionMayDecideTheSameOrDifferently() throws Exception {
+    assertThat(JournalReplay.replay(file, "next").exact()).isTrue();
+    int line = lineWith("RenewLease");
+    change(line, text -> text.replace("\"peerAddress\":\"a:1\"", "\"peerAddress\":\"a:2\""));
+    assertThat(JournalReplay.describe(file, "next"))
+        .contains("line " + line + ": version test wrote this run", "differs");
+  }
+
+  @Test
+  void theRunAfterAnUpgradeIsStillReplayed() throws Exception {
+    long passes = JournalReplay.replay(file, "test").passes();
+    List<String> old = ofOldVersion();
+    Files.write(file, old);
+    try (FileJournal journal = new FileJournal(parent.resolve("journal"))) {
+      new ScriptedRun(journal).run(60);
+    }
+    assertThat(JournalReplay.describe(file, "test"))
+        .contains("version old wrote this run")
+        .endsWith(
+            "In the " + passes + " passes that version test wrote, every decision was the same");
+
+    int line = old.size() + lineWith("RenewLease");
+    change(line, text -> text.replace("\"peerAddress\":\"a:1\"", "\"peerAddress\":\"a:2\""));
+    assertThat(JournalReplay.describe(file, "test")).contains("line " + line + ": effect ");
   }
 
   @Test
   void aJournalThatIsNotThereIsSaidInASentence() {
     Path missing = parent.resolve("missing.jsonl");
-    assertThat(JournalReplay.describe(missing))
+    assertThat(JournalReplay.describe(missing, "test"))
         .isEqualTo(missing + ": no such journal (name its directory, or one of its files)");
   }
 }
