@@ -80,11 +80,27 @@ final class Operators {
     return cluster.ensemble().elected(command.meta().gateway()).map(cluster::machine);
   }
 
-  /** Halts or logs out at every node that the command line reaches. */
+  /**
+   * Halts or logs out at every node that the command line reaches. An unhalt that was typed before
+   * arrives when the outage is over.
+   */
   void forbid(Chance chance) {
     GatewayId gateway = cluster.cells().get(chance.below(cluster.cells().size())).gateway();
     Command.Meta meta = meta(gateway, Epoch.NONE, false);
     Command command = chance.of(0.7) ? new Command.HaltTrading(meta) : new Command.Logout(meta);
+    Command unhalt =
+        new Command.ResumeTrading(
+            new Command.Meta(
+                gateway,
+                "before-" + meta.requestId(),
+                Epoch.NONE,
+                "simulated",
+                "ops",
+                false,
+                Optional.of(ImmutableSet.of())));
+    world.after(
+        2 * cluster.lease().sessionTimeout().toNanos() + 60 * World.SECOND,
+        () -> elected(unhalt).flatMap(Machine::daemon).ifPresent(daemon -> ask(daemon, unhalt)));
     for (Machine machine : cluster.machines()) {
       if (chance.of(0.8)) {
         machine.daemon().ifPresent(daemon -> ask(daemon, command));
