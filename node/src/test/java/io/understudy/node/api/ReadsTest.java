@@ -150,7 +150,8 @@ class ReadsTest {
             Optional.empty(),
             new NodeRecord.Access(Optional.of(shutOutUntil), Optional.of(lastLogin), true),
             RelayRecord.LOCAL,
-            Optional.empty(), Optional.empty()));
+            Optional.empty(),
+            Optional.empty()));
     control.publish(script.status());
 
     Condition untried =

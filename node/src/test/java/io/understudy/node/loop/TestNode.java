@@ -111,7 +111,8 @@ final class TestNode {
             "test",
             settings,
             coordination,
-            new ControlLoop.Watching(ImmutableSet.of(), peers(id, all), Tunnels.NONE, ImmutableList::of),
+            new ControlLoop.Watching(
+                ImmutableSet.of(), peers(id, all), Tunnels.NONE, ImmutableList::of),
             guard -> ImmutableList.of(drivers(factor)),
             new FakeProhibitionStore(),
             journal,

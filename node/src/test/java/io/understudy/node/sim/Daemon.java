@@ -100,7 +100,8 @@ final class Daemon {
     client = new Client(world, cluster.ensemble(), this, settings.lease().sessionTimeout());
     world.note(() -> id() + " starts as " + settings.instance());
     for (GatewayId gateway : machine.programs().keySet()) {
-      ImmutableList<Prohibition> saved = machine.prohibitions.getOrDefault(gateway, ImmutableList.of());
+      ImmutableList<Prohibition> saved =
+          machine.prohibitions.getOrDefault(gateway, ImmutableList.of());
       if (!saved.isEmpty()) {
         mailbox.add(new Observation.ProhibitionsLearned(saved, /* saved= */ true));
       }

@@ -176,7 +176,8 @@ public final class ClusterScript {
             c.reconciliation(),
             c.access(),
             c.relay(),
-            results.ifAny(), Optional.empty()));
+            results.ifAny(),
+            Optional.empty()));
   }
 
   /** The last comparison of positions has just failed. */

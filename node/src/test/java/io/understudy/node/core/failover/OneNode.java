@@ -204,7 +204,8 @@ final class OneNode implements CoordinationDriver.Listener {
                 Optional.empty(),
                 new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
                 RelayRecord.LOCAL,
-                Optional.empty(), Optional.empty())));
+                Optional.empty(),
+                Optional.empty())));
   }
 
   Optional<MonotonicTime> leaseEnd() {
