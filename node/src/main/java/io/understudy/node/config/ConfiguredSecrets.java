@@ -8,6 +8,7 @@ import io.understudy.node.spi.CodeSource;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginSecrets;
 import io.understudy.node.spi.Secret;
+import io.understudy.oauth.PackedKeys;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
@@ -48,7 +49,7 @@ public final class ConfiguredSecrets implements LoginSecrets {
         .ifPresent(all::add);
     if (gateway.driver() == Driver.WEB_API) {
       Path keys = gateway.path(GatewayKeys.WEB_KEYS);
-      all.add(new WatchedSecret(Kind.KEYS, keys, () -> SecretFile.readText(keys), environment));
+      all.add(new WatchedSecret(Kind.KEYS, keys, () -> repacked(keys), environment));
     } else {
       Path file = gateway.path(GatewayKeys.PASSWORD_FILE);
       all.add(new WatchedSecret(Kind.PASSWORD, file, () -> SecretFile.read(file), environment));
@@ -61,6 +62,13 @@ public final class ConfiguredSecrets implements LoginSecrets {
                 () -> firstCodes(source),
                 environment)));
     return all.build();
+  }
+
+  /** A file of keys may reach one node with other line ends, or with a comment. */
+  static Secret repacked(Path keys) throws DriverException {
+    try (Secret text = SecretFile.readText(keys)) {
+      return Secret.of(PackedKeys.of(PackedKeys.unpack(text.reveal())));
+    }
   }
 
   /** A secret for one-time codes has several formats, which all make the same codes. */

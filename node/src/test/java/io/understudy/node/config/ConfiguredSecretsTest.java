@@ -74,6 +74,19 @@ final class ConfiguredSecretsTest {
   }
 
   @Test
+  void keysOfTheWebApiAreComparedWithoutLineEndsAndComments() throws Exception {
+    String first = comparedKeys("consumer-key=A\naccess-token=B\n");
+
+    assertThat(comparedKeys("# for b\r\nconsumer-key=A\r\naccess-token=B\r\n")).isEqualTo(first);
+    assertThat(comparedKeys("consumer-key=A\naccess-token=C\n")).isNotEqualTo(first);
+  }
+
+  private String comparedKeys(String text) throws Exception {
+    fixture.secret("live-keys", text);
+    return ConfiguredSecrets.repacked(directory.resolve("live-keys")).reveal();
+  }
+
+  @Test
   void withoutABundleTheRemedyNamesTheFile() {
     assertThat(secrets.held().all())
         .extracting(HeldSecret::remedy)
