@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.failover.GuardedWrite;
 import io.understudy.node.core.failover.Observation;
@@ -34,6 +35,9 @@ final class Passwords {
   private final Map<NodeId, Told> told = new HashMap<>();
   private final Map<NodeId, SecretMark> submitted = new HashMap<>();
   private int version;
+
+  /** The ledger's time of the last success goes back when the next one is on a slower clock. */
+  private Instant latestSuccess = Instant.MIN;
 
   private record Told(Daemon daemon, SecretMark mark) {}
 
@@ -138,7 +142,11 @@ final class Passwords {
   }
 
   void written(NodeId node, GuardedWrite write, LoginLedger old, LoginLedger next) {
-    if (!concerns(write.gateway()) || !told.containsKey(node)) {
+    if (!concerns(write.gateway())) {
+      return;
+    }
+    latestSuccess = Comparators.max(latestSuccess, next.lastSuccess().orElse(Instant.MIN));
+    if (!told.containsKey(node)) {
       return;
     }
     SecretMark own = held(node);
@@ -163,7 +171,7 @@ final class Passwords {
             .isPresent();
     boolean neverWorked =
         own.equals(submitted.get(node))
-            && Objects.requireNonNull(firstStored.get(own.fingerprint())).isAfter(success);
+            && Objects.requireNonNull(firstStored.get(own.fingerprint())).isAfter(latestSuccess);
     if (refused && neverWorked && next.lockedUntil().isEmpty()) {
       throw new PromiseBroken(
           Promise.LOGIN_BUDGET, node + " leaves a refused password that never worked to be tried");

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The secrets that one node would submit for a gateway, and how they stand to the ledger.
@@ -78,6 +79,7 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
         all.stream()
             .filter(
                 s -> s.kind() == HeldSecret.Kind.USERNAME || s.kind() == HeldSecret.Kind.PASSWORD)
+            .filter(secret -> markOf(secret, ledger).filter(SecretMark::accepted).isEmpty())
             .flatMap(secret -> firstStored(secret, ledger).stream())
             .reduce(Instant.MIN, Comparators::max);
     return ledger.lastSuccess().filter(success -> success.isAfter(since)).isEmpty();
@@ -85,14 +87,19 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
 
   /** Storing the same value again, here or on another node, does not make it a new one. */
   private static Optional<Instant> firstStored(HeldSecret secret, LoginLedger ledger) {
+    return Stream.concat(
+            secret.storedAt().stream(), markOf(secret, ledger).map(SecretMark::storedAt).stream())
+        .min(Instant::compareTo);
+  }
+
+  /** The ledger's mark, if it is of the same value. */
+  private static Optional<SecretMark> markOf(HeldSecret secret, LoginLedger ledger) {
     return secret
         .mark()
         .flatMap(own ->
             ledger
                 .secret(own.series())
-                .filter(mark -> mark.fingerprint().equals(own.fingerprint()))
-                .map(mark -> Comparators.min(mark.storedAt(), own.storedAt())))
-        .or(secret::storedAt);
+                .filter(mark -> mark.fingerprint().equals(own.fingerprint())));
   }
 
   /** What the ledger does not yet say about this node's value. */

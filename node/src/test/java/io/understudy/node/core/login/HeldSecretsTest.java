@@ -118,6 +118,8 @@ class HeldSecretsTest {
     "it has worked on another node,     a=X b=X b!,       false",
     "this node got it after that,       b=X b! a=X,       false",
     "it was stored again,               a=X a! a=X,       false",
+    "a standby got it before an upgrade, b~X b! a=X b=X@1, false",
+    "a typing error was taken back,     b=X b! a=Y a=X,   false",
     "only its predecessor has worked,   a=X a! a=Y,       true",
     "it has worked before an upgrade,   a~X b~X b! a=X@1, false",
     "it did not work before an upgrade, a~X a=X@1,        true",
