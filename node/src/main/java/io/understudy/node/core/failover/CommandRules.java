@@ -40,8 +40,7 @@ final class CommandRules {
 
   private static void command(CellPass cell, NodePass node, Observation.CommandReceived received) {
     if (received.command().forbids().isPresent()) {
-      // A dry run: nothing would stand in its way.
-      node.answer(received.call(), new CommandAnswer.WouldDo(wouldDo(cell, received.command())));
+      node.answer(received.call(), dryProhibition(cell, received.command()));
       return;
     }
     Optional<CellState.PendingCommand> pending = cell.command();
@@ -80,6 +79,21 @@ final class CommandRules {
           CellState.PendingCommand.of(received, current(cell), seen, cell.now.monotonic());
       goOn(cell, node, fresh);
     }
+  }
+
+  /** The dry run of a halt, logout or pause needs no quorum and no leader either. */
+  private static CommandAnswer dryProhibition(CellPass cell, Command command) {
+    Optional<Directives.CompletedRequest> before =
+        cell.directives()
+            .request(command.meta().requestId())
+            .filter(request -> request.command().equals(name(command)));
+    if (before.isPresent()) {
+      return repeated(command, before.orElseThrow());
+    }
+    return staleEpoch(command.meta(), current(cell))
+        .filter(_ -> cell.elected() && cell.seen.connected())
+        .<CommandAnswer>map(CommandAnswer.Rejected::new)
+        .orElseGet(() -> new CommandAnswer.WouldDo(wouldDo(cell, command)));
   }
 
   private static void reject(NodePass node, long call, Rejection rejection) {
@@ -464,7 +478,8 @@ final class CommandRules {
   }
 
   private static String wouldDo(CellPass cell, Command command) {
-    String at = "gateway " + cell.gateway() + " on node " + cell.node.self();
+    NodeId leader = cell.records().flatMap(r -> r.election().elected()).orElse(cell.node.self());
+    String at = "gateway " + cell.gateway() + " on node " + leader;
     return switch (command) {
       case Command.Login _ -> "would let " + at + " log in";
       case Command.Logout _ ->

@@ -156,6 +156,27 @@ final class ProhibitionRulesTest {
     assertThat(commands()).singleElement().returns(EARLIER, HistoryEntry::at);
   }
 
+  private CommandAnswer dryHalt(String id, Epoch expected) {
+    return ask(new Command.HaltTrading(new Command.Meta(LIVE, id, expected, "", "olga", true)));
+  }
+
+  @Test
+  void aDryRunSaysWhatTheHaltItselfWouldDo() {
+    node.serves();
+    var _ = ask(Command.of(given(Kind.HALT, "h1")));
+    var _ = unhalt("u1", "h1");
+
+    assertThat(dryHalt("h1", Epoch.NONE))
+        .isEqualTo(new CommandAnswer.WouldDo("would do nothing: this request was accepted before"));
+    assertThat(dryHalt("h2", new Epoch(99)))
+        .isInstanceOfSatisfying(
+            CommandAnswer.Rejected.class,
+            no -> assertThat(no.rejection()).isInstanceOf(Rejection.StaleEpoch.class));
+    ensemble.loseQuorum();
+    assertThat(dryHalt("h2", new Epoch(99))).isInstanceOf(CommandAnswer.WouldDo.class);
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
   @Test
   void anUnhaltNeedsAQuorum() {
     node.serves();
