@@ -154,8 +154,7 @@ final class MutationRun {
       if (progress.hasResult()) {
         return new MutationOutcome.Ended(progress.getResult());
       }
-      // What only one node holds is not accepted by the cluster yet.
-      if (!patience.untilEnd() && !progress.getUnrecorded()) {
+      if (!patience.untilEnd() && !progress.getProvisional()) {
         return new MutationOutcome.Accepted(progress);
       }
       // Ask again only after a message without it: the same request may be reported more than once.

@@ -57,7 +57,7 @@ final class ProhibitionRun {
   private final List<Result> results = new ArrayList<>();
   private final Map<Endpoint, Failure> failures = new LinkedHashMap<>();
   private final long started = System.nanoTime();
-  private boolean recorded;
+  private boolean accepted;
 
   ProhibitionRun(
       Context context, Sighting sighting, String gateway, Calls calls, ProgressObserver observer) {
@@ -85,7 +85,7 @@ final class ProhibitionRun {
         if (certain.isPresent()) {
           return certain.get();
         }
-        if (running.isEmpty() || (!recorded && (stale || after(HEAD_START)))) {
+        if (running.isEmpty() || (!accepted && (stale || after(HEAD_START)))) {
           unasked.forEach(endpoint -> start(endpoint, watcher -> calls.node(endpoint, watcher)));
           unasked.clear();
         }
@@ -115,7 +115,7 @@ final class ProhibitionRun {
     switch (next) {
       case Progressed(Endpoint from, Progress progress) -> {
         heard.add(from);
-        recorded |= !progress.getUnrecorded();
+        accepted |= !progress.getProvisional();
         // One node's steps are shown: the leader's, or else those of the first that answers.
         if (from.equals(heard.contains(first) ? first : heard.iterator().next())) {
           observer.progressed(progress);

@@ -69,6 +69,8 @@ final class Operation {
     if (intent.prohibition().isEmpty()) {
       request.setExpectedEpoch(gateway.getEpoch());
       seen(sighting.cluster(), gateway).ifPresent(request::setSeen);
+    } else {
+      request.setProvisionalProgress(true);
     }
     return request.build();
   }

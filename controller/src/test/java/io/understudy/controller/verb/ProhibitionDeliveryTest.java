@@ -26,7 +26,7 @@ final class ProhibitionDeliveryTest {
   private static final String A = "127.0.0.1:7101";
   private static final String B = "127.0.0.1:7102";
   private static final Progress HELD =
-      Progress.newBuilder().setGateway("live").setUnrecorded(true).build();
+      Progress.newBuilder().setGateway("live").setProvisional(true).build();
 
   private Harness harness;
 
@@ -74,6 +74,7 @@ final class ProhibitionDeliveryTest {
     assertThat(run.out()).contains("The halt of live is in force on every node (a, b)");
     assertThat(b.mutations).hasSize(1).isEqualTo(a.mutations);
     assertThat(a.mutations.getFirst().getExpectedEpoch()).isZero();
+    assertThat(a.mutations.getFirst().getProvisionalProgress()).isTrue();
   }
 
   @Test

@@ -77,37 +77,42 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
 
   @Override
   public void logout(MutationRequest request, StreamObserver<Progress> observer) {
-    start(observer, (requests, caller) -> requests.logout(request, caller));
+    start(request, observer, (requests, caller) -> requests.logout(request, caller));
   }
 
   @Override
   public void failover(FailoverRequest request, StreamObserver<Progress> observer) {
-    start(observer, (requests, caller) -> requests.failover(request, caller));
+    start(
+        request.getMutation(), observer, (requests, caller) -> requests.failover(request, caller));
   }
 
   @Override
   public void reconcile(ReconcileRequest request, StreamObserver<Progress> observer) {
-    start(observer, (requests, caller) -> requests.reconcile(request, caller));
+    start(
+        request.getMutation(), observer, (requests, caller) -> requests.reconcile(request, caller));
   }
 
   @Override
   public void setAutomation(SetAutomationRequest request, StreamObserver<Progress> observer) {
-    start(observer, (requests, caller) -> requests.setAutomation(request, caller));
+    start(
+        request.getMutation(),
+        observer,
+        (requests, caller) -> requests.setAutomation(request, caller));
   }
 
   @Override
   public void haltTrading(MutationRequest request, StreamObserver<Progress> observer) {
-    start(observer, (requests, caller) -> requests.haltTrading(request, caller));
+    start(request, observer, (requests, caller) -> requests.haltTrading(request, caller));
   }
 
   @Override
   public void resumeTrading(MutationRequest request, StreamObserver<Progress> observer) {
-    start(observer, (requests, caller) -> requests.resumeTrading(request, caller));
+    start(request, observer, (requests, caller) -> requests.resumeTrading(request, caller));
   }
 
   @Override
   public void unlockLogins(MutationRequest request, StreamObserver<Progress> observer) {
-    start(observer, (requests, caller) -> requests.unlockLogins(request, caller));
+    start(request, observer, (requests, caller) -> requests.unlockLogins(request, caller));
   }
 
   @Override
@@ -184,8 +189,11 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
     Command read(Requests requests, Caller caller) throws RefusedException;
   }
 
-  private void start(StreamObserver<Progress> observer, Reading reading) {
+  private void start(MutationRequest request, StreamObserver<Progress> observer, Reading reading) {
     GrpcProgressSink sink = new GrpcProgressSink(streaming(observer));
+    if (request.getProvisionalProgress()) {
+      sink.takeProvisional();
+    }
     try {
       services.operations().start(reading.read(requests(), Caller.current()), sink);
     } catch (RefusedException e) {

@@ -10,6 +10,7 @@ final class GrpcProgressSink implements ProgressSink {
   private final ServerCallStreamObserver<Progress> observer;
   private final Standing standing = Standing.KEY.get();
   private Optional<Progress> waiting = Optional.empty();
+  private boolean takesProvisional;
   private boolean ended;
 
   /** Must be constructed by the handler itself, before it returns. */
@@ -19,10 +20,17 @@ final class GrpcProgressSink implements ProgressSink {
     observer.setOnCancelHandler(() -> {});
   }
 
+  /** Only if the caller asks: an older one takes any progress for the cluster's acceptance. */
+  void takeProvisional() {
+    takesProvisional = true;
+  }
+
   @Override
   public void progress(Progress progress) {
-    waiting = Optional.of(progress);
-    flush();
+    if (takesProvisional || !progress.getProvisional()) {
+      waiting = Optional.of(progress);
+      flush();
+    }
   }
 
   @Override

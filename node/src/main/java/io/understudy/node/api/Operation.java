@@ -179,7 +179,7 @@ final class Operation {
             .setPhase(ShownMessages.phase(located.cell().phase()))
             .setSince(WireTimes.timestamp(located.cell().phaseSince()))
             .setReason(ShownMessages.reason(reason(located, status))));
-    prohibition.ifPresent(goal -> progress.setUnrecorded(!goal.recorded(status)));
+    prohibition.ifPresent(goal -> progress.setProvisional(goal.provisional(status)));
     return progress.setCodeRequested(status.codeRequested().getOrDefault(gateway(), false));
   }
 

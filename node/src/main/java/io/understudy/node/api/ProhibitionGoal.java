@@ -55,10 +55,14 @@ final class ProhibitionGoal {
     this.startedAt = startedAt;
   }
 
-  boolean recorded(NodeStatus status) {
-    return records(status)
-        .filter(all -> all.directives().value().records(kind, command.meta().requestId()))
-        .isPresent();
+  /** Whether it is too early to call it accepted, even for a caller that does not wait. */
+  boolean provisional(NodeStatus status) {
+    Confirmations state = Confirmations.of(command, knowledge(status), members(status));
+    return !state.recorded() || state.awaited().stream().anyMatch(state.in(State.SILENT)::contains);
+  }
+
+  private static Confirmations.Knowledge knowledge(NodeStatus status) {
+    return new Confirmations.Knowledge(status.self(), status.cluster(), status.peers());
   }
 
   /** Adds what the last judgement has counted. */
@@ -67,8 +71,7 @@ final class ProhibitionGoal {
   }
 
   Verdict judge(NodeStatus status, MonotonicTime now) {
-    Confirmations.Knowledge known =
-        new Confirmations.Knowledge(status.self(), status.cluster(), status.peers());
+    Confirmations.Knowledge known = knowledge(status);
     Confirmations state = Confirmations.of(command, known, members(status));
     last = message(state, allKnown(status));
     if (state.recorded()) {

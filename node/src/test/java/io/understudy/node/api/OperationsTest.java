@@ -54,7 +54,11 @@ class OperationsTest {
   }
 
   private static MutationRequest.Builder request(String id) {
-    return MutationRequest.newBuilder().setGateway("live").setRequestId(id).setReason("drill");
+    return MutationRequest.newBuilder()
+        .setGateway("live")
+        .setRequestId(id)
+        .setReason("drill")
+        .setProvisionalProgress(true);
   }
 
   private Received<Progress> logout(MutationRequest request) {
@@ -173,6 +177,21 @@ class OperationsTest {
     assertThat(again.getRepeated()).isTrue();
     assertThat(again.getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
     assertThat(control.submitted()).hasSize(1);
+  }
+
+  @Test
+  void anOlderCallerHearsNothingOfALogoutThatOnlyThisNodeHolds() {
+    serving(A, 7);
+    control.acceptUnder(7);
+    Received<Progress> older = logout(request("r1").clearProvisionalProgress().build());
+    assertThat(logout(request("r1").build()).take().getProvisional()).isTrue();
+
+    cluster.prohibited(LOGOUT).noCustody();
+    cluster.cell(A, Phase.STANDBY, 7);
+    publish();
+
+    assertThat(older.take().getProvisional()).isFalse();
+    assertThat(older.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
   }
 
   @Test

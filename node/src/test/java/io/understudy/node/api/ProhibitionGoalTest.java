@@ -104,6 +104,18 @@ final class ProhibitionGoalTest {
   }
 
   @Test
+  void itIsProvisionalUntilItIsOnRecordAndTheLeaderHasHeardOfIt() {
+    cluster.cell(B, Phase.SERVING, 7).custody(B, 7);
+    assertThat(goal.provisional(cluster.status())).isTrue();
+    recorded();
+    assertThat(goal.provisional(cluster.status())).isTrue();
+
+    bAnswers(Optional.of(new Compliance(ID, ImmutableList.of(), ImmutableList.of(), true, "")));
+
+    assertThat(goal.provisional(cluster.status())).isFalse();
+  }
+
+  @Test
   void aLeaderOfAnOlderVersionConfirmsWithALaterRecordThatShowsItsGateShut() {
     cluster.cell(B, Phase.SERVING, 7).custody(B, 7).gate(B, false).complies(B, Optional.empty());
     recorded();
