@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,11 +69,11 @@ final class TotpCommand extends CommandGroup {
 
     /** A code is valid for a login, so it is neither an argument nor echoed. */
     private static Secret typedCode() throws IOException {
-      Console console = System.console();
-      if (console == null || !console.isTerminal()) {
+      Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
+      if (console.isEmpty()) {
         return Secret.of(firstLine(System.in));
       }
-      char[] typed = console.readPassword("The code that the phone shows now: ");
+      char[] typed = console.get().readPassword("The code that the phone shows now: ");
       return typed == null ? Secret.of("") : new Secret(typed);
     }
 
