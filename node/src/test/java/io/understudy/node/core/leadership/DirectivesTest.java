@@ -11,8 +11,12 @@ import org.junit.jupiter.api.Test;
 
 final class DirectivesTest {
   private static Directives.CompletedRequest request(int number) {
+    return request(number, "unlock");
+  }
+
+  private static Directives.CompletedRequest request(int number, String command) {
     return new Directives.CompletedRequest(
-        "r" + number, "pause", "ops", "", new Epoch(1), Instant.EPOCH.plusSeconds(number));
+        "r" + number, command, "ops", "", new Epoch(1), Instant.EPOCH.plusSeconds(number));
   }
 
   @Test
@@ -54,5 +58,17 @@ final class DirectivesTest {
     assertThat(directives.request("r0")).isEmpty();
     assertThat(directives.request("r1")).contains(request(1));
     assertThat(directives.request("r64")).contains(request(64));
+  }
+
+  @Test
+  void prohibitionsAreRememberedForLongerAndThenForgottenToo() {
+    int max = Directives.COMPLETED_MAX + Directives.OLDER_MAX;
+    Directives directives = Directives.NONE;
+    for (int i = 0; i <= max; i++) {
+      directives = directives.withCompleted(request(i, "pause"));
+    }
+    assertThat(directives.completed()).hasSize(max);
+    assertThat(directives.request("r0")).isEmpty();
+    assertThat(directives.request("r1")).contains(request(1, "pause"));
   }
 }
