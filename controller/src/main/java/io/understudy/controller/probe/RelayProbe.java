@@ -2,6 +2,7 @@ package io.understudy.controller.probe;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocketFactory;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * the relay is shut it tries to connect once an interval. Owns one thread; closing ends it.
  */
 final class RelayProbe implements AutoCloseable {
+  private static final int FIRST_LIMIT_FACTOR_MAX = 4;
+
   private final Relay relay;
   private final Duration interval;
   private final Duration limit;
@@ -22,6 +25,9 @@ final class RelayProbe implements AutoCloseable {
   private volatile @Nullable RelayConnection connection;
   private boolean plain;
   private boolean known;
+
+  /** Grows until the first answer: on a busy host, a new JVM's handshake misses the usual limit. */
+  private int firstLimitFactor = 1;
 
   /**
    * @param limit for a connection to come about, and for an answer
@@ -58,7 +64,11 @@ final class RelayProbe implements AutoCloseable {
   private boolean ask() {
     try {
       RelayConnection open = connection;
-      return open == null ? askAnew(RelayConnection.dial(relay, limit)) : ask(open);
+      if (open != null) {
+        return ask(open);
+      }
+      return askAnew(
+          RelayConnection.dial(relay, known ? limit : limit.multipliedBy(firstLimitFactor)));
     } catch (IOException e) {
       drop();
       return false;
@@ -73,9 +83,15 @@ final class RelayProbe implements AutoCloseable {
       connection = open;
       boolean well = ask(open);
       known = true;
+      if (!open.spent()) {
+        socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
+      }
       return well;
     } catch (IOException e) {
       plain ^= !known;
+      if (e instanceof SocketTimeoutException) {
+        firstLimitFactor = Math.min(2 * firstLimitFactor, FIRST_LIMIT_FACTOR_MAX);
+      }
       throw e;
     }
   }

@@ -23,11 +23,11 @@ import java.util.Optional;
 
 /**
  * The probing client of one drill, from the question where the relays are to the figures. What it
- * cannot reach is reported, and never delays the drill.
+ * cannot reach is reported, and never stops the drill.
  */
 final class Probing implements AutoCloseable {
   /** Long enough for a busy host; an answer mostly comes at once. */
-  private static final Duration FIRST_ANSWER = Duration.ofSeconds(5);
+  private static final Duration FIRST_ANSWER = Duration.ofSeconds(15);
 
   private static final Duration LAST_ANSWER = Duration.ofSeconds(2);
 

@@ -31,6 +31,17 @@ final class ProbingClientTest {
   }
 
   @Test
+  void theFirstAnswerMayTakeLongerThanTheLimit() throws Exception {
+    try (StandInRelay relay = StandInRelay.plain()) {
+      relay.beginsAfter(LIMIT.plus(LIMIT.dividedBy(2)));
+      try (ProbingClient client = start(relay.relay("a"))) {
+        awaitAnswers(client, "a", 2);
+        assertThat(client.log().answering()).containsExactly("a");
+      }
+    }
+  }
+
+  @Test
   void theGatewaysOwnTlsIsSpokenWhateverItsCertificate() throws Exception {
     try (StandInRelay relay = StandInRelay.secured();
         ProbingClient client = start(relay.relay("a"))) {

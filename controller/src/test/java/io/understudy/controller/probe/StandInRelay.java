@@ -1,5 +1,6 @@
 package io.understudy.controller.probe;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -45,6 +46,7 @@ public final class StandInRelay implements AutoCloseable {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final AtomicInteger accepted = new AtomicInteger();
   private volatile String answer = REDIRECT;
+  private volatile Duration firstDelay = Duration.ZERO;
   private volatile ServerSocket server;
 
   private StandInRelay(ServerSocketFactory sockets, boolean oneByOne) throws IOException {
@@ -112,6 +114,11 @@ public final class StandInRelay implements AutoCloseable {
     answer = response;
   }
 
+  /** From now on it reads a new connection only after this time, like a busy host. */
+  void beginsAfter(Duration delay) {
+    firstDelay = delay;
+  }
+
   /** The first lines of all that was asked for. */
   public List<String> requests() {
     return requests;
@@ -164,6 +171,7 @@ public final class StandInRelay implements AutoCloseable {
 
   private void answer(Socket connection) {
     try (connection) {
+      Uninterruptibles.sleepUninterruptibly(firstDelay);
       BufferedReader in =
           new BufferedReader(
               new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));

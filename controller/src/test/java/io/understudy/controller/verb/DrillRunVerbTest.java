@@ -11,6 +11,7 @@ import io.understudy.controller.FakeDrills;
 import io.understudy.controller.Harness;
 import io.understudy.controller.SampleDrills;
 import io.understudy.controller.probe.StandInRelay;
+import io.understudy.testing.SystemTier;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Drill;
 import io.understudy.v1.DrillKind;
@@ -186,6 +187,7 @@ final class DrillRunVerbTest {
   }
 
   @Test
+  @SystemTier
   void relaysOutOfReachLeaveTheFiguresOfTheNodes() throws Exception {
     relayA.shut();
     drillsB.relayAt("nowhere");
