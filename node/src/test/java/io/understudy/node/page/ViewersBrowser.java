@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,7 +73,16 @@ final class ViewersBrowser implements AutoCloseable {
     builder.environment().put("TMPDIR", profile.toString());
     builder.environment().put("TZ", "UTC");
     Process program = builder.start();
-    URI address = URI.create("http://127.0.0.1:" + port(program));
+    OptionalInt port = port(program);
+    // The driver takes a port that is free for IPv4 or IPv6, and ends if it is not free for both.
+    for (int start = 1; port.isEmpty() && start < 3; start++) {
+      program = builder.start();
+      port = port(program);
+    }
+    URI address =
+        URI.create(
+            "http://127.0.0.1:"
+                + port.orElseThrow(() -> new IOException("the driver program ended three times")));
     try {
       RemoteWebDriver driver =
           new RemoteWebDriver(
@@ -113,16 +123,17 @@ final class ViewersBrowser implements AutoCloseable {
     return options;
   }
 
-  private static int port(Process program) throws IOException {
+  /** Empty if the program ended without one. */
+  private static OptionalInt port(Process program) throws IOException {
     BufferedReader reader = program.inputReader();
     for (String line = reader.readLine(); line != null; line = reader.readLine()) {
       Matcher matcher = PORT.matcher(line);
       if (matcher.find()) {
         var _ = Thread.ofVirtual().start(() -> reader.lines().forEach(_ -> {}));
-        return Integer.parseInt(matcher.group(1));
+        return OptionalInt.of(Integer.parseInt(matcher.group(1)));
       }
     }
-    throw new IOException("the driver program did not tell its port");
+    return OptionalInt.empty();
   }
 
   /** Chromium's own protocol, for what WebDriver cannot ask. */
