@@ -3,7 +3,7 @@ package io.understudy.controller.verb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.controller.Harness;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From a cluster file to bundles. */
-@DefaultTier
+@SystemTier
 final class ClusterRenderVerbTest {
   private Harness harness;
   private Path folder;

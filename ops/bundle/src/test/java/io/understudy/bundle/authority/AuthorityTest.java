@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Operator;
+import io.understudy.testing.DefaultTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@DefaultTier
 final class AuthorityTest {
   private static final Instant NOW = Instant.parse("2026-07-29T12:00:00Z");
   private static final InstantSource CLOCK = InstantSource.fixed(NOW);

@@ -14,7 +14,7 @@ import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.Rotation;
 import io.understudy.bundle.authority.Signal;
 import io.understudy.bundle.cluster.ClusterFile;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the laptop and the phone of an operator get, from the cluster file to the written files. */
-@DefaultTier
+@SystemTier
 final class DevicesTest {
   private static final String HOSTS =
       """
