@@ -3,6 +3,7 @@ package io.understudy.node.program;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.ThreadSafe;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalInt;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +30,11 @@ public final class ChildProgram {
 
   private static final int LINE_LENGTH_MAX = 4_096;
 
+  /** Its children may keep the output open, so the wait for its end is short. */
+  private static final Duration LAST_OUTPUT_MAX = Duration.ofSeconds(2);
+
   private final Process process;
+  private final CountDownLatch outputEnded = new CountDownLatch(1);
 
   /** The last line of its output that says something, redacted. */
   private volatile String lastLine = "";
@@ -95,6 +101,9 @@ public final class ChildProgram {
 
   /** What the process said last, as " (it said: …)", or nothing. */
   public String lastWords() {
+    if (lastLine.isEmpty() && !process.isAlive()) {
+      var _ = Uninterruptibles.awaitUninterruptibly(outputEnded, LAST_OUTPUT_MAX);
+    }
     return lastLine.isEmpty() ? "" : " (it said: " + lastLine + ")";
   }
 
@@ -126,6 +135,8 @@ public final class ChildProgram {
       }
     } catch (IOException _) {
       // The process has ended while we read; what it said before is kept.
+    } finally {
+      outputEnded.countDown();
     }
   }
 
