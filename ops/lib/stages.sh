@@ -85,7 +85,8 @@ print_failure() {
   for number in "${!STAGE_TITLES[@]}"; do
     if [ ! -e "$STAGE_FILES/$number.passed" ] && [ -z "${STAGE_GROUPS[number]:-}" ]; then
       printf '\n%s FAILED after %d s, in this stage: %s\n' "$RUN_NAME" "$SECONDS" "${STAGE_TITLES[number]}"
-      return
+      # In a trap, a bare return repeats the failure, and the files would stay.
+      return 0
     fi
   done
   printf '\n%s FAILED after %d s, see above\n' "$RUN_NAME" "$SECONDS"
