@@ -247,8 +247,7 @@ public final class ClusterView {
             "coordination does not answer");
   }
 
-  private static Condition condition(
-      String type, ConditionStatus status, String code, String sentence) {
+  static Condition condition(String type, ConditionStatus status, String code, String sentence) {
     return Condition.newBuilder()
         .setType(type)
         .setStatus(status)

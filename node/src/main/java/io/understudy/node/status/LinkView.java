@@ -13,7 +13,6 @@ import io.understudy.v1.ConditionStatus;
 import io.understudy.v1.CoordinationServer;
 import io.understudy.v1.Node;
 import io.understudy.v1.PeerLink;
-import io.understudy.v1.Reason;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -53,12 +52,12 @@ public final class LinkView {
 
   private static Condition reachable(PeerView peer) {
     return peer.reachable()
-        ? condition(
+        ? ClusterView.condition(
             "Reachable",
             ConditionStatus.CONDITION_STATUS_TRUE,
             "ProbesAnswered",
             "its answers to probes arrive")
-        : condition(
+        : ClusterView.condition(
             "Reachable",
             ConditionStatus.CONDITION_STATUS_FALSE,
             "ProbesLost",
@@ -70,23 +69,14 @@ public final class LinkView {
         .filter(condition -> condition.type() == type)
         .findFirst()
         .map(held ->
-            condition(
+            ClusterView.condition(
                 type.text(), ConditionStatus.CONDITION_STATUS_TRUE, type.text(), held.sentence()))
         .orElseGet(() ->
-            condition(
+            ClusterView.condition(
                 type.text(),
                 ConditionStatus.CONDITION_STATUS_FALSE,
                 "NotSeen",
                 "there is no sign of it"));
-  }
-
-  private static Condition condition(
-      String type, ConditionStatus status, String code, String sentence) {
-    return Condition.newBuilder()
-        .setType(type)
-        .setStatus(status)
-        .setReason(Reason.newBuilder().setCode(code).setSentence(sentence))
-        .build();
   }
 
   static CoordinationServer server(ServerView server) {
