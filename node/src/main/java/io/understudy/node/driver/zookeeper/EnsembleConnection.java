@@ -14,6 +14,7 @@ import org.apache.curator.framework.state.ConnectionStateListener;
 import org.apache.curator.framework.state.StandardConnectionStateErrorPolicy;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -96,6 +97,14 @@ final class EnsembleConnection {
       throw DriverException.transientError(
           "Interrupted while connecting to ZooKeeper at " + connect, e);
     }
+  }
+
+  /** Whether a call failed because its connection or its session ended. */
+  boolean wasLost(DriverException failure) {
+    return failure.getCause() instanceof KeeperException.ConnectionLossException
+        || failure.getCause() instanceof KeeperException.SessionExpiredException
+        || (failure.kind() == DriverException.Kind.TRANSIENT
+            && !curator.getZookeeperClient().isConnected());
   }
 
   CuratorFramework curator() {

@@ -1,6 +1,7 @@
 package io.understudy.node.driver.zookeeper;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.GuardedWrite;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ZooKeeperCoordination implements CoordinationDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperCoordination.class);
+  private static final Duration START_RETRY_PAUSE = Duration.ofMillis(100);
 
   private final ZooKeeperSettings settings;
   private final ClusterPaths paths;
@@ -93,13 +95,7 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
     started = all;
     try {
       connection.begin();
-      connection.awaitConnected(deadline);
-      checkTimeout(connection.negotiatedTimeout());
-      CoordinationSession session = connection.session();
-      record(session);
-      createPermanentPaths(session, deadline);
-      expectReadable(all.reader(), session, deadline);
-      all.registration().register(session, self, deadline);
+      register(all, self, deadline);
       all.watch().start();
       // Not before: a node whose name is taken must not enter an election.
       registered = true;
@@ -109,6 +105,30 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
     } catch (DriverException e) {
       close();
       throw e;
+    }
+  }
+
+  /** A server that has just started, or an election, may end the first connections. */
+  private void register(Started all, NodeRecord self, Deadline deadline) throws DriverException {
+    EnsembleConnection connection = all.connection();
+    while (true) {
+      connection.awaitConnected(deadline);
+      try {
+        checkTimeout(connection.negotiatedTimeout());
+        CoordinationSession session = connection.session();
+        record(session);
+        createPermanentPaths(session, deadline);
+        expectReadable(all.reader(), session, deadline);
+        all.registration().register(session, self, deadline);
+        return;
+      } catch (DriverException e) {
+        if (closed || deadline.passed() || !connection.wasLost(e)) {
+          throw e;
+        }
+        LOG.warn("Lost ZooKeeper during the start, and tries again reason=\"{}\"", e.getMessage());
+        // Curator learns of the loss a moment later than the call.
+        Uninterruptibles.sleepUninterruptibly(START_RETRY_PAUSE);
+      }
     }
   }
 

@@ -21,6 +21,9 @@ import io.understudy.node.core.model.SessionId;
 import io.understudy.node.spi.CoordinationDriver.Connection;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RecordingListener;
+import io.understudy.node.spi.Secret;
+import io.understudy.node.spi.SessionRecord;
+import io.understudy.node.testing.LogLines;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.StoredLedger;
@@ -32,6 +35,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.curator.test.TestingServer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -124,6 +130,47 @@ final class ZooKeeperCoordinationTest {
     assertThat(error.kind()).isEqualTo(DriverException.Kind.TRANSIENT);
     assertThat(error).hasMessageStartingWith("No ZooKeeper server at " + nobody);
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(5));
+  }
+
+  @Test
+  void aConnectionThatIsLostDuringTheStartDoesNotEndIt() throws Exception {
+    TestLink link = link();
+    ZooKeeperCoordination driver = driver(link.address(), T, new CutsTheFirstSession(link));
+
+    try (LogLines log = LogLines.of(ZooKeeperCoordination.class);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<SessionId> renewal =
+          threads.submit(() -> {
+            start(driver, A, "1");
+            return renewed(driver);
+          });
+      await("the start has met the cut").until(() -> renewal.isDone() || !log.warnings().isEmpty());
+      link.restore();
+
+      assertThat(renewal.get().value())
+          .isEqualTo(raw.exists(paths.node(A), false).getEphemeralOwner());
+    }
+  }
+
+  /** The session is recorded between the connection and the first request. */
+  private static final class CutsTheFirstSession implements SessionRecord {
+    private final TestLink link;
+    private boolean cut;
+
+    CutsTheFirstSession(TestLink link) {
+      this.link = link;
+    }
+
+    @Override
+    public void opened(SessionId session, Secret password) {
+      if (!cut) {
+        cut = true;
+        link.cut();
+      }
+    }
+
+    @Override
+    public void closed() {}
   }
 
   @Test
@@ -344,6 +391,11 @@ final class ZooKeeperCoordinationTest {
   }
 
   private ZooKeeperCoordination driver(String connect, Duration sessionTimeout) {
+    return driver(connect, sessionTimeout, SessionRecord.none());
+  }
+
+  private ZooKeeperCoordination driver(
+      String connect, Duration sessionTimeout, SessionRecord sessionRecord) {
     ZooKeeperCoordination driver =
         new ZooKeeperCoordination(
             ZooKeeperSettings.of(
@@ -351,7 +403,8 @@ final class ZooKeeperCoordinationTest {
                 paths.clusterName(),
                 sessionTimeout,
                 ImmutableList.of(LIVE),
-                Optional.empty()));
+                Optional.empty()),
+            sessionRecord);
     open.add(driver);
     return driver;
   }
