@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.simulator.http.HttpRequest;
 import io.understudy.simulator.http.HttpResponse;
+import io.understudy.simulator.http.WebSocket;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
@@ -84,11 +85,19 @@ final class BearerDesk {
         .header("Authorization")
         .filter(text -> text.startsWith(BEARER))
         .map(text -> text.substring(BEARER.length()))
-        .or(() -> Optional.ofNullable(request.query().get("oauth_token")));
+        .or(() ->
+            Optional.ofNullable(request.query().get("bearer_token"))
+                .filter(_ -> WebSocket.wanted(request)));
   }
 
+  /** A stream also needs the name that the session got by a tickle. */
   Optional<SsoSession> sessionOf(HttpRequest request, Instant now) {
-    return bearer(request).map(sessions::get).filter(session -> session.valid(now));
+    return bearer(request)
+        .map(sessions::get)
+        .filter(session -> session.valid(now))
+        .filter(session ->
+            !WebSocket.wanted(request)
+                || session.apiSession().equals(request.cookies().get("api")));
   }
 
   /** Answers the requests of a login; empty when this is none. */

@@ -8,7 +8,6 @@ import io.understudy.simulator.http.HttpResponse;
 import io.understudy.simulator.http.WebSocket;
 import java.math.BigInteger;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
@@ -31,8 +30,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -142,15 +139,17 @@ final class OAuthDesk {
       return ofStream(request, now);
     }
     Map<String, String> given = parameters(request);
-    String base = baseText(request, given);
+    List<String> texts = SignedTexts.of(request, given);
     byte[] signature = signature(given);
     Optional<Token> signer =
         tokens.stream()
             .filter(token ->
                 token.application().accessToken().equals(given.get(TOKEN))
                     && token.session().valid(now)
-                    && MessageDigest.isEqual(
-                        mac("HmacSHA256", token.key(), base.getBytes(UTF_8)), signature))
+                    && texts.stream()
+                        .anyMatch(text ->
+                            MessageDigest.isEqual(
+                                mac("HmacSHA256", token.key(), text.getBytes(UTF_8)), signature)))
             .findFirst();
     return signer.isPresent() && isFresh(given, now)
         ? signer.map(Token::session)
@@ -236,7 +235,7 @@ final class OAuthDesk {
       Signature verifier = Signature.getInstance("SHA256withRSA");
       verifier.initVerify(application.signatureKey());
       verifier.update(HexFormat.of().formatHex(application.secret()).getBytes(UTF_8));
-      verifier.update(baseText(request, given).getBytes(UTF_8));
+      verifier.update(SignedTexts.of(request, given).getFirst().getBytes(UTF_8));
       return verifier.verify(signature(given));
     } catch (GeneralSecurityException _) {
       return false;
@@ -260,27 +259,6 @@ final class OAuthDesk {
     } catch (IllegalArgumentException _) {
       return new byte[0];
     }
-  }
-
-  /** RFC 5849, 3.4.1. */
-  private static String baseText(HttpRequest request, Map<String, String> given) {
-    Stream<String> ofHeader =
-        given.entrySet().stream()
-            .filter(entry -> !entry.getKey().equals("oauth_signature"))
-            .map(entry -> entry.getKey() + "=" + entry.getValue());
-    Stream<String> ofQuery =
-        request.query().entrySet().stream()
-            .map(entry -> percent(entry.getKey()) + "=" + percent(entry.getValue()));
-    String parameters = Stream.concat(ofHeader, ofQuery).sorted().collect(Collectors.joining("&"));
-    String address = "http://" + request.header("Host").orElse("") + request.path();
-    return request.method() + "&" + percent(address) + "&" + percent(parameters);
-  }
-
-  private static String percent(String text) {
-    return URLEncoder.encode(text, UTF_8)
-        .replace("+", "%20")
-        .replace("*", "%2A")
-        .replace("%7E", "~");
   }
 
   private static byte[] mac(String algorithm, byte[] key, byte[] message) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,7 +135,14 @@ public final class HttpListener implements AutoCloseable {
     } else if (length.isPresent()) {
       body = Wire.readFixed(in, length.get());
     }
-    return new HttpRequest(parts[0], parts[1], headers, body, socket.getInetAddress(), connection);
+    return new HttpRequest(
+        parts[0],
+        parts[1],
+        headers,
+        body,
+        socket.getInetAddress(),
+        connection,
+        socket instanceof SSLSocket);
   }
 
   /** Returns whether the connection may carry another request. */

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param target path and query as on the request line
  * @param remote address of the client
  * @param connection identifies the connection
+ * @param secure whether it came over TLS
  */
 @SuppressWarnings("ArrayRecordComponent") // messages are never compared
 public record HttpRequest(
@@ -21,7 +22,8 @@ public record HttpRequest(
     Headers headers,
     byte[] body,
     InetAddress remote,
-    long connection) {
+    long connection,
+    boolean secure) {
 
   public String path() {
     int question = target.indexOf('?');

@@ -274,7 +274,8 @@ final class JudgeTest {
             new Headers(),
             new byte[0],
             InetAddress.getLoopbackAddress(),
-            1);
+            1,
+            false);
     return new Call(request, "/tickle", "a", "node", caller, START);
   }
 
