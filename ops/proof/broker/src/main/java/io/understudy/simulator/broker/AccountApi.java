@@ -238,6 +238,7 @@ final class AccountApi {
     return switch (call.path()) {
       case "/iserver/account/trades" -> trades(session);
       case "/iserver/account" -> select(call, session);
+      case MarketDataApi.SNAPSHOT, MarketDataApi.HISTORY -> MarketDataApi.answer(call, session);
       default ->
           orderApi
               .answer(call, session)

@@ -19,6 +19,7 @@ final class AccountView {
   }
 
   private final Set<Integer> definitions = new HashSet<>();
+  private final Set<Integer> placed = new HashSet<>();
   private Optional<String> selected = Optional.empty();
   private int orderLists;
   private boolean tradesAsked;
@@ -41,6 +42,15 @@ final class AccountView {
     selected = Optional.of(account);
   }
 
+  /** Whether the order was placed in this brokerage session. */
+  boolean hasPlaced(int orderId) {
+    return placed.contains(orderId);
+  }
+
+  void placed(int orderId) {
+    placed.add(orderId);
+  }
+
   /** Answers one more question for the orders. */
   OrderList nextOrderList(int coldLists) {
     orderLists++;
@@ -60,6 +70,7 @@ final class AccountView {
   /** The brokerage session ended; contracts stay known to the login. */
   void endBrokerage() {
     selected = Optional.empty();
+    placed.clear();
     orderLists = 0;
     tradesAsked = false;
   }

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -79,7 +80,7 @@ public final class Broker implements AutoCloseable {
     faults = new Faults(clock);
     report = new Report(settings.journal());
     judge = new Judge(settings.activeWindow(), settings.failuresMax(), report::violated);
-    pacing = new Pacing(settings.clock(), faults, judge::limitExceeded);
+    pacing = new Pacing(settings.clock(), faults, this::limitExceeded);
     brokerageDesk = new BrokerageDesk(faults, report, this::brokerageChanged);
     oauthDesk = new OAuthDesk(judge, report, this::rememberSession);
     bearerDesk = new BearerDesk(judge, report, this::rememberSession);
@@ -151,6 +152,11 @@ public final class Broker implements AutoCloseable {
     bearerDesk.patch(user, node);
   }
 
+  private void limitExceeded(Breach breach) {
+    report.banned(breach);
+    judge.limitExceeded(breach);
+  }
+
   private void brokerageChanged(SsoSession session) {
     streams.brokerageChanged(session, brokerageDesk.status(session));
   }
@@ -179,9 +185,16 @@ public final class Broker implements AutoCloseable {
     }
 
     @Override
-    public JsonNode allOrders(SsoSession session) {
+    public void locked(Runnable action) {
       synchronized (Broker.this) {
-        return session.user().holdings().orders().deepCopy();
+        action.run();
+      }
+    }
+
+    @Override
+    public ArrayNode orders(SsoSession session) {
+      synchronized (Broker.this) {
+        return OrderApi.known(session, faults);
       }
     }
 
@@ -201,7 +214,11 @@ public final class Broker implements AutoCloseable {
   private final class Server implements HttpListener.Handler {
     @Override
     public Answer handle(HttpRequest request) {
-      Answer answer = dispatch(request);
+      Answer answer;
+      synchronized (Broker.this) {
+        answer = dispatch(request);
+        streams.reportOrders();
+      }
       if (answer instanceof HttpResponse response) {
         response.headers().set("Date", DATE.format(clock.instant()));
       }
@@ -221,7 +238,7 @@ public final class Broker implements AutoCloseable {
     report.event("source-disconnected", clock.instant(), Json.object().put("source", source));
   }
 
-  private synchronized Answer dispatch(HttpRequest request) {
+  private Answer dispatch(HttpRequest request) {
     String path = request.path();
     if (path.equals("/simulator/presence")) {
       return presence.accept(Sources.of(request, Optional.empty()));
@@ -250,14 +267,36 @@ public final class Broker implements AutoCloseable {
   private Answer answer(Call call, Optional<SsoSession> session) {
     String path = call.request().path();
     Optional<Fault> fault = faults.takeFor(path, call.path(), call.source());
-    boolean away = fault.isPresent() && fault.get().kind() != Fault.Kind.STATUS;
-    if (!away && pacing.refuses(call)) {
+    if (fault.isEmpty()) {
+      return paced(call, session, () -> carryOut(call, session));
+    }
+    Fault found = fault.get();
+    return switch (found.kind()) {
+      case HANG -> new Answer.Hang();
+      case DROP -> new Answer.Drop();
+      case ACCESS_DENIED -> EdgePage.accessDenied(path, call.at());
+      case ANSWER_WITHHELD, ANSWER_DROPPED -> {
+        var _ = paced(call, session, () -> carryOut(call, session));
+        yield found.kind() == Fault.Kind.ANSWER_DROPPED ? new Answer.Drop() : new Answer.Hang();
+      }
+      default ->
+          paced(
+              call,
+              session,
+              () -> HttpResponse.text(found.status(), found.body()).delayedBy(found.delay()));
+    };
+  }
+
+  private Answer paced(Call call, Optional<SsoSession> session, Supplier<Answer> answer) {
+    if (pacing.refuses(call, session.map(present -> present.user().name()))) {
       report.refused(call.caller());
       return HttpResponse.text(429, "Too many requests");
     }
-    if (fault.isPresent()) {
-      return faulty(fault.get(), call);
-    }
+    return answer.get();
+  }
+
+  private Answer carryOut(Call call, Optional<SsoSession> session) {
+    String path = call.request().path();
     if (path.startsWith("/sso/") && !path.equals("/sso/ping")) {
       return loginAddress(call);
     }
@@ -278,15 +317,6 @@ public final class Broker implements AutoCloseable {
   private boolean accepted(SsoSession session, Call call) {
     return !faults.active(Fault.Kind.LOGIN_THEN_401)
         && confirmations.confirmed(session.user().name(), call.address());
-  }
-
-  private static Answer faulty(Fault fault, Call call) {
-    return switch (fault.kind()) {
-      case HANG -> new Answer.Hang();
-      case DROP -> new Answer.Drop();
-      case ACCESS_DENIED -> EdgePage.accessDenied(call.request().path(), call.at());
-      default -> HttpResponse.text(fault.status(), fault.body()).delayedBy(fault.delay());
-    };
   }
 
   private Answer loginAddress(Call call) {
@@ -347,6 +377,10 @@ public final class Broker implements AutoCloseable {
           path.equals("/ws") || (path.startsWith("/iserver/") && !SessionApi.onlyLooks(path));
       judge.clientCalled(session.user().name(), session.source(), path, use, call.at());
     }
+    // The gateway program's own calls are beyond anybody's control, so IBKR must tolerate them.
+    if (!call.byItself() && session.questions().interruptedBy(call)) {
+      report.count(Report.Counter.VOIDED_QUESTIONS);
+    }
     if (path.equals("/ws") && WebSocket.wanted(call.request())) {
       return streams.accept(call.request(), session);
     }
@@ -373,7 +407,7 @@ public final class Broker implements AutoCloseable {
     if (OAuthDesk.signs(request)) {
       return request.path().equals(OAuthDesk.PATH)
           ? Optional.empty()
-          : oauthDesk.sessionOf(request, now).or(() -> bearerDesk.sessionOf(request, now));
+          : oauthDesk.sessionOf(request, now);
     }
     if (BearerDesk.shows(request)) {
       return bearerDesk.sessionOf(request, now);

@@ -16,8 +16,8 @@ record EndpointLimit(String method, String path, Duration every) {
   private static final Duration QUARTER_OF_AN_HOUR = Duration.ofMinutes(15);
 
   /**
-   * IBKR's table, but for what counts conids or calls at the same time. Ten market data snapshots a
-   * second are no limit of their own: no gateway may make more calls than that.
+   * IBKR's table without market data. Ten snapshots a second are no limit of their own, and {@link
+   * Pacing} counts the calls for history.
    */
   private static final List<EndpointLimit> DOCUMENTED =
       List.of(

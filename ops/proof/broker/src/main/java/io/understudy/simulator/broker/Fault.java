@@ -17,6 +17,10 @@ final class Fault {
     STATUS,
     /** Closes the connection without an answer. */
     DROP,
+    /** Carries out the call and never answers. */
+    ANSWER_WITHHELD,
+    /** Carries out the call and closes the connection without an answer. */
+    ANSWER_DROPPED,
     /** The edge in front of IBKR refuses the address: 403 with a page "Access Denied". */
     ACCESS_DENIED,
     /** Never answers a submission of credentials. */
@@ -31,7 +35,7 @@ final class Fault {
     PAGE,
     /** A reset window: brokerage sessions gone, 500 and 503, logins refused. */
     MAINTENANCE,
-    /** More than {@code perSecond} calls of a source are answered 429 for ten minutes. */
+    /** More than {@code perSecond} calls of a source shut its address out. */
     PACING,
     /** The holder that was kicked sees authenticated, connected and competing all true. */
     KICKED_TRUE,
@@ -49,6 +53,11 @@ final class Fault {
     SMALL_PAGES,
     /** Each order is answered with a question first. */
     ORDER_QUESTION,
+    /**
+     * A brokerage session knows of earlier ones only the orders that still work, and accepts their
+     * {@code cOID} again.
+     */
+    FORGETFUL_SESSIONS,
     /** WebSocket connections stay open and say nothing. */
     SILENT_STREAM;
 

@@ -38,6 +38,7 @@ final class OrderApi {
       case "place" -> Optional.of(place(call, session, parts.get(2)));
       case "reply" -> Optional.of(reply(call, session, parts.get(2)));
       case "suppress" -> Optional.of(suppress(call, session));
+      case "reset" -> Optional.of(resetSuppressed(session));
       case "cancel" -> Optional.of(cancel(session, parts.get(2), parts.get(4)));
       case "status" -> Optional.of(status(session, parts.get(4)));
       default -> Optional.empty();
@@ -53,6 +54,9 @@ final class OrderApi {
     if (path.equals("/iserver/questions/suppress") && call.post()) {
       return "suppress";
     }
+    if (path.equals("/iserver/questions/suppress/reset") && call.post()) {
+      return "reset";
+    }
     if (parts.size() == 3 && parts.get(1).equals("reply") && call.post()) {
       return "reply";
     }
@@ -66,10 +70,29 @@ final class OrderApi {
   }
 
   /**
-   * The orders of the day of one account, whatever session placed them; a new session begins with
-   * empty lists, until IBKR has loaded them.
+   * The orders of the day that a session is shown, whatever session placed them. With {@code
+   * forgetful-sessions}, IBKR's description is taken literally: an order that has ended is shown
+   * only to the session that placed it.
    */
-  private static HttpResponse list(Call call, SsoSession session) {
+  static ArrayNode known(SsoSession session, Faults faults) {
+    ArrayNode rows = Json.array();
+    session
+        .user()
+        .holdings()
+        .orders()
+        .valueStream()
+        .filter(order -> OrderRows.works(order) || remembers(session, order, faults))
+        .forEach(rows::add);
+    return rows;
+  }
+
+  private static boolean remembers(SsoSession session, JsonNode order, Faults faults) {
+    return session.view().hasPlaced(order.path("orderId").asInt())
+        || !faults.activeFor(Fault.Kind.FORGETFUL_SESSIONS, session.user().name());
+  }
+
+  /** The orders of one account; a new session begins with empty lists, until IBKR has them. */
+  private HttpResponse list(Call call, SsoSession session) {
     User user = session.user();
     Map<String, String> query = call.request().query();
     String account = query.getOrDefault("accountId", session.view().selected(user));
@@ -83,7 +106,7 @@ final class OrderApi {
         "orders",
         forced || state == AccountView.OrderList.COLD
             ? Json.array()
-            : OrderRows.ofAccount(user.holdings().orders(), account));
+            : OrderRows.ofAccount(known(session, faults), account));
     node.put("snapshot", !forced && state == AccountView.OrderList.LOADED);
     return HttpResponse.json(200, node);
   }
@@ -92,16 +115,13 @@ final class OrderApi {
     if (!session.user().accounts().contains(account)) {
       return error(400, "Bad Request: unknown account");
     }
-    if (session.takeQuestion().isPresent()) {
-      return error(503, "a question is open; the order that it concerned is void");
-    }
     JsonNode orders = call.body().path("orders");
     if (!orders.isArray() || orders.isEmpty()) {
       return error(400, "Bad Request: orders");
     }
     for (JsonNode order : orders) {
       String own = order.path("cOID").asText("");
-      if (!own.isEmpty() && isKnown(session.user(), own)) {
+      if (!own.isEmpty() && isRegistered(session, own)) {
         return HttpResponse.json(
             200,
             Json.object()
@@ -112,27 +132,30 @@ final class OrderApi {
                         + " is already registered."));
       }
     }
-    if (faults.active(Fault.Kind.ORDER_QUESTION) && !session.suppressed().contains(QUESTION)) {
+    if (faults.active(Fault.Kind.ORDER_QUESTION) && !session.questions().isSuppressed(QUESTION)) {
       return ask(session, account, orders);
     }
     return accept(session, account, orders);
   }
 
-  private static boolean isKnown(User user, String ownId) {
-    return user.holdings()
+  private boolean isRegistered(SsoSession session, String ownId) {
+    return session
+        .user()
+        .holdings()
         .orders()
         .valueStream()
+        .filter(order -> remembers(session, order, faults))
         .anyMatch(order -> order.path("order_ref").asText().equals(ownId));
   }
 
   private static HttpResponse ask(SsoSession session, String account, JsonNode orders) {
-    String id = Challenge.randomHex(16);
-    session.setQuestion(Optional.of(new SsoSession.Question(id, account, orders)));
+    String id = session.questions().ask(account, orders);
     ObjectNode question = Json.object().put("id", id).put("isSuppressed", false);
     question
         .putArray("message")
         .add("The price exceeds the cap. Are you sure to submit this order?");
     question.putArray("messageIds").add(QUESTION);
+    question.putArray("messageOptions").add("Yes").add("No");
     return HttpResponse.json(200, Json.array().add(question));
   }
 
@@ -141,10 +164,12 @@ final class OrderApi {
     if (!confirmed.isBoolean()) {
       return error(500, "confirmed must be a boolean");
     }
-    Optional<SsoSession.Question> question =
-        session.takeQuestion().filter(open -> open.id().equals(id));
+    if (session.questions().isVoid(id)) {
+      return error(503, "Service Unavailable");
+    }
+    Optional<OrderQuestions.Question> question = session.questions().take(id);
     if (question.isEmpty()) {
-      return error(404, "no such question");
+      return HttpResponse.json(200, Json.object().put("error", "reply id not found: '" + id + "'"));
     }
     return confirmed.asBoolean()
         ? accept(session, question.get().account(), question.get().orders())
@@ -157,6 +182,7 @@ final class OrderApi {
       lastOrderId++;
       ArrayNode ordered = session.user().holdings().orders();
       ordered.add(OrderRows.placed(wanted, account, lastOrderId));
+      session.view().placed(lastOrderId);
       answers
           .addObject()
           .put("order_id", Integer.toString(lastOrderId))
@@ -171,7 +197,16 @@ final class OrderApi {
     if (ids.size() > SUPPRESSED_MAX) {
       return error(400, "more than " + SUPPRESSED_MAX + " messageIds");
     }
-    session.suppressed().addAll(ids);
+    session.questions().suppress(ids);
+    return submitted();
+  }
+
+  private static HttpResponse resetSuppressed(SsoSession session) {
+    session.questions().resetSuppressed();
+    return submitted();
+  }
+
+  private static HttpResponse submitted() {
     return HttpResponse.json(200, Json.object().put("status", "submitted"));
   }
 
@@ -193,11 +228,9 @@ final class OrderApi {
         200, node.put("order_id", Long.parseLong(id)).put("conid", -1).putNull("account"));
   }
 
-  private static HttpResponse status(SsoSession session, String id) {
-    return session
-        .user()
-        .holdings()
-        .orders()
+  /** IBKR looks only in the selected account. */
+  private HttpResponse status(SsoSession session, String id) {
+    return OrderRows.ofAccount(known(session, faults), session.view().selected(session.user()))
         .valueStream()
         .filter(order -> order.path("orderId").asText().equals(id))
         .findFirst()

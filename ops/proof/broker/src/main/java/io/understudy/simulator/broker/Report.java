@@ -47,6 +47,8 @@ final class Report {
     CODE_SUBMISSIONS("codeSubmissions"),
     LOGINS_INSIDE_WINDOW("loginsInsideWindow"),
     PACING_ANSWERS("pacingAnswers"),
+    BANS("bans"),
+    VOIDED_QUESTIONS("voidedQuestions"),
     LOGOUTS("logouts");
 
     private final String label;
@@ -90,10 +92,18 @@ final class Report {
     counters.merge(counter.label, 1, Integer::sum);
   }
 
-  /** A call was answered 429. */
+  /** A call was answered 429 because of its pace. */
   void refused(Caller caller) {
     count(Counter.PACING_ANSWERS);
     refusalsByCaller.merge(caller.label(), 1, Integer::sum);
+  }
+
+  /** An address was shut out for the calls that it made. */
+  void banned(Breach breach) {
+    count(Counter.BANS);
+    ObjectNode node = Json.object().put("address", breach.address());
+    node.put("limit", breach.limit()).put("calls", breach.listed());
+    write("ban", breach.calls().getLast().at(), node);
   }
 
   /** An event that is only journalled. */

@@ -1,11 +1,8 @@
 package io.understudy.simulator.broker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /** One web login of one source, with its state towards the brokerage session. */
 final class SsoSession {
@@ -42,11 +39,7 @@ final class SsoSession {
   private boolean compete;
   private boolean accountsAsked;
   private final AccountView view = new AccountView();
-  private Optional<Question> question = Optional.empty();
-  private final Set<String> suppressed = new LinkedHashSet<>();
-
-  /** Orders that wait for an answer. */
-  record Question(String id, String account, JsonNode orders) {}
+  private OrderQuestions questions = new OrderQuestions();
 
   SsoSession(User user, String source, Instant now, Duration userIdDelay) {
     this(user, source, now, userIdDelay, ROLLING);
@@ -130,8 +123,7 @@ final class SsoSession {
     if (next != Brokerage.HELD) {
       accountsAsked = false;
       view.endBrokerage();
-      suppressed.clear();
-      question = Optional.empty();
+      questions = new OrderQuestions();
     }
   }
 
@@ -165,17 +157,7 @@ final class SsoSession {
     return view;
   }
 
-  void setQuestion(Optional<Question> next) {
-    question = next;
-  }
-
-  Optional<Question> takeQuestion() {
-    Optional<Question> taken = question;
-    question = Optional.empty();
-    return taken;
-  }
-
-  Set<String> suppressed() {
-    return suppressed;
+  OrderQuestions questions() {
+    return questions;
   }
 }

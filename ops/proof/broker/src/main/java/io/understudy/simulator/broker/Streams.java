@@ -1,6 +1,7 @@
 package io.understudy.simulator.broker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.simulator.http.Answer;
 import io.understudy.simulator.http.HttpRequest;
@@ -9,7 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -21,16 +24,21 @@ import java.util.function.Function;
  * The WebSocket connections of the Web API.
  *
  * <p>On connect the client gets {@code system}, {@code act} and {@code sts}; then a heartbeat every
- * ten seconds, and {@code sts} whenever its brokerage session changes. Messages wait in a bounded
- * queue for each connection; a client that does not read loses the connection. Safe for threads.
+ * ten seconds, and {@code sts} whenever its brokerage session changes. After {@code sor} it gets
+ * the orders, and then each order that changes, until {@code uor} or the end of the brokerage
+ * session. Messages wait in a bounded queue for each connection; a client that does not read loses
+ * the connection. Safe for threads.
  */
 final class Streams {
   private static final int QUEUE_MAX = 1_000;
-  private static final long HEARTBEAT_SECONDS = 10;
+  private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final class Stream {
     private final BlockingQueue<String> outgoing = new ArrayBlockingQueue<>(QUEUE_MAX);
     private volatile boolean closed;
+
+    /** The orders as last reported; empty without a subscription. Guarded by the broker's lock. */
+    private Optional<Set<JsonNode>> reported = Optional.empty();
 
     void send(JsonNode message) {
       if (!outgoing.offer(message.toString())) {
@@ -44,8 +52,10 @@ final class Streams {
     /** The messages after connecting. */
     JsonNode greetings(SsoSession session);
 
-    /** All orders of the user, whatever session they were placed in. */
-    JsonNode allOrders(SsoSession session);
+    void locked(Runnable action);
+
+    /** The orders that the session is shown; they may change once the lock is released. */
+    ArrayNode orders(SsoSession session);
 
     boolean silent();
   }
@@ -69,7 +79,36 @@ final class Streams {
     ObjectNode arguments = message.putObject("args");
     arguments.set("authenticated", status.get("authenticated"));
     arguments.set("competing", status.get("competing"));
-    streams.getOrDefault(session, Set.of()).forEach(stream -> stream.send(message));
+    streams
+        .getOrDefault(session, Set.of())
+        .forEach(stream -> {
+          stream.reported = Optional.empty();
+          stream.send(message);
+        });
+  }
+
+  /** Sends subscribers the orders that have changed. The caller holds the broker's lock. */
+  void reportOrders() {
+    streams.forEach((session, ofSession) -> {
+      for (Stream stream : ofSession) {
+        stream.reported.ifPresent(before -> {
+          ArrayNode changed = changedOrders(session, stream, before);
+          if (!changed.isEmpty()) {
+            stream.send(orderMessage(changed));
+          }
+        });
+      }
+    });
+  }
+
+  private ArrayNode changedOrders(SsoSession session, Stream stream, Set<JsonNode> before) {
+    List<JsonNode> orders = source.orders(session).deepCopy().valueStream().toList();
+    stream.reported = Optional.of(Set.copyOf(orders));
+    return Json.array().addAll(orders.stream().filter(order -> !before.contains(order)).toList());
+  }
+
+  private static JsonNode orderMessage(ArrayNode orders) {
+    return Json.object().put("topic", "sor").set("args", orders);
   }
 
   private void serve(SsoSession session, InputStream in, OutputStream out) throws IOException {
@@ -93,22 +132,42 @@ final class Streams {
     }
   }
 
+  /**
+   * A topic comes with parameters, as in {@code sor+{}}, or bare, as the library ibind sends it.
+   */
   private void receive(SsoSession session, Stream stream, String message) {
-    if (message.startsWith("sor+")) {
-      ObjectNode answer = Json.object().put("topic", "sor");
-      answer.set("args", source.allOrders(session));
-      stream.send(answer);
+    switch (message.split("\\+", 2)[0]) {
+      case "sor" -> source.locked(() -> subscribe(session, stream));
+      case "uor" -> source.locked(() -> stream.reported = Optional.empty());
+      case "tic" ->
+          stream.send(
+              Json.object()
+                  .put("topic", "tic")
+                  .put("alive", true)
+                  .put("id", session.apiSession())
+                  .put("lastAccessed", clock.millis()));
+      default -> {}
+    }
+  }
+
+  private void subscribe(SsoSession session, Stream stream) {
+    if (session.brokerage() == SsoSession.Brokerage.HELD) {
+      stream.send(orderMessage(changedOrders(session, stream, Set.of())));
     }
   }
 
   private void write(Stream stream, WebSocket socket, OutputStream out) {
+    long beatAt = System.nanoTime() + HEARTBEAT_NANOS;
     try (out) {
       while (!stream.closed) {
-        String message = stream.outgoing.poll(HEARTBEAT_SECONDS, TimeUnit.SECONDS);
-        if (source.silent()) {
-          continue;
+        String message = stream.outgoing.poll(beatAt - System.nanoTime(), TimeUnit.NANOSECONDS);
+        if (message == null) {
+          message = heartbeat();
+          beatAt = System.nanoTime() + HEARTBEAT_NANOS;
         }
-        socket.writeText(message == null ? heartbeat() : message);
+        if (!source.silent()) {
+          socket.writeText(message);
+        }
       }
     } catch (IOException e) {
       stream.closed = true;

@@ -4,6 +4,7 @@ import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.simulator.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -36,24 +37,35 @@ final class LimitsTest {
     }
   }
 
+  /** A gateway whose calls up to now do not count. */
+  private World.Gateway loggedIn(String name) throws Exception {
+    world.limits("{\"on\": false}");
+    World.Gateway gateway = world.gateway(name);
+    gateway.logIn();
+    await().until(() -> world.ownCalls(name, "/v1/portal/iserver/accounts") == 1);
+    world.limits("{\"on\": true}");
+    return gateway;
+  }
+
   private JsonNode shutOut() {
     return world.control("GET", "limits", "").path("shutOut");
   }
 
   @Test
-  void theEleventhCallOfASecondShutsTheAddressOutForTenMinutes() throws Exception {
+  void theEleventhCallOfASecondShutsTheAddressOutForFifteenMinutes() throws Exception {
     World.Gateway gateway = world.gateway("a");
     call(10, gateway, STATUS);
 
     assertThat(gateway.get(STATUS).status()).isEqualTo(429);
     assertThat(shutOut().at("/0/address").asText()).isEqualTo("a");
-    world.pass(Duration.ofMinutes(9));
+    world.pass(Duration.ofMinutes(14));
     assertThat(gateway.get(STATUS).status()).isEqualTo(429);
     assertThat(gateway.get("/sso/Login").status()).isEqualTo(429);
     world.pass(Duration.ofMinutes(1));
     assertThat(gateway.get(STATUS).status()).isEqualTo(401);
     assertThat(shutOut()).isEmpty();
     assertThat(world.report().path("pacingAnswers").asInt()).isEqualTo(3);
+    assertThat(world.report().path("bans").asInt()).isEqualTo(1);
   }
 
   @Test
@@ -75,7 +87,7 @@ final class LimitsTest {
   }
 
   @Test
-  void gatewaysAtOneAddressAreCountedTogether() throws Exception {
+  void callsWithoutASessionAreCountedByTheirAddress() throws Exception {
     World.Gateway first = world.gatewayAt("198.51.100.7", "a");
     World.Gateway second = world.gatewayAt("198.51.100.7", "b");
     World.Gateway elsewhere = world.gateway("c");
@@ -85,6 +97,59 @@ final class LimitsTest {
     assertThat(second.get(STATUS).status()).isEqualTo(429);
     assertThat(first.get(STATUS).status()).isEqualTo(429);
     assertThat(elsewhere.get(STATUS).status()).isEqualTo(401);
+  }
+
+  @Test
+  void theAddressesOfOneUserNameAreCountedTogether() throws Exception {
+    World.Gateway first = loggedIn("a");
+    world.pass(Duration.ofSeconds(30));
+    World.Gateway second = loggedIn("b");
+    call(5, first, STATUS);
+    call(5, second, STATUS);
+
+    assertThat(second.get(STATUS).status()).isEqualTo(429);
+    assertThat(shutOut().findValuesAsText("address")).containsExactly("b");
+  }
+
+  @Test
+  void aSnapshotOfTooManyContractsIsRefusedWithoutABan() throws Exception {
+    World.Gateway gateway = loggedIn("a");
+    String hundred = "/v1/api/iserver/marketdata/snapshot?conids=1" + ",1".repeat(99);
+
+    HttpResponse refusal = gateway.get(hundred + ",1");
+
+    assertThat(refusal.status()).isEqualTo(429);
+    assertThat(refusal.text()).isEqualTo("{\"error\":\"Exceed number of conids\"}");
+    assertThat(World.body(gateway.get(hundred))).hasSize(100);
+  }
+
+  @Test
+  void moreThanFiftyCallsForHistoryInAMinuteAreRefusedWithoutABan() throws Exception {
+    World.Gateway gateway = world.gateway("a");
+    String history = "/v1/api/iserver/marketdata/history?conid=1&period=1d&bar=1h";
+    for (int second = 0; second < 5; second++) {
+      call(10, gateway, history);
+      world.pass(Duration.ofSeconds(1));
+    }
+
+    assertThat(gateway.get(history).status()).isEqualTo(429);
+    call(1, gateway, STATUS);
+    world.pass(Duration.ofSeconds(55));
+    call(10, gateway, history);
+  }
+
+  @Test
+  void aFaultRefusesTheNextCallsOfAPageWithoutABan() throws Exception {
+    World.Gateway gateway = world.gateway("a");
+    world.control(
+        "POST",
+        "faults",
+        "{\"kind\": \"status\", \"status\": 429, \"path\": \"/iserver/auth\", \"count\": 2}");
+
+    assertThat(gateway.get(STATUS).status()).isEqualTo(429);
+    call(1, gateway, ACCOUNTS);
+    assertThat(gateway.get(STATUS).status()).isEqualTo(429);
+    call(1, gateway, STATUS);
   }
 
   @Test
@@ -104,11 +169,7 @@ final class LimitsTest {
   @Test
   void whatTheProgramCallsByItselfBreaksNoLimitAlone() throws Exception {
     String accounts = "/v1/portal/iserver/accounts";
-    World.Gateway gateway = world.gateway("a");
-    world.limits("{\"on\": false}");
-    gateway.logIn();
-    await().until(() -> world.ownCalls("a", accounts) == 1);
-    world.limits("{\"on\": true}");
+    World.Gateway gateway = loggedIn("a");
 
     // Six calls each, sso/validate among them, in the same instant of the broker's clock.
     gateway.post("/v1/api/iserver/reauthenticate", "");
@@ -150,6 +211,20 @@ final class LimitsTest {
     assertThat(gateway.get(STATUS).status()).isEqualTo(429);
     world.limits("{\"on\": false}");
     call(3, gateway, STATUS);
+  }
+
+  @Test
+  void aTestMayShortenAllTimes() throws Exception {
+    World.Gateway gateway = world.gateway("a");
+    world.limits("{\"speed\": 5}");
+    call(1, gateway, ORDERS);
+    world.pass(Duration.ofSeconds(1));
+    call(1, gateway, ORDERS);
+    world.pass(Duration.ofMillis(999));
+    assertThat(gateway.get(ORDERS).status()).isEqualTo(429);
+
+    world.pass(Duration.ofMinutes(3));
+    call(1, gateway, ORDERS);
   }
 
   @Test

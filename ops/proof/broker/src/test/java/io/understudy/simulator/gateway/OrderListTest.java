@@ -109,6 +109,20 @@ final class OrderListTest {
   }
 
   @Test
+  void theSelectedAccountLastsForOneBrokerageSession() {
+    String status = "/v1/api/iserver/account/order/status/" + place(gateway, SECOND);
+    gateway.post("/v1/api/iserver/account", "{\"acctId\": \"" + SECOND + "\"}");
+    assertThat(gateway.get(status).status()).isEqualTo(200);
+
+    world.control("POST", "third-party-logout/" + USER, "");
+    gateway.post("/v1/api/iserver/auth/ssodh/init", "{\"publish\": true}");
+
+    assertThat(body(gateway.get("/v1/api/iserver/accounts")).path("selectedAccount").asText())
+        .isEqualTo(ACCOUNT);
+    assertThat(gateway.get(status).status()).isEqualTo(503);
+  }
+
+  @Test
   void aCancelledOrderStaysInTheListOfTheDay() {
     String id = place(gateway, ACCOUNT);
     String path = "/v1/api/iserver/account/" + ACCOUNT + "/order/" + id;

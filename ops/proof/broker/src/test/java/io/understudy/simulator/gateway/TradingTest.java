@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -28,6 +31,7 @@ final class TradingTest {
   private static final String ORDER =
       "{\"orders\": [{\"conid\": 265598, \"orderType\": \"LMT\", \"side\": \"BUY\", \"tif\": \"GTC\","
           + " \"quantity\": 5, \"price\": 190, \"cOID\": \"own-1\"}]}";
+  private static final String CONFIRMED = "{\"confirmed\": true}";
 
   private World world;
   private World.Gateway gateway;
@@ -64,22 +68,125 @@ final class TradingTest {
   }
 
   @Test
-  void aQuestionMustBeAnsweredBeforeAnotherOrder() {
+  void theStreamReportsEachChangeOfAnOrderUntilItIsToldToStop() throws Exception {
+    try (Stream stream = new Stream(gateway.address())) {
+      stream.send("sor");
+      await().until(() -> stream.messages("sor").size() == 1);
+
+      String id = body(gateway.post(ORDERS, ORDER)).at("/0/order_id").asText();
+      world.control("POST", "fills/" + USER, "{\"orderId\": " + id + "}");
+      stream.send("uor+{}");
+      stream.awaitAllSent();
+      gateway.post(ORDERS, ORDER.replace("own-1", "own-2"));
+      stream.awaitAllSent();
+
+      assertThat(stream.messages("sor").stream().skip(1))
+          .map(message ->
+              message.findValuesAsText("order_ref") + " " + message.findValuesAsText("status"))
+          .containsExactly("[own-1] [Submitted]", "[own-1] [Filled]");
+    }
+  }
+
+  @Test
+  void aSubscriptionEndsWithTheBrokerageSession() throws Exception {
+    try (Stream stream = new Stream(gateway.address())) {
+      stream.send("sor+{}");
+      stream.awaitAllSent();
+
+      openAnotherBrokerageSession();
+      gateway.post(ORDERS, ORDER);
+      stream.awaitAllSent();
+
+      assertThat(stream.messages("sor")).hasSize(1);
+    }
+  }
+
+  @Test
+  void anOrderIsPlacedWhenItsQuestionIsConfirmed() {
+    String reply = "/v1/api/iserver/reply/" + question();
+
+    assertThat(gateway.post(reply, "{\"confirmed\": \"true\"}").status()).isEqualTo(500);
+    assertThat(gateway.post(reply, CONFIRMED).text()).contains("Submitted");
+    assertThat(gateway.post(reply, CONFIRMED).text()).contains("reply id not found");
+  }
+
+  @Test
+  void anyOtherRequestVoidsAQuestion() {
+    String beforeAnOrder = question();
+    String beforeALook = question();
+    gateway.status();
+
+    assertThat(gateway.post("/v1/api/iserver/reply/" + beforeAnOrder, CONFIRMED).status())
+        .isEqualTo(503);
+    assertThat(gateway.post("/v1/api/iserver/reply/" + beforeALook, CONFIRMED).status())
+        .isEqualTo(503);
+    assertThat(world.report().path("voidedQuestions").asInt()).isEqualTo(2);
+    assertThat(world.control("GET", "orders/" + USER, "").toString()).doesNotContain("own-1");
+  }
+
+  @Test
+  void aQuestionIsSuppressedUntilAResetOrTheEndOfTheBrokerageSession() {
+    String suppress = "/v1/api/iserver/questions/suppress";
+    gateway.post(suppress, "{\"messageIds\": [\"o163\"]}");
+    gateway.post(suppress + "/reset", "");
+    assertThat(question()).isNotEmpty();
+
+    gateway.post(suppress, "{\"messageIds\": [\"o163\"]}");
+    assertThat(gateway.post(ORDERS, ORDER.replace("own-1", "own-2")).text()).contains("Submitted");
+
+    openAnotherBrokerageSession();
+    assertThat(question()).isNotEmpty();
+  }
+
+  @Test
+  void aForgetfulSessionAcceptsTheIdOfAnEarlierOneAndListsOnlyWhatStillWorks() {
+    world.control("POST", "faults", "{\"kind\": \"forgetful-sessions\"}");
+    gateway.post(ORDERS, ORDER);
+    String filled =
+        body(gateway.post(ORDERS, ORDER.replace("own-1", "own-2"))).at("/0/order_id").asText();
+    world.control("POST", "fills/" + USER, "{\"orderId\": " + filled + "}");
+    assertThat(gateway.post(ORDERS, ORDER).text()).contains("already registered");
+
+    openAnotherBrokerageSession();
+
+    gateway.get("/v1/api/iserver/account/orders");
+    assertThat(gateway.get("/v1/api/iserver/account/orders").text())
+        .contains("own-1")
+        .doesNotContain("own-2");
+    assertThat(gateway.get("/v1/api/iserver/account/order/status/" + filled).status())
+        .isEqualTo(503);
+    assertThat(gateway.post(ORDERS, ORDER).text()).contains("Submitted");
+  }
+
+  @Test
+  void anOrderWhoseAnswerIsDroppedIsPlaced() {
+    world.control("POST", "faults", "{\"kind\": \"answer-dropped\", \"count\": 1}");
+
+    // The gateway program never answers such a call, so it is not waited for.
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      var answer =
+          client.sendAsync(
+              HttpRequest.newBuilder(gateway.address().resolve(ORDERS))
+                  .POST(BodyPublishers.ofString(ORDER))
+                  .build(),
+              BodyHandlers.discarding());
+      await().until(() -> world.control("GET", "orders/" + USER, "").toString().contains("own-1"));
+      assertThat(gateway.post(ORDERS, ORDER).text()).contains("already registered");
+      assertThat(answer).isNotDone();
+      client.shutdownNow();
+    }
+  }
+
+  /** Sends the order while IBKR asks questions; returns the id of the question, if one came. */
+  private String question() {
     world.control("POST", "faults", "{\"kind\": \"order-question\"}");
-    String id = body(gateway.post(ORDERS, ORDER)).at("/0/id").asText();
+    return body(gateway.post(ORDERS, ORDER)).at("/0/id").asText();
+  }
 
-    assertThat(gateway.post("/v1/api/iserver/reply/" + id, "{\"confirmed\": \"true\"}").status())
-        .isEqualTo(500);
-    JsonNode accepted = body(gateway.post("/v1/api/iserver/reply/" + id, "{\"confirmed\": true}"));
-    assertThat(accepted.at("/0/order_status").asText()).isEqualTo("Submitted");
-
-    String second = ORDER.replace("own-1", "own-2");
-    gateway.post(ORDERS, second);
-    assertThat(gateway.post(ORDERS, second).status()).isEqualTo(503);
-
-    gateway.post("/v1/api/iserver/questions/suppress", "{\"messageIds\": [\"o163\"]}");
-    assertThat(body(gateway.post(ORDERS, second)).at("/0/order_status").asText())
-        .isEqualTo("Submitted");
+  private void openAnotherBrokerageSession() {
+    world.control("POST", "third-party-logout/" + USER, "");
+    gateway.post("/v1/api/iserver/auth/ssodh/init", "{\"publish\": true}");
+    gateway.get("/v1/api/iserver/accounts");
   }
 
   @Test
@@ -140,6 +247,13 @@ final class TradingTest {
 
     void send(String text) throws Exception {
       var _ = socket.sendText(text, true).get(10, TimeUnit.SECONDS);
+    }
+
+    /** Waits until the broker has read all that was sent, and all that it had to say has come. */
+    void awaitAllSent() throws Exception {
+      int before = messages("tic").size();
+      send("tic");
+      await().until(() -> messages("tic").size() > before);
     }
 
     List<JsonNode> messages(String topic) {
