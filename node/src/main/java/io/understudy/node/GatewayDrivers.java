@@ -15,6 +15,7 @@ import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.node.spi.RequestCounts;
 import io.understudy.node.spi.TradingRelay;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
@@ -61,6 +62,10 @@ final class GatewayDrivers {
       // The endpoint of the second one holds back single requests.
       case IB_GATEWAY, WEB_API -> Duration.ZERO;
     };
+  }
+
+  RequestCounts requests() {
+    return limits.counts();
   }
 
   /** What reads along on the gateway's relay. */

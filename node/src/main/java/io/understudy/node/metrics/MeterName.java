@@ -318,6 +318,18 @@ public enum MeterName {
       "bytes",
       by("gateway", "direction"),
       "Bytes forwarded, by direction"),
+  IBKR_REQUESTS(
+      "understudy.ibkr.requests",
+      Kind.COUNTER,
+      "",
+      by("gateway", "kind", "outcome"),
+      "Requests of the daemon and of trading programs for IBKR's Web API"),
+  IBKR_WAIT(
+      "understudy.ibkr.wait",
+      Kind.COUNTER,
+      "seconds",
+      by("gateway", "kind", "outcome"),
+      "How long these requests were held back for IBKR's limits, together"),
   NAV(
       "strategy.nav",
       Kind.GAUGE,

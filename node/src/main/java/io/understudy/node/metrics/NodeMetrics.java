@@ -15,6 +15,7 @@ import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.spi.RequestCounts;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +74,11 @@ public final class NodeMetrics implements AutoCloseable {
             control,
             meters,
             cells.stream().map(CellSettings::gateway).collect(ImmutableList.toImmutableList()));
+  }
+
+  /** Adds the meters of the requests for IBKR's Web API. */
+  public void watch(RequestCounts requests) {
+    RequestMeters.register(meters, requests);
   }
 
   /** Writes all meters, as of the last published status. */

@@ -15,6 +15,8 @@ import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
+import io.understudy.node.spi.RequestCounts.Count;
+import io.understudy.node.spi.RequestCounts.Outcome;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
@@ -36,6 +38,11 @@ final class BusyNode implements AutoCloseable {
           ImmutableMap.of("api", cluster::now),
           Path.of("."),
           cluster::now);
+
+  BusyNode() {
+    metrics.watch(() ->
+        ImmutableList.of(new Count(LIVE, "read", Outcome.TOO_MANY, 2, Duration.ofMillis(1500))));
+  }
 
   String scrape(ScrapeFormat format) {
     return metrics.scrape(format);

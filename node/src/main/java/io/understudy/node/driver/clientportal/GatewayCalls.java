@@ -3,7 +3,6 @@ package io.understudy.node.driver.clientportal;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
-import io.understudy.node.driver.rest.IbkrLimits.Urgency;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.RestCalls;
 import java.net.ConnectException;
@@ -88,15 +87,10 @@ final class GatewayCalls implements AutoCloseable {
 
   /** Counts a submission that another client sends to IBKR without waiting for its turn. */
   void countSubmission() {
-    limits.count(new IbkrLimits.Request(gateway, IbkrLimits.SUBMISSION, Urgency.URGENT));
+    limits.loginGoesOn(gateway);
   }
 
-  /** The gateway program opens its session by itself after this time. */
-  void sessionOpensAfter(Duration delay) {
-    limits.sessionOpensAfter(delay);
-  }
-
-  /** IBKR answered 429 to another client: no call is made for ten minutes. */
+  /** IBKR answered 429 to another client. */
   void tooMany() {
     limits.tooMany();
   }

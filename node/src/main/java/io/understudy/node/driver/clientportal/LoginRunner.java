@@ -77,7 +77,8 @@ final class LoginRunner implements AutoCloseable {
         LoginResult result = new LoginProcedure(run, window.door(), preSubmit(), onSubmit).run();
         note(result);
         if (run.isSubmitted()) {
-          gateway.calls().sessionOpensAfter(settings.upstream().authDelay());
+          // The gateway program's own requests follow now.
+          gateway.calls().countSubmission();
         }
         return result;
       } finally {

@@ -64,9 +64,6 @@ final class ClockCheck {
             client,
             limits,
             _ -> new Reply.Failed(Reply.Failure.BROKEN, "IBKR's clock cannot be read"))) {
-      limits.count(
-          new IbkrLimits.Request(
-              settings.gateway(), compared.source().getPath(), IbkrLimits.Urgency.URGENT));
       Instant before = clock.instant();
       return brokerClock.note(
           calls.send(

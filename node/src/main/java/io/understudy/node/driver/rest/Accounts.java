@@ -127,8 +127,7 @@ public final class Accounts {
           case TRUE -> true;
           case FALSE -> false;
         };
-    // Not every program that reads this list connects through this node's relay.
-    return isWanted && !limits.ordersCollided();
+    return isWanted;
   }
 
   private Pages pages(Calls calls, BooleanSupplier isCut) {

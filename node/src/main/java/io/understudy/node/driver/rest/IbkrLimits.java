@@ -1,84 +1,43 @@
 package io.understudy.node.driver.rest;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.program.Countdown;
+import io.understudy.node.spi.RequestCounts;
+import io.understudy.node.spi.RequestCounts.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.LongStream;
 
 /**
- * Keeps this node's requests within IBKR's limits, and stops them once IBKR has refused one. Shared
- * by all gateways of a node, because IBKR blocks the address and not the user. Any thread.
+ * Makes the requests of the daemon and of trading programs wait until IBKR's limits allow them. Any
+ * thread; blocks.
  *
- * <p>IBKR allows ten requests a second. Those of the gateway program and of trading clients count
- * as well, so the daemon sends at most four. Some pages have limits of their own.
+ * <p>IBKR counts requests by user name, and bans an address. So each gateway has a {@link
+ * RequestBudget} of its own, and all gateways of a node share one {@link ShutOut}.
  */
 public final class IbkrLimits {
-  /** A little more than a quarter of a second, since requests do not travel equally fast. */
-  static final Duration GAP = Duration.ofMillis(270);
-
   /** Where the login page sends credentials and codes. */
   public static final String SUBMISSION = "/sso/Authenticator";
 
-  /** The page and the gateway program send up to seven requests in the second after it. */
-  static final Duration SUBMISSION_GAP = Duration.ofSeconds(1);
-
-  /** The daemon is silent in the second before a gateway program opens its session. */
-  private static final Duration BEFORE_OPENING = Duration.ofSeconds(1);
-
-  /** A gateway program opens its session with four requests at once, possibly a little late. */
-  private static final Duration OPENING_MAX = Duration.ofMillis(500);
-
-  /** The login page and its submission cause more requests, and wait a second longer. */
-  private static final Duration BEFORE_LOGIN_PAGE = OPENING_MAX.plus(Duration.ofMillis(700));
-
-  /** Waits for other logouts only: all gateways of a node may be logged out at once. */
   public static final String LOGOUT = "/v1/api/logout";
 
-  private static final String ACCOUNTS = "/v1/api/portfolio/accounts";
-  private static final String SUBACCOUNTS = "/v1/api/portfolio/subaccounts";
-  private static final String ORDERS = "/v1/api/iserver/account/orders";
+  /** Common clients give up after ten seconds, and then ask again. */
+  private static final Duration PROGRAM_WAIT_MAX = Duration.ofSeconds(8);
 
-  /** The first requests of a trading program. */
-  private static final ImmutableList<String> ASKED_BY_TRADERS =
-      ImmutableList.of(ACCOUNTS, SUBACCOUNTS, ORDERS);
+  /** The market moves: after this time the trading program must decide again. */
+  private static final Duration ORDER_WAIT_MAX = Duration.ofSeconds(5);
 
-  /** IBKR's pauses with a margin; a page that is not named here has none. */
-  private static final ImmutableMap<String, Duration> PAUSES =
-      ImmutableMap.<String, Duration>builder()
-          .put(ACCOUNTS, Duration.ofSeconds(6))
-          .put(SUBACCOUNTS, Duration.ofSeconds(6))
-          .put(ORDERS, Duration.ofSeconds(6))
-          .put("/v1/api/iserver/account/trades", Duration.ofSeconds(6))
-          .put("/v1/api/iserver/account/pnl/partitioned", Duration.ofSeconds(6))
-          .put("/v1/api/sso/validate", Duration.ofSeconds(65))
-          .put(LOGOUT, Duration.ofMillis(200))
-          .put("/v1/api/tickle", Duration.ofMillis(1200))
-          .buildOrThrow();
+  /** How often a waiting request checks whether it is free to leave, and still wanted. */
+  private static final long LOOK_MILLIS = 20;
 
-  /** IBKR names no limit for it; each gateway is asked once a second at most. */
-  private static final String STATUS = "/v1/api/iserver/auth/status";
+  private static final int TOO_MANY_REQUESTS = 429;
 
-  private static final Duration STATUS_PAUSE = Duration.ofSeconds(1);
-
-  /** How often a waiting request checks whether it is still wanted. */
-  private static final long LOOK_MILLIS = 50;
-
-  private static final Duration LATELY = Duration.ofSeconds(10);
-
-  /** The kinds of requests that take turns when several wait. */
+  /** The kinds of the daemon's own requests. */
   public enum Urgency {
     /** Status and login. */
     URGENT,
@@ -87,265 +46,300 @@ public final class IbkrLimits {
   }
 
   /**
-   * A request that is about to leave.
+   * A request of the daemon.
    *
    * @param path without host; a query is ignored
    */
   public record Request(GatewayId gateway, String path, Urgency urgency) {
-    private String page() {
-      int query = path.indexOf('?');
-      return query < 0 ? path : path.substring(0, query);
-    }
-
-    /** The key under which requests share a pause. */
-    private String key() {
-      return ofStatus() ? gateway + " " + STATUS : page();
-    }
-
-    private boolean ofLoginPage() {
-      return path.startsWith("/sso/");
-    }
-
-    private boolean ofLogout() {
-      return page().equals(LOGOUT);
-    }
-
-    private boolean ofStatus() {
-      return page().equals(STATUS);
-    }
-
-    private Duration pause() {
-      return ofStatus() ? STATUS_PAUSE : PAUSES.getOrDefault(page(), Duration.ZERO);
+    private RequestKind kind() {
+      if (path.equals(LOGOUT)) {
+        return RequestKind.LOGOUT;
+      }
+      return urgency == Urgency.URGENT ? RequestKind.SESSION : RequestKind.DAEMON_READ;
     }
   }
-
-  /** A request that waits; several may be alike. */
-  private static final class Waiter {
-    private final Request request;
-    private final long since;
-
-    private Waiter(Request request, long since) {
-      this.request = request;
-      this.since = since;
-    }
-  }
-
-  private record Departure(long at, Request request) {}
 
   private final LongSupplier nanoTime;
   private final ShutOut shutOut;
+  private final RequestTally tally = new RequestTally();
 
-  private final List<Waiter> waiting = new ArrayList<>();
-
-  /** When the next request with this key may leave. */
-  private final Map<String, Long> nextOf = new HashMap<>();
-
-  private final Deque<Departure> lately = new ArrayDeque<>();
-
-  /** When gateway programs begin to open their sessions, in order. */
-  private final Deque<Long> openings = new ArrayDeque<>();
-
-  private long next;
-  private boolean ordersCollided;
+  /** Each is its own lock. */
+  private final Map<GatewayId, RequestBudget> budgets = new ConcurrentHashMap<>();
 
   /**
-   * @param stateDirectory the node's own; a refusal is kept there across restarts
+   * @param stateDirectory the node's own; a ban is kept there across restarts
    */
   public IbkrLimits(Path stateDirectory, InstantSource clock) {
     this(stateDirectory, clock, System::nanoTime);
   }
 
   public IbkrLimits(Path stateDirectory, InstantSource clock, LongSupplier nanoTime) {
-    this.shutOut = new ShutOut(stateDirectory, clock);
-    this.nanoTime = nanoTime;
-    this.next = nanoTime.getAsLong();
+    long start = nanoTime.getAsLong();
+    this.nanoTime = () -> nanoTime.getAsLong() - start;
+    this.shutOut = new ShutOut(stateDirectory, clock, this.nanoTime);
   }
 
   /**
-   * Waits until the request may be sent. It must be sent at once, since it counts from now on.
+   * Waits until a request of the daemon may be sent.
    *
-   * @param waitMax the call returns at once if the wait would certainly take longer
+   * @param waitMax the call returns at once if the wait would take longer
    * @param isCut asked repeatedly by the calling thread; ends the wait
-   * @return empty when it may be sent, otherwise the reason
    */
-  public Optional<Reply.Failed> await(Request request, Duration waitMax, BooleanSupplier isCut) {
-    Countdown deadline = Countdown.of(waitMax);
-    Waiter waiter = new Waiter(request, nanoTime.getAsLong());
-    synchronized (this) {
-      waiting.add(waiter);
-    }
-    try {
-      while (!isCut.getAsBoolean()) {
-        Optional<ShutOut.Spell> spell = shutOut.current();
-        if (spell.isPresent() && !request.ofLogout()) {
-          return refusal(Reply.Failure.SHUT_OUT, spell.get().sentence());
-        }
-        synchronized (this) {
-          long now = nanoTime.getAsLong();
-          long left = due(request, now) - now;
-          if (left <= 0 && isFirst(waiter, now)) {
-            leave(request, now);
-            return Optional.empty();
-          }
-          if (deadline.isOver() || deadline.left().toNanos() < left) {
-            return refusal(
-                Reply.Failure.TIMEOUT, "IBKR's limits do not allow the request soon enough");
-          }
-          wait(left <= 0 ? LOOK_MILLIS : Math.min(LOOK_MILLIS, 1 + left / 1_000_000));
-        }
-      }
-      return refusal(Reply.Failure.BROKEN, "it was cut short before it was asked");
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return refusal(Reply.Failure.BROKEN, "interrupted");
-    } finally {
-      synchronized (this) {
-        waiting.remove(waiter);
-        notifyAll();
-      }
+  public Turn await(Request request, Duration waitMax, BooleanSupplier isCut) {
+    return await(request.gateway(), request.kind(), IbkrPage.of(request.path()), waitMax, isCut);
+  }
+
+  /**
+   * Waits until a request of a trading program may be sent.
+   *
+   * @param path in its normal form
+   * @param isCut asked repeatedly by the calling thread; ends the wait
+   */
+  public Turn await(GatewayId gateway, String method, String path, BooleanSupplier isCut) {
+    IbkrPage page = IbkrPage.of(path);
+    RequestKind kind = RequestKind.of(method, page);
+    Duration waitMax = kind == RequestKind.ORDER ? ORDER_WAIT_MAX : PROGRAM_WAIT_MAX;
+    return await(gateway, kind, page, waitMax, isCut);
+  }
+
+  /** Whether one answer of IBKR is as good as several, for identical requests of this sort. */
+  public static boolean isShareable(String method, String path) {
+    return method.equals("GET") || (method.equals("POST") && IbkrPage.of(path).isStatus());
+  }
+
+  /** Counts a read that got the answer to an identical one. */
+  public void countShared(GatewayId gateway) {
+    tally.add(gateway, RequestKind.READ, Outcome.SHARED, Duration.ZERO);
+  }
+
+  /** The login page and the gateway program send their own requests now: the daemon waits. */
+  public void loginGoesOn(GatewayId gateway) {
+    RequestBudget budget = budget(gateway);
+    synchronized (budget) {
+      budget.loginGoesOn(nanoTime.getAsLong());
     }
   }
 
-  /**
-   * How long IBKR would still refuse a trading program the requests that this node has sent or is
-   * about to send: the pauses apply to all programs together.
-   */
-  public synchronized Duration untilFree() {
-    long now = nanoTime.getAsLong();
-    LongStream asked =
-        ASKED_BY_TRADERS.stream().mapToLong(page -> nextOf.getOrDefault(page, now) - now);
-    LongStream waits =
-        waiting.stream()
-            .map(waiter -> waiter.request)
-            .filter(request -> ASKED_BY_TRADERS.contains(request.page()))
-            .mapToLong(request -> Math.max(0, due(request, now) - now) + request.pause().toNanos());
-    return Duration.ofNanos(Math.max(0, LongStream.concat(asked, waits).max().orElse(0)));
-  }
-
-  /**
-   * Whether IBKR lets all programs together ask for a page only now and then, and refuses the whole
-   * address if they do not keep to that.
-   */
-  public static boolean isShared(String page) {
-    return PAUSES.containsKey(page);
-  }
-
-  /**
-   * Whether a trading program seems to read the list of orders as well: IBKR refuses both together.
-   */
-  public synchronized boolean ordersCollided() {
-    return ordersCollided;
-  }
-
-  /** Counts a request that is sent without waiting. */
-  public synchronized void count(Request request) {
-    leave(request, nanoTime.getAsLong());
-  }
-
-  /** Counts a request that the gateway program sends by itself: the page's pause begins. */
-  public synchronized void countOfProgram(Request request) {
-    nextOf.put(request.key(), nanoTime.getAsLong() + request.pause().toNanos());
-  }
-
-  /**
-   * A gateway program opens the session of a successful login after this time. The daemon is silent
-   * then, so that trading programs of other gateways keep their share.
-   */
-  public synchronized void sessionOpensAfter(Duration delay) {
-    openings.add(nanoTime.getAsLong() + delay.toNanos());
-  }
-
-  /** IBKR answered 429: no request is sent for ten minutes. */
+  /** IBKR answered 429 to the login page, which counts like a refused call of the daemon. */
   public void tooMany() {
-    shutOut.begin(whoseRequests());
+    shutOut.refused();
   }
 
-  /** Until when IBKR refuses this machine's address; empty if it does not. */
+  /** Until when IBKR refuses this machine's address at most; empty if it does not. */
   public Optional<ShutOut.Spell> shutOut() {
     return shutOut.current();
   }
 
-  private synchronized String whoseRequests() {
-    long now = nanoTime.getAsLong();
-    forget(now);
-    boolean askedForOrders =
-        lately.stream()
-            .map(Departure::request)
-            .anyMatch(
-                request -> request.page().equals(ORDERS) && request.urgency() == Urgency.BULK);
-    if (askedForOrders && nextOf.getOrDefault(ORDERS, now) - now > 0) {
-      ordersCollided = true;
-      return "this daemon asked for the list of orders just before, and IBKR allows that once in 5"
-          + " s to all programs together; it no longer counts orders: set"
-          + " count-orders of the gateway to false where trading programs read that list";
-    }
-    return "this daemon sent "
-        + lately.size()
-        + " in the last "
-        + LATELY.toSeconds()
-        + " s, which is within its share; "
-        + (lately.stream().anyMatch(departure -> departure.request().ofLoginPage())
-            ? "what the login page, the gateway program and trading programs sent used up the limit"
-            : "what trading programs sent used up the limit");
-  }
-
-  private long due(Request request, long now) {
-    if (request.ofLogout()) {
-      return nextOf.getOrDefault(request.key(), now);
-    }
-    long own = nextOf.getOrDefault(request.key(), next);
-    long due = own - next > 0 ? own : next;
-    for (long opening : openings) {
-      long end = opening + (request.ofLoginPage() ? BEFORE_LOGIN_PAGE : OPENING_MAX).toNanos();
-      if (due - (opening - BEFORE_OPENING.toNanos()) > 0 && due - end < 0) {
-        due = end;
-      }
-    }
-    return due;
-  }
-
-  /** Whether no other waiting request has precedence and may be sent now. */
-  private boolean isFirst(Waiter waiter, long now) {
-    return waiting.stream()
-        .noneMatch(other -> precedes(other, waiter) && due(other.request, now) - now <= 0);
+  /**
+   * Whether a driver without a session should ask IBKR for the status now. The answer shows whether
+   * the address is shut out.
+   */
+  public boolean wantsProbe() {
+    return shutOut.wantsProbe();
   }
 
   /**
-   * Many gateways ask for their status all the time. Logins do not wait for them, and requests that
-   * are not urgent take turns with them.
+   * Waits, for about a second at most, until the next leader's first requests fit into the limit
+   * that it shares with this node's last ones. Returns at once unless the gateway was busy.
    */
-  private boolean precedes(Waiter one, Waiter other) {
-    if (one.request.ofLogout() != other.request.ofLogout()) {
-      return one.request.ofLogout();
-    }
-    if (one.request.ofLoginPage() != other.request.ofLoginPage()) {
-      return one.request.ofLoginPage();
-    }
-    Urgency urgency = one.request.urgency();
-    return urgency == other.request.urgency()
-        ? one.since - other.since < 0
-        : lately.isEmpty() || lately.getLast().request().urgency() != urgency;
+  public void awaitRoomForNextLeader(GatewayId gateway, Countdown deadline) {
+    RequestBudget budget = budget(gateway);
+    boolean hasRoom;
+    do {
+      synchronized (budget) {
+        hasRoom = budget.hasRoomForAnotherDaemon(nanoTime.getAsLong());
+      }
+    } while (!hasRoom && !deadline.isOver() && deadline.pause(Duration.ofMillis(LOOK_MILLIS)));
   }
 
-  private void leave(Request request, long now) {
-    next = now + (request.page().equals(SUBMISSION) ? SUBMISSION_GAP : GAP).toNanos();
-    if (!request.pause().isZero()) {
-      nextOf.put(request.key(), now + request.pause().toNanos());
-    }
-    forget(now);
-    lately.add(new Departure(now, request));
-  }
-
-  private void forget(long now) {
-    while (!lately.isEmpty() && now - lately.getFirst().at() > LATELY.toNanos()) {
-      lately.removeFirst();
-    }
-    while (!openings.isEmpty() && now - openings.getFirst() > BEFORE_LOGIN_PAGE.toNanos()) {
-      openings.removeFirst();
+  /** Whether a trading program has asked for the list of orders within the last minute. */
+  public boolean programsListOrders(GatewayId gateway) {
+    RequestBudget budget = budget(gateway);
+    synchronized (budget) {
+      return budget.programsListOrders(nanoTime.getAsLong());
     }
   }
 
-  private static Optional<Reply.Failed> refusal(Reply.Failure kind, String sentence) {
-    return Optional.of(new Reply.Failed(kind, sentence));
+  /** How long a trading program whose requests bypass the budget must wait for the accounts. */
+  public Duration untilFree() {
+    return budgets.values().stream()
+        .map(budget -> {
+          synchronized (budget) {
+            long now = nanoTime.getAsLong();
+            Ticket ticket =
+                budget.enter(RequestKind.READ, IbkrPage.of("/portfolio/subaccounts"), now);
+            Duration wait = budget.expectedWait(ticket, now);
+            budget.withdraw(ticket);
+            return wait;
+          }
+        })
+        .max(Duration::compareTo)
+        .orElse(Duration.ZERO);
+  }
+
+  /** Whether IBKR has a limit for this page. */
+  public static boolean isShared(String page) {
+    return IbkrPage.of(page).limit().isPresent();
+  }
+
+  /** As {@link #loginGoesOn}. */
+  public void countOfProgram(Request request) {
+    loginGoesOn(request.gateway());
+  }
+
+  public RequestCounts counts() {
+    return tally;
+  }
+
+  private Turn await(
+      GatewayId gateway, RequestKind kind, IbkrPage page, Duration waitMax, BooleanSupplier isCut) {
+    RequestBudget budget = budget(gateway);
+    Ticket ticket;
+    synchronized (budget) {
+      ticket = budget.enter(kind, page, nanoTime.getAsLong());
+    }
+    try {
+      Optional<Turn> turn = Optional.empty();
+      for (boolean isNew = true; turn.isEmpty() && !isCut.getAsBoolean(); isNew = false) {
+        synchronized (budget) {
+          turn = decide(gateway, budget, ticket, waitMax, isNew);
+          if (turn.isEmpty()) {
+            budget.wait(LOOK_MILLIS);
+          }
+        }
+      }
+      return turn.orElseGet(
+          () -> abandoned(gateway, ticket, "it was cut short before it was asked"));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return abandoned(gateway, ticket, "interrupted");
+    } finally {
+      synchronized (budget) {
+        budget.withdraw(ticket);
+        if (ticket.leftAt != Ticket.NOT_YET) {
+          budget.notifyAll();
+        }
+      }
+    }
+  }
+
+  /** Empty while the request must wait. */
+  private Optional<Turn> decide(
+      GatewayId gateway, RequestBudget budget, Ticket ticket, Duration waitMax, boolean isNew) {
+    Optional<ShutOut.Spell> ban = shutOut.current();
+    boolean isProbe =
+        ban.isPresent()
+            && ticket.kind == RequestKind.SESSION
+            && ticket.page.isStatus()
+            && shutOut.wantsProbe();
+    // The ban may be over, or a mistake, and these requests reduce a risk.
+    boolean isTried = ticket.kind == RequestKind.CANCELLATION || ticket.kind == RequestKind.LOGOUT;
+    if (ban.isPresent() && !isProbe && !isTried) {
+      return refused(
+          gateway, ticket, Reply.Failure.SHUT_OUT, ban.get().sentence(), shutOut.untilProbe());
+    }
+    long now = nanoTime.getAsLong();
+    // An order whose time is up is not sent even if it could be, as after a pause of the process.
+    boolean isLate = !isNew && now - ticket.since > waitMax.toNanos();
+    if (!isLate && budget.isNext(ticket, now)) {
+      budget.leave(ticket, now);
+      if (isProbe) {
+        shutOut.probed();
+      }
+      return Optional.of(new Granted(gateway, budget, ticket));
+    }
+    if (isNew || isLate) {
+      Duration wait = budget.expectedWait(ticket, now);
+      if (isLate || wait.compareTo(waitMax) >= 0) {
+        String sentence = "IBKR's limits do not allow the request soon enough";
+        return refused(gateway, ticket, Reply.Failure.TIMEOUT, sentence, wait);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Turn> refused(
+      GatewayId gateway, Ticket ticket, Reply.Failure failure, String sentence, Duration retry) {
+    record(gateway, ticket, Outcome.REFUSED);
+    return Optional.of(new Turn.Refused(new Reply.Failed(failure, sentence), retry));
+  }
+
+  private Turn abandoned(GatewayId gateway, Ticket ticket, String sentence) {
+    record(gateway, ticket, Outcome.ABANDONED);
+    return new Turn.Refused(new Reply.Failed(Reply.Failure.BROKEN, sentence), Duration.ZERO);
+  }
+
+  private void record(GatewayId gateway, Ticket ticket, Outcome outcome) {
+    long waited = Math.min(ticket.leftAt, nanoTime.getAsLong()) - ticket.since;
+    tally.add(gateway, ticket.kind, outcome, Duration.ofNanos(waited));
+  }
+
+  private RequestBudget budget(GatewayId gateway) {
+    return budgets.computeIfAbsent(gateway, _ -> new RequestBudget());
+  }
+
+  /** A request that is under way. For the thread that sends it. */
+  private final class Granted implements Turn.Granted {
+    private final GatewayId gateway;
+    private final RequestBudget budget;
+    private final Ticket ticket;
+    private boolean isEnded;
+
+    private Granted(GatewayId gateway, RequestBudget budget, Ticket ticket) {
+      this.gateway = gateway;
+      this.budget = budget;
+      this.ticket = ticket;
+    }
+
+    @Override
+    public void answered(int status, BooleanSupplier isQuestion) {
+      if (status == TOO_MANY_REQUESTS) {
+        end(RequestBudget.Result.TOO_MANY);
+        if (ticket.kind == RequestKind.SESSION || ticket.kind == RequestKind.LOGOUT) {
+          shutOut.refused();
+        }
+        return;
+      }
+      boolean asks = ticket.kind.mayRaiseQuestion() && isQuestion.getAsBoolean();
+      end(asks ? RequestBudget.Result.QUESTION : RequestBudget.Result.OTHER);
+      if (isServed(status)) {
+        shutOut.served(ticket.leftAt);
+      }
+    }
+
+    /**
+     * Whether the answer shows that IBKR serves this address. Errors may come from the way there.
+     * Without a session, the status is 401.
+     */
+    private boolean isServed(int status) {
+      return !ticket.page.isAnsweredByGateway()
+          && (status == 200 || (status == 401 && ticket.page.isStatus()));
+    }
+
+    @Override
+    public void handOver() {
+      isEnded = true;
+      record(gateway, ticket, Outcome.SENT);
+    }
+
+    @Override
+    public void close() {
+      end(RequestBudget.Result.OTHER);
+    }
+
+    private void end(RequestBudget.Result result) {
+      if (isEnded) {
+        return;
+      }
+      isEnded = true;
+      synchronized (budget) {
+        budget.answered(ticket, result, nanoTime.getAsLong());
+        budget.notifyAll();
+      }
+      record(
+          gateway,
+          ticket,
+          result == RequestBudget.Result.TOO_MANY ? Outcome.TOO_MANY : Outcome.SENT);
+    }
   }
 }

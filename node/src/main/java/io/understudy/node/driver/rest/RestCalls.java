@@ -37,10 +37,8 @@ public final class RestCalls implements AutoCloseable {
       JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
   private static final long BODY_BYTES_MAX = 8L << 20;
 
-  /** How long status and login wait for their turn: enough for fifty gateways. */
+  /** How long status and login wait for their turn: longer than an order question holds them. */
   private static final Duration URGENT_WAIT_MAX = Duration.ofSeconds(15);
-
-  private static final int TOO_MANY_REQUESTS = 429;
 
   private final GatewayId gateway;
   private final HttpClient client;
@@ -81,15 +79,11 @@ public final class RestCalls implements AutoCloseable {
   public Reply urgent(
       String path, Supplier<HttpRequest> request, Duration timeout, BooleanSupplier isCut) {
     Duration waitMax = path.equals(IbkrLimits.LOGOUT) ? timeout : URGENT_WAIT_MAX;
-    Optional<Reply.Failed> refusal = awaitTurn(path, Urgency.URGENT, waitMax, isCut);
-    if (refusal.isEmpty() && isCut.getAsBoolean()) {
-      return new Reply.Failed(Reply.Failure.BROKEN, "it was cut short before it was asked");
-    }
-    return refusal.isPresent() ? refusal.get() : send(request.get(), timeout);
+    return sendInTurn(awaitTurn(path, Urgency.URGENT, waitMax, isCut), request, timeout, isCut);
   }
 
   /**
-   * For calls that are not urgent: waits behind status and login.
+   * For calls that are not urgent: takes turns with the reads of trading programs.
    *
    * @param request made when its turn has come
    * @param waitMax for its turn
@@ -101,8 +95,7 @@ public final class RestCalls implements AutoCloseable {
       Duration timeout,
       Duration waitMax,
       BooleanSupplier isCut) {
-    Optional<Reply.Failed> refusal = awaitTurn(path, Urgency.BULK, waitMax, isCut);
-    return refusal.isPresent() ? refusal.get() : send(request.get(), timeout);
+    return sendInTurn(awaitTurn(path, Urgency.BULK, waitMax, isCut), request, timeout, isCut);
   }
 
   /**
@@ -112,7 +105,13 @@ public final class RestCalls implements AutoCloseable {
    * @return empty when it may, and then it must at once; otherwise the reason
    */
   public Optional<Reply.Failed> awaitTurn(String path, BooleanSupplier isCut) {
-    return awaitTurn(path, Urgency.URGENT, URGENT_WAIT_MAX, isCut);
+    return switch (awaitTurn(path, Urgency.URGENT, URGENT_WAIT_MAX, isCut)) {
+      case Turn.Refused refused -> Optional.of(refused.failure());
+      case Turn.Granted granted -> {
+        granted.handOver();
+        yield Optional.empty();
+      }
+    };
   }
 
   /** Sends a request that does not reach IBKR, and so has no turn. */
@@ -146,8 +145,26 @@ public final class RestCalls implements AutoCloseable {
     client.shutdownNow();
   }
 
-  private Optional<Reply.Failed> awaitTurn(
-      String path, Urgency urgency, Duration waitMax, BooleanSupplier isCut) {
+  private Reply sendInTurn(
+      Turn turn, Supplier<HttpRequest> request, Duration timeout, BooleanSupplier isCut) {
+    return switch (turn) {
+      case Turn.Refused refused -> refused.failure();
+      case Turn.Granted granted -> {
+        try (granted) {
+          Reply reply =
+              isCut.getAsBoolean()
+                  ? new Reply.Failed(Reply.Failure.BROKEN, "it was cut short before it was asked")
+                  : send(request.get(), timeout);
+          if (reply instanceof Reply.Answered answered) {
+            granted.answered(answered.status(), () -> false);
+          }
+          yield reply;
+        }
+      }
+    };
+  }
+
+  private Turn awaitTurn(String path, Urgency urgency, Duration waitMax, BooleanSupplier isCut) {
     Cuts.Work work = waits.begin();
     return limits.await(
         new IbkrLimits.Request(gateway, path, urgency),
@@ -155,10 +172,7 @@ public final class RestCalls implements AutoCloseable {
         () -> work.isCut() || isCut.getAsBoolean());
   }
 
-  private Reply.Answered answered(HttpResponse<String> response) {
-    if (response.statusCode() == TOO_MANY_REQUESTS) {
-      limits.tooMany();
-    }
+  private static Reply.Answered answered(HttpResponse<String> response) {
     String text = response.body();
     return new Reply.Answered(
         response.statusCode(),

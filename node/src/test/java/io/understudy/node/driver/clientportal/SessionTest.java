@@ -15,6 +15,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.rest.Turn;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.testing.IndependentTest;
@@ -159,7 +160,7 @@ final class SessionTest {
             ibkr.settings().gateway(), "/v1/api/sso/validate", IbkrLimits.Urgency.URGENT);
     assertThat(ibkr.limits().await(validation, Duration.ofSeconds(20), () -> false))
         .as("IBKR allows it once a minute")
-        .isPresent();
+        .isInstanceOf(Turn.Refused.class);
   }
 
   @IndependentTest
@@ -329,17 +330,6 @@ final class SessionTest {
     assertThat(driver.account(() -> true).accounts().getFirst().grossExposure())
         .as("euros are no dollars")
         .isEmpty();
-  }
-
-  @IndependentTest
-  void ordersThatSomebodyElseReadsTooAreNotCountedAnyMore() throws Exception {
-    logIn();
-    var _ = driver.positions();
-    assertThat(driver.mayCountOrders()).isTrue();
-    var _ = account();
-
-    ibkr.limits().tooMany();
-    assertThat(driver.mayCountOrders()).isFalse();
   }
 
   private AccountReading account() {

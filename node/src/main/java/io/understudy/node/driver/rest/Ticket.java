@@ -1,0 +1,44 @@
+package io.understudy.node.driver.rest;
+
+import java.time.Duration;
+
+/**
+ * One request on its way through a {@link RequestBudget}: it waits, leaves, and is answered. Times
+ * are nanoseconds since the budget began. Only the budget changes it.
+ */
+final class Ticket {
+  /** The time of what has not happened yet. */
+  static final long NOT_YET = Long.MAX_VALUE;
+
+  final RequestKind kind;
+  final IbkrPage page;
+  final long since;
+
+  /** Reads take turns page by page: each round has one request for each page. */
+  final long round;
+
+  long leftAt = NOT_YET;
+  long answeredAt = NOT_YET;
+
+  /** Until when its page is paused, because IBKR answered it with 429. */
+  long pausedUntil;
+
+  /** Until when other requests would void a question that IBKR has asked, or may ask. */
+  long questionUntil;
+
+  Ticket(RequestKind kind, IbkrPage page, long since, long round) {
+    this.kind = kind;
+    this.page = page;
+    this.since = since;
+    this.round = round;
+  }
+
+  /** When IBKR had the request at the latest: before its answer, and within the given time. */
+  long arrivedBy(Duration travelMax) {
+    return Math.min(answeredAt, leftAt + travelMax.toNanos());
+  }
+
+  boolean sharesPageWith(Ticket other) {
+    return page.name().equals(other.page.name());
+  }
+}
