@@ -257,7 +257,7 @@ public final class Broker implements AutoCloseable {
     if (!Sources.isStandIn(request)) {
       connections.used(request.connection(), source);
     }
-    String address = Sources.address(request, source);
+    String address = Sources.address(request, session);
     Call call = new Call(request, relative(path), source, address, Caller.of(request), now);
     Answer answer = answer(call, session);
     journal(call, session, answer);

@@ -21,15 +21,19 @@ final class Sources {
    * address and program of the caller.
    */
   static String of(HttpRequest request, Optional<SsoSession> session) {
-    return request
-        .header(HEADER)
-        .or(() -> session.map(SsoSession::source))
-        .or(() ->
-            request.header("Origin").or(() -> request.header("Referer")).flatMap(Sources::host))
+    return named(request, session)
         .orElseGet(() ->
             request.remote().getHostAddress()
                 + " "
                 + request.header("User-Agent").orElse("unnamed"));
+  }
+
+  private static Optional<String> named(HttpRequest request, Optional<SsoSession> session) {
+    return request
+        .header(HEADER)
+        .or(() -> session.map(SsoSession::source))
+        .or(() ->
+            request.header("Origin").or(() -> request.header("Referer")).flatMap(Sources::host));
   }
 
   /** Whether a stand-in passed the call on, which reports its end by other means. */
@@ -39,13 +43,15 @@ final class Sources {
 
   /**
    * The address that the stand-in was given; else that of the connection. On one machine all
-   * connections come from the same one, so there each source stands for an address of its own.
+   * connections come from the same one, so there each source that has a name stands for an address
+   * of its own.
    */
-  static String address(HttpRequest request, String source) {
+  static String address(HttpRequest request, Optional<SsoSession> session) {
     InetAddress remote = request.remote();
     return request
         .header(ADDRESS_HEADER)
-        .orElse(remote.isLoopbackAddress() ? source : remote.getHostAddress());
+        .or(() -> named(request, session).filter(_ -> remote.isLoopbackAddress()))
+        .orElse(remote.getHostAddress());
   }
 
   private static Optional<String> host(String address) {

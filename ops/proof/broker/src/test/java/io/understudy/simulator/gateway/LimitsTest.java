@@ -237,6 +237,15 @@ final class LimitsTest {
   }
 
   @Test
+  void aCallerWithoutANameIsShutOutByTheAddressOfItsConnection() {
+    assertThat(World.request(world.brokerAddress(), "POST", STATUS, "").status()).isEqualTo(401);
+
+    world.limits("{\"shutOut\": \"127.0.0.1\"}");
+
+    assertThat(World.request(world.brokerAddress(), "POST", STATUS, "").status()).isEqualTo(429);
+  }
+
+  @Test
   void theFaultPacingIsInForceUntilItIsRemoved() throws Exception {
     World.Gateway gateway = world.gateway("a");
     world.limits("{\"on\": false}");
