@@ -4,10 +4,13 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.webapi.Ibkr;
 import io.understudy.controller.webapi.KeyFolder;
+import io.understudy.controller.webapi.SessionTrial;
 import io.understudy.controller.webapi.TokenTrial;
 import io.understudy.oauth.AccessKeys;
 import io.understudy.oauth.ConsumerKeys;
+import io.understudy.oauth.LiveToken;
 import java.net.URI;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +62,7 @@ final class WebApiVerb implements Runnable {
               4. Generate the token, and save what is shown, which is shown only once, as
                  %1$s/access-token and %1$s/access-token-secret.
               5. Run `chmod 600 %1$s/*`, then `understudy webapi verify %1$s`.
-            IBKR accepts a new consumer key only after its next nightly reset.\
+            Activating a new consumer key usually takes IBKR a day, and has taken two weeks.\
             """
                 .formatted(directory, REGISTRATION),
             fields("directory", directory.toString()));
@@ -74,9 +77,14 @@ final class WebApiVerb implements Runnable {
       @Parameters(paramLabel = "DIR", description = "The directory of the keys.") Path directory,
       @Option(
               names = "--ask-ibkr",
+              description = "Also ask IBKR for a token. That opens no session.")
+          boolean askIbkr,
+      @Option(
+              names = "--open-session",
               description =
-                  "Also ask IBKR for a token. It opens no session and disturbs no other login.")
-          boolean ask,
+                  "Also open a brokerage session, ask for a quote and log out. Leaves the session"
+                      + " of another login alone.")
+          boolean openSession,
       @Option(
               names = "--upstream",
               paramLabel = "ADDRESS",
@@ -88,17 +96,27 @@ final class WebApiVerb implements Runnable {
       throw Failure.usage(
           "--upstream: " + upstream + " (expected: an address such as https://api.ibkr.com).");
     }
+    boolean ask = askIbkr || openSession;
     if (ask && !(keys instanceof ConsumerKeys)) {
       throw Failure.usage(
-          "--ask-ibkr: with OAuth 2.0, IBKR must be asked from a node's own address; leave it out.");
+          (openSession ? "--open-session" : "--ask-ibkr")
+              + ": with OAuth 2.0, IBKR must be asked from a node's own address; leave it out.");
     }
     if (ask && keys instanceof ConsumerKeys consumer) {
-      new TokenTrial(upstream, root.environment().clock()).run(consumer);
+      Ibkr ibkr = new Ibkr(upstream, root.environment().clock());
+      LiveToken token = TokenTrial.run(ibkr, consumer);
+      if (openSession) {
+        new SessionTrial(ibkr, token).run();
+      }
     }
     root.printer()
         .fact(
             ask
-                ? "IBKR accepts the keys of " + keys.name() + "."
+                ? "IBKR accepts the keys of "
+                    + keys.name()
+                    + (openSession
+                        ? ". A brokerage session opened, answered and was closed."
+                        : ". Whether it opens a session, --open-session says.")
                 : "The keys of "
                     + keys.name()
                     + " are complete and belong together. Whether IBKR accepts them, "

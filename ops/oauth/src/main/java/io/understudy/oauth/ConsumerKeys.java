@@ -17,7 +17,7 @@ import javax.crypto.IllegalBlockSizeException;
  * the user who registered it.
  */
 public final class ConsumerKeys implements AccessKeys {
-  private static final Pattern CONSUMER = Pattern.compile("[A-Z]{1,32}");
+  private static final Pattern CONSUMER = Pattern.compile("[A-Z0-9]{1,32}");
   private static final Pattern TOKEN = Pattern.compile("[0-9a-f]{1,64}");
 
   private final String consumerKey;
@@ -50,7 +50,8 @@ public final class ConsumerKeys implements AccessKeys {
     String consumerKey = line(texts, KeyFile.CONSUMER_KEY).toUpperCase(Locale.ROOT);
     if (!CONSUMER.matcher(consumerKey).matches()) {
       throw new KeysException(
-          KeyFile.CONSUMER_KEY, "not a consumer key (expected: the nine letters chosen at IBKR)");
+          KeyFile.CONSUMER_KEY,
+          "not a consumer key (expected: the nine letters or digits chosen at IBKR)");
     }
     String token = line(texts, KeyFile.ACCESS_TOKEN).toLowerCase(Locale.ROOT);
     if (!TOKEN.matcher(token).matches()) {

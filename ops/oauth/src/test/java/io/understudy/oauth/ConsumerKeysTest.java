@@ -53,6 +53,14 @@ final class ConsumerKeysTest {
   }
 
   @Test
+  void aConsumerKeyMayHaveDigits() throws Exception {
+    Map<KeyFile, String> withDigits = new EnumMap<>(texts);
+    withDigits.put(KeyFile.CONSUMER_KEY, "trade2026");
+
+    assertThat(ConsumerKeys.of(withDigits).consumerKey()).isEqualTo("TRADE2026");
+  }
+
+  @Test
   void packedKeysAreTheSame() throws Exception {
     String packed = PackedKeys.of(texts);
 
