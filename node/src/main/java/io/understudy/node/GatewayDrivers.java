@@ -5,37 +5,40 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.ClientPortalDriver;
 import io.understudy.node.driver.clientportal.ClientPortalSettings;
 import io.understudy.node.driver.clientportal.Turns;
+import io.understudy.node.driver.endpoint.Endpoint;
+import io.understudy.node.driver.endpoint.EndpointSettings;
+import io.understudy.node.driver.endpoint.Endpoints;
 import io.understudy.node.driver.ibgateway.IbGatewayDriver;
 import io.understudy.node.driver.ibgateway.IbGatewaySettings;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.driver.webapi.WebApiDriver;
 import io.understudy.node.driver.webapi.WebApiSettings;
+import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.RequestCounts;
-import io.understudy.node.spi.TradingRelay;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.settings.gateway.Driver;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Chooses the driver of each gateway, and holds what the drivers of one node share. ARCHITECTURE.md
  * lists what else a new driver needs.
  */
-final class GatewayDrivers {
-  /** Trading programs that connect for each request count as present in between. */
-  private static final Duration TRADERS_PAUSE = Duration.ofMinutes(1);
-
+final class GatewayDrivers implements AutoCloseable {
   private final Path state;
   private final Turns turns = new Turns();
   private final IbkrLimits limits;
+  private final Endpoints endpoints;
+  private final Map<GatewayId, Endpoint> endpointOf = new HashMap<>();
   private final Map<GatewayId, OrderWatch> orders = new HashMap<>();
 
   /**
@@ -44,6 +47,7 @@ final class GatewayDrivers {
   GatewayDrivers(Path state) {
     this.state = state;
     this.limits = new IbkrLimits(state, InstantSource.system());
+    this.endpoints = new Endpoints(limits);
   }
 
   /** How to recognise the gateway's processes, for the undertaker. */
@@ -55,17 +59,39 @@ final class GatewayDrivers {
     };
   }
 
-  /** How long a trading program that connects now must wait until IBKR would answer it. */
-  Duration heldBack(GatewayConfig gateway) {
+  /** Opens the endpoint of a REST driver, before its relay and its driver are made. */
+  void openEndpoint(GatewayConfig gateway, Endpoint.Gate gate) throws DriverException {
+    if (gateway.driver() == Driver.IB_GATEWAY) {
+      return;
+    }
+    EndpointSettings settings = EndpointSettings.of(gateway);
+    Endpoint endpoint = endpoints.endpoint(settings, gate);
+    endpointOf.put(gateway.id(), endpoint);
+    try {
+      endpoint.listen();
+    } catch (DriverException e) {
+      // A configured port that is taken must not stop other gateways. The driver tries again at
+      // each start, and reports it.
+      if (settings.port().isEmpty()) {
+        throw e;
+      }
+    }
+  }
+
+  /** The port on loopback to which the gateway's relay leads. */
+  int relayTarget(GatewayConfig gateway) {
     return switch (gateway.driver()) {
-      case CLIENT_PORTAL -> limits.untilFree();
-      // The endpoint of the second one holds back single requests.
-      case IB_GATEWAY, WEB_API -> Duration.ZERO;
+      case CLIENT_PORTAL -> endpoint(gateway).address().orElseThrow().getPort();
+      case IB_GATEWAY, WEB_API -> gateway.programPort();
     };
   }
 
   RequestCounts requests() {
     return limits.counts();
+  }
+
+  private Endpoint endpoint(GatewayConfig gateway) {
+    return Objects.requireNonNull(endpointOf.get(gateway.id()));
   }
 
   /** What reads along on the gateway's relay. */
@@ -83,8 +109,7 @@ final class GatewayDrivers {
   /**
    * @param tls what the node shows to those who connect
    */
-  GatewayDriver driver(
-      GatewayConfig gateway, TradingRelay relay, LeaseGuard guard, Reloaded<TlsMaterial> tls) {
+  GatewayDriver driver(GatewayConfig gateway, LeaseGuard guard, Reloaded<TlsMaterial> tls) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL ->
           new ClientPortalDriver(
@@ -92,7 +117,7 @@ final class GatewayDrivers {
               InstantSource.system(),
               turns,
               limits,
-              () -> relay.usedWithin(TRADERS_PAUSE));
+              endpoint(gateway));
       case IB_GATEWAY ->
           new IbGatewayDriver(
               IbGatewaySettings.of(gateway, state),
@@ -105,10 +130,15 @@ final class GatewayDrivers {
               WebApiSettings.of(gateway),
               InstantSource.system(),
               limits,
-              () -> relay.usedWithin(TRADERS_PAUSE),
               guard,
-              relay::servingOpening,
+              endpoint(gateway),
               tls);
     };
+  }
+
+  /** After the drivers. */
+  @Override
+  public void close() {
+    endpoints.close();
   }
 }

@@ -93,7 +93,10 @@ final class Wiring {
   private final ControlLoop loop;
   private Optional<NettyRelays> relays = Optional.empty();
   private final GatewayDrivers gatewayDrivers;
-  private ImmutableMap<GatewayId, TradingRelay> relayOf = ImmutableMap.of();
+  private volatile ImmutableMap<GatewayId, TradingRelay> relayOf = ImmutableMap.of();
+
+  /** The loop, for endpoints, which are opened before it is made. */
+  private volatile Optional<ControlLoop> madeLoop = Optional.empty();
 
   private Wiring(NodeConfig config) throws DriverException {
     this.config = config;
@@ -122,6 +125,9 @@ final class Wiring {
             ? Optional.of(config.coordination().tls().get().reloaded("coordination", clock))
             : Optional.empty();
     relayTls = relayTls(config, clock);
+    for (GatewayConfig gateway : config.gateways().values()) {
+      gatewayDrivers.openEndpoint(gateway, gate(gateway.id()));
+    }
     coordination = new ZooKeeperCoordination(zooKeeper(config), lifeRecord(config, state));
     peers = GrpcPeerClient.create(config.node(), apiTls, revoked::current);
     files = FileWatch.start(watched());
@@ -139,6 +145,14 @@ final class Wiring {
             new ProhibitionFiles(config.node(), state, clock),
             new FileJournal(state.resolve("journal")),
             stopTimeout());
+    madeLoop = Optional.of(loop);
+  }
+
+  private RelayGate gate(GatewayId gateway) {
+    return new RelayGate(
+        gateway,
+        () -> Optional.ofNullable(relayOf.get(gateway)),
+        () -> madeLoop.map(ControlLoop::status));
   }
 
   private static ImmutableMap<GatewayId, Reloaded<TlsMaterial>> relayTls(
@@ -331,6 +345,7 @@ final class Wiring {
     files.close();
     peers.close();
     relays.ifPresent(NettyRelays::close);
+    gatewayDrivers.close();
     if (fenced) {
       coordination.close();
     }
@@ -393,7 +408,7 @@ final class Wiring {
     ImmutableList.Builder<CellDrivers> cells = ImmutableList.builder();
     for (GatewayConfig gateway : config.gateways().values()) {
       TradingRelay relay =
-          made.relay(gateway, () -> gatewayDrivers.heldBack(gateway), gatewayDrivers.tap(gateway));
+          made.relay(gateway, gatewayDrivers.relayTarget(gateway), gatewayDrivers.tap(gateway));
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }
@@ -408,7 +423,7 @@ final class Wiring {
             .map(file -> new TotpCodeSource(() -> SecretFile.readText(file)));
     return new CellDrivers(
         gateway.id(),
-        gatewayDrivers.driver(gateway, relay, guard, relayTls.getOrDefault(gateway.id(), apiTls)),
+        gatewayDrivers.driver(gateway, guard, relayTls.getOrDefault(gateway.id(), apiTls)),
         gateway.secondFactor(),
         codes,
         positions(gateway.positions()),

@@ -2,7 +2,6 @@ package io.understudy.node.spi;
 
 import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.model.Epoch;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -37,9 +36,6 @@ public interface TradingRelay extends AutoCloseable {
 
   /** Whether its port is open, or about to be, wherever it leads. */
   boolean listens();
-
-  /** Whether a trading client is connected, or was within that time. */
-  boolean usedWithin(Duration time);
 
   /** A copy of the counters. */
   Traffic traffic();

@@ -77,6 +77,9 @@ class LayeringTest {
   private static final ImmutableSetMultimap<String, String> DRIVER_MAY_ALSO_USE =
       ImmutableSetMultimap.<String, String>builder()
           .put("driver.clientportal", "driver.rest")
+          .put("driver.clientportal", "driver.endpoint")
+          .put("driver.endpoint", "driver.rest")
+          .put("driver.webapi", "driver.endpoint")
           .put("driver.webapi", "driver.rest")
           .put("driver.webapi", OAUTH)
           .put("driver.ibgateway", "driver.twsapi")
@@ -98,7 +101,7 @@ class LayeringTest {
           .put("com.zaxxer..", ImmutableList.of("driver.postgresql"))
           .put("org.apache.commons.csv..", ImmutableList.of("driver.file"))
           .put("java.lang.foreign..", ImmutableList.of("driver.systemd"))
-          .put("io.netty..", ImmutableList.of("driver.relay", "driver.webapi", "page"))
+          .put("io.netty..", ImmutableList.of("driver.relay", "driver.endpoint", "page"))
           .put("io.micrometer..", ImmutableList.of("metrics"))
           .put("io.prometheus..", ImmutableList.of("metrics"))
           .put("io.grpc..", ImmutableList.of("api", "driver.peer"))
@@ -111,6 +114,7 @@ class LayeringTest {
               ImmutableList.of(
                   "driver.journal",
                   "driver.clientportal",
+                  "driver.endpoint",
                   "driver.rest",
                   "driver.webapi",
                   "driver.totp",

@@ -3,7 +3,6 @@ package io.understudy.node.loop;
 import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.TradingRelay;
-import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,11 +71,6 @@ final class FakeRelay implements TradingRelay {
   @Override
   public boolean listens() {
     return isOpen();
-  }
-
-  @Override
-  public boolean usedWithin(Duration time) {
-    return false;
   }
 
   @Override

@@ -19,8 +19,8 @@ public record BearerToken(String value, Instant renewal) implements SessionToken
   }
 
   @Override
-  public String streamToken() {
-    return value;
+  public String streamQuery() {
+    return "bearer_token=" + value;
   }
 
   /** Without the token. */

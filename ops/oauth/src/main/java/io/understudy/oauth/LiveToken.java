@@ -34,8 +34,8 @@ public final class LiveToken implements SessionToken {
 
   /** The access token, which is no secret by itself. */
   @Override
-  public String streamToken() {
-    return keys.accessToken();
+  public String streamQuery() {
+    return "oauth_token=" + keys.accessToken();
   }
 
   @Override

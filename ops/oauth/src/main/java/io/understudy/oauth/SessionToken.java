@@ -12,8 +12,8 @@ public sealed interface SessionToken permits LiveToken, BearerToken {
    */
   String authorization(String method, URI address, Moment moment);
 
-  /** What the address of a stream names the session by. */
-  String streamToken();
+  /** The query by which the address of a WebSocket names the session. */
+  String streamQuery();
 
   /** When another one should take its place. */
   Instant renewal();

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -11,13 +12,14 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
 import io.understudy.node.driver.clientportal.GatewayHost.Running;
+import io.understudy.node.driver.endpoint.Endpoint;
+import io.understudy.node.driver.endpoint.Upstream;
 import io.understudy.node.driver.rest.Accounts;
-import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Pace;
 import io.understudy.node.driver.rest.Reply;
+import io.understudy.node.driver.rest.RestSession;
 import io.understudy.node.driver.rest.SessionReading;
-import io.understudy.node.driver.rest.ShutOut;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.program.OwnProcesses;
@@ -26,7 +28,6 @@ import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LoginConversation;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -43,23 +44,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientPortalDriver implements GatewayDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPortalDriver.class);
-  private static final String STATUS = "/v1/api/iserver/auth/status";
   private static final String VALIDATE = "/v1/api/sso/validate";
   private static final Duration CLEAR_MAX = Duration.ofMillis(500);
 
   private final ClientPortalSettings settings;
   private final Timings timings;
-  private final InstantSource clock;
   private final Turns turns;
   private final IbkrLimits limits;
   private final GatewayHost host;
   private final Cuts cuts = new Cuts();
   private final LoginRunner logins;
-  private final BooleanSupplier tradersCall;
-  private final Pace tickles;
+  private final Endpoint endpoint;
   private final Pace validations;
-  private final BrokerClock brokerClock;
-  private final Accounts accounts;
+  private final RestSession session;
 
   /** Whether credentials were submitted to the present program. */
   private volatile boolean mayHoldSession;
@@ -76,32 +73,39 @@ public final class ClientPortalDriver implements GatewayDriver {
   /**
    * @param turns shared by all gateways of this node
    * @param limits shared by all gateways of this node
-   * @param tradersCall whether trading programs may be calling IBKR through this gateway, too
+   * @param endpoint for trading programs; closed with this driver
    */
   public ClientPortalDriver(
       ClientPortalSettings settings,
       InstantSource clock,
       Turns turns,
       IbkrLimits limits,
-      BooleanSupplier tradersCall) {
+      Endpoint endpoint) {
     this.settings = settings;
     this.turns = turns;
     this.limits = limits;
-    this.tradersCall = tradersCall;
+    this.endpoint = endpoint;
     this.timings = settings.timings();
-    this.clock = clock;
     RunDirectory directory = new RunDirectory(settings);
     this.host = new GatewayHost(settings, directory, limits);
-    this.brokerClock = new BrokerClock(clock);
-    this.logins = new LoginRunner(settings, directory, clock, brokerClock, turns);
-    this.tickles = new Pace(timings.tickleEvery());
-    this.validations = new Pace(timings.validateEvery());
-    this.accounts =
-        new Accounts(
+    this.session =
+        new RestSession(
+            new RestSession.Timings(timings.call(), timings.reopen(), timings.tickleEvery()),
             new Accounts.Settings(
                 settings.mode(), settings.countOrders(), timings.call(), timings.ordersPause()),
+            clock,
             limits,
-            tradersCall);
+            endpoint.sessions(),
+            endpoint::isInUse);
+    this.logins = new LoginRunner(settings, directory, clock, session.brokerClock(), turns);
+    this.validations = new Pace(timings.validateEvery());
+    endpoint.attach(host::shownCertificate, this::upstream);
+  }
+
+  private Optional<Upstream> upstream() {
+    return host.running()
+        .filter(gateway -> !ending && gateway.process().isAlive())
+        .map(gateway -> new ProgramUpstream(gateway.calls()));
   }
 
   /** Describes how to recognise the processes that a driver with these settings starts. */
@@ -134,7 +138,7 @@ public final class ClientPortalDriver implements GatewayDriver {
           settings.port());
     }
     startAnew(work);
-    return status(ProcessState.LISTENING, SessionState.LOGGED_OUT, listeningSentence());
+    return session.status(ProcessState.LISTENING, SessionState.LOGGED_OUT, listeningSentence());
   }
 
   private void startAnew(Cuts.Work work) throws DriverException {
@@ -155,16 +159,16 @@ public final class ClientPortalDriver implements GatewayDriver {
     Optional<Running> present = host.running();
     if (present.isEmpty()) {
       return host.hasOrphan()
-          ? status(
+          ? session.status(
               ProcessState.UNKNOWN,
               SessionState.UNKNOWN,
               "A gateway program of the daemon's previous run still runs")
-          : status(
+          : session.status(
               ProcessState.STOPPED, SessionState.LOGGED_OUT, "The gateway program is not started");
     }
     Running gateway = present.get();
     if (!gateway.process().isAlive()) {
-      return status(
+      return session.status(
           ProcessState.STOPPED,
           SessionState.LOGGED_OUT,
           "The gateway program ended with "
@@ -172,16 +176,18 @@ public final class ClientPortalDriver implements GatewayDriver {
               + gateway.process().lastWords());
     }
     if (!(gateway.calls().get("/", timings.localCall()) instanceof Reply.Answered)) {
-      return status(
+      return session.status(
           ProcessState.STARTING,
           mayHoldSession ? SessionState.UNKNOWN : SessionState.LOGGED_OUT,
           "The gateway program runs and does not answer on port " + settings.port());
     }
     if (!mayHoldSession) {
-      return status(ProcessState.LISTENING, SessionState.LOGGED_OUT, listeningSentence());
+      session.probeAddress(gateway.calls());
+      return session.status(ProcessState.LISTENING, SessionState.LOGGED_OUT, listeningSentence());
     }
     if (ending) {
-      return status(ProcessState.LISTENING, SessionState.UNKNOWN, "The session is being ended");
+      return session.status(
+          ProcessState.LISTENING, SessionState.UNKNOWN, "The session is being ended");
     }
     return askSession(gateway);
   }
@@ -189,9 +195,9 @@ public final class ClientPortalDriver implements GatewayDriver {
   @Override
   public LoginResult login(LoginPermit permit, LoginConversation conversation) {
     Cuts.Work work = cuts.begin();
-    Optional<ShutOut.Spell> shutOut = limits.shutOut();
-    if (shutOut.isPresent()) {
-      return LoginResult.of(LoginResult.Kind.SHUT_OUT, shutOut.get().sentence());
+    Optional<LoginResult> obstacle = session.loginObstacle();
+    if (obstacle.isPresent()) {
+      return obstacle.get();
     }
     if (unanswered) {
       try {
@@ -210,7 +216,7 @@ public final class ClientPortalDriver implements GatewayDriver {
           "The gateway program does not run, so no login is possible");
     }
     wasEstablished = false;
-    accounts.beginSession();
+    session.beginLogin();
     LOG.info(
         "Began login gateway={} attempt={} epoch={}",
         settings.gateway(),
@@ -223,9 +229,8 @@ public final class ClientPortalDriver implements GatewayDriver {
             work,
             () -> {
               mayHoldSession = true;
-              // The gateway program makes this call by itself as soon as the page is done.
-              limits.countOfProgram(
-                  new IbkrLimits.Request(settings.gateway(), VALIDATE, IbkrLimits.Urgency.URGENT));
+              // The gateway program makes its own calls as soon as the page is done.
+              limits.loginGoesOn(settings.gateway());
             });
     unanswered =
         result.kind() == LoginResult.Kind.NO_ANSWER
@@ -236,28 +241,7 @@ public final class ClientPortalDriver implements GatewayDriver {
   @Override
   public GatewayStatus reopen(boolean compete) throws DriverException {
     Cuts.Work work = cuts.begin();
-    Running gateway = demandRunning();
-    Countdown deadline = Countdown.of(timings.reopen());
-    Reply reply =
-        gateway
-            .calls()
-            .post(
-                "/v1/api/iserver/auth/ssodh/init",
-                "{\"publish\":true,\"compete\":" + compete + "}",
-                deadline.left(timings.call()));
-    SessionReading reading = SessionReading.of(reply);
-    if (reading.state() == SessionState.UNKNOWN) {
-      throw DriverException.transientError(
-          "The brokerage session could not be opened again: " + reading.sentence());
-    }
-    // Each call waits until IBKR's limits allow it.
-    while (reading.state() == SessionState.NOT_ESTABLISHED && !deadline.isOver()) {
-      if (work.isCut()) {
-        throw DriverException.transientError("Opening the brokerage session again was cut short");
-      }
-      reading = SessionReading.of(gateway.calls().post(STATUS, deadline.left(timings.call())));
-    }
-    return status(ProcessState.LISTENING, reading.state(), reading.sentence());
+    return session.reopen(demandRunning().calls(), compete, work::isCut);
   }
 
   @Override
@@ -270,8 +254,11 @@ public final class ClientPortalDriver implements GatewayDriver {
             .filter(gateway -> gateway.process().isAlive())
             .flatMap(gateway -> {
               gateway.calls().cutWaiting();
+              // Half of the time is left for ending the program.
+              Duration patience =
+                  Comparators.min(deadline.left().dividedBy(2), timings.logoutCall());
               Optional<String> unconfirmed =
-                  mayHoldSession ? sayGoodbye(gateway, deadline) : none();
+                  mayHoldSession ? session.logOut(gateway.calls(), patience) : Optional.empty();
               clear(gateway, deadline);
               return unconfirmed;
             });
@@ -312,12 +299,12 @@ public final class ClientPortalDriver implements GatewayDriver {
 
   @Override
   public ImmutableList<Position> positions() throws DriverException {
-    return accounts.positions(demandRunning().calls()::bulk, cuts.begin());
+    return session.positions(demandRunning().calls(), cuts.begin());
   }
 
   @Override
   public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
-    return accounts.openOrders(demandRunning().calls()::bulk, cuts.begin(), mayGoOn);
+    return session.openOrders(demandRunning().calls(), cuts.begin(), mayGoOn);
   }
 
   /** IBKR would shut out the address if a trading program asked within the same five seconds. */
@@ -328,14 +315,13 @@ public final class ClientPortalDriver implements GatewayDriver {
 
   @Override
   public void leaveRoom(BooleanSupplier mayGoOn) {
-    accounts.leaveRoom(cuts.begin(), mayGoOn);
+    session.accounts().leaveRoom(cuts.begin(), mayGoOn);
   }
 
   @Override
   public AccountReading account(BooleanSupplier mayGoOn) throws DriverException {
-    Cuts.Work work = cuts.begin();
-    return accounts.value(
-        demandRunning().calls()::bulk, () -> !ending && !work.isCut() && mayGoOn.getAsBoolean());
+    return session.account(
+        demandRunning().calls(), cuts.begin(), () -> !ending && mayGoOn.getAsBoolean());
   }
 
   @Override
@@ -348,71 +334,32 @@ public final class ClientPortalDriver implements GatewayDriver {
     cuts.cut();
     host.running().ifPresent(gateway -> gateway.calls().close());
     logins.close();
+    endpoint.close();
   }
 
   boolean mayCountOrders() {
-    return accounts.mayCountOrders();
+    return session.accounts().mayCountOrders();
   }
 
   private GatewayStatus askSession(Running gateway) {
-    // IBKR refuses two in one second, and the calls of trading programs keep the session alive,
-    // too.
-    boolean alone = !tradersCall.getAsBoolean();
-    boolean tickle = alone && tickles.isDue();
-    Instant before = clock.instant();
-    Reply reply = gateway.calls().post(tickle ? "/v1/api/tickle" : STATUS, timings.call());
-    SessionReading reading = tickle ? SessionReading.ofTickle(reply) : SessionReading.of(reply);
-    var _ = brokerClock.note(reply, before);
+    SessionReading reading = session.ask(gateway.calls());
     if (reading.state() == SessionState.ESTABLISHED) {
       wasEstablished = true;
       unanswered = false;
-      if (alone && validations.isDue()) {
-        // Keeps the single sign-on alive.
+      if (!endpoint.isInUse() && validations.isDue()) {
+        // Keeps the single sign-on alive. IBKR allows it once a minute, and programs go first.
         var _ = gateway.calls().get(VALIDATE, timings.call());
       }
     } else if (reading.mayBeLoggedOut() && wasEstablished) {
       reading = reading.with(gateway.calls().get(VALIDATE, timings.call()));
     }
-    return status(ProcessState.LISTENING, reading.state(), reading.sentence());
-  }
-
-  private GatewayStatus status(ProcessState process, SessionState session, String sentence) {
-    Optional<ShutOut.Spell> shutOut = limits.shutOut();
-    String detail =
-        shutOut
-            .map(ShutOut.Spell::sentence)
-            .filter(refusal -> !sentence.contains(refusal))
-            .map(refusal -> sentence + "; " + refusal)
-            .orElse(sentence);
-    return new GatewayStatus(
-        process, session, detail, brokerClock.offset(), shutOut.map(ShutOut.Spell::until));
-  }
-
-  /** Ends the brokerage session at IBKR; returns why that is not certain. */
-  private Optional<String> sayGoodbye(Running gateway, Countdown deadline) {
-    // Half of the time is left for ending the program.
-    Duration patience = deadline.left().dividedBy(2);
-    patience = patience.compareTo(timings.logoutCall()) < 0 ? patience : timings.logoutCall();
-    return switch (gateway.calls().post("/v1/api/logout", patience)) {
-      case Reply.Failed failed -> Optional.of(failed.sentence());
-      case Reply.Answered answered when answered.status() == 401 -> none();
-      case Reply.Answered answered when !answered.ok() ->
-          Optional.of("status " + answered.status());
-      case Reply.Answered answered ->
-          answered.json().path("status").asBoolean(false)
-              ? none()
-              : Optional.of("an unknown answer");
-    };
+    return session.status(reading);
   }
 
   /** Clears the program's cookies: a local call, answered in milliseconds by a healthy program. */
   private static void clear(Running gateway, Countdown deadline) {
     Duration third = deadline.left().dividedBy(3);
     var _ = gateway.calls().get("/clear", third.compareTo(CLEAR_MAX) < 0 ? third : CLEAR_MAX);
-  }
-
-  private static Optional<String> none() {
-    return Optional.empty();
   }
 
   private Running demandRunning() throws DriverException {

@@ -26,8 +26,9 @@ import java.util.Optional;
  * @param gateway names the gateway in messages and directories
  * @param stateDirectory the node's own directory; the driver uses {@code client-portal/GATEWAY}
  *     below it
- * @param port where the gateway program listens, also for the relay's clients
- * @param certificate what the program shows to its clients; empty: one that the driver makes
+ * @param port where the gateway program listens
+ * @param certificate what the program and the endpoint show to their clients; empty: one that the
+ *     driver makes
  * @param mode live or paper, as chosen on the login page and checked against the account
  * @param clockSkewMax no login with one-time codes is tried when IBKR's clock differs more
  * @param countOrders whether a look at the account reads the orders too

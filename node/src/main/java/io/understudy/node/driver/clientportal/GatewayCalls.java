@@ -2,14 +2,17 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.rest.GuardedBody;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.RestCalls;
+import io.understudy.node.driver.rest.RestSession;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -21,55 +24,69 @@ import javax.net.ssl.SSLException;
  *
  * <p>A call that the gateway passes on to IBKR first waits for its turn; that time does not count.
  */
-final class GatewayCalls implements AutoCloseable {
+final class GatewayCalls implements RestSession.Calls, AutoCloseable {
   /** Calls that the gateway answers by itself. */
   private static final ImmutableSet<String> LOCAL = ImmutableSet.of("/", "/clear");
 
   private final RestCalls calls;
-  private final String base;
+  private final HttpClient client;
+  private final URI base;
   private final GatewayId gateway;
   private final IbkrLimits limits;
 
   GatewayCalls(ClientPortalSettings settings, GatewayCertificate certificate, IbkrLimits limits) {
-    this.gateway = settings.gateway();
+    this(
+        settings.gateway(),
+        URI.create("https://127.0.0.1:" + settings.port()),
+        HttpClient.newBuilder().sslContext(certificate.clientContext()),
+        limits);
+  }
+
+  /**
+   * @param base the program's address, without a path
+   */
+  GatewayCalls(GatewayId gateway, URI base, HttpClient.Builder client, IbkrLimits limits) {
+    this.gateway = gateway;
     this.limits = limits;
-    this.calls =
-        new RestCalls(
-            gateway,
-            HttpClient.newBuilder()
-                .sslContext(certificate.clientContext())
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .build(),
-            limits,
-            GatewayCalls::failed);
-    this.base = "https://127.0.0.1:" + settings.port();
+    this.base = base;
+    this.client =
+        client
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .build();
+    this.calls = new RestCalls(gateway, this.client, limits, GatewayCalls::failed);
+  }
+
+  HttpClient client() {
+    return client;
+  }
+
+  URI address(String target) {
+    return URI.create(base + target);
   }
 
   Reply get(String path, Duration timeout) {
     return urgent(path, request(path).GET(), timeout);
   }
 
-  Reply post(String path, Duration timeout) {
+  @Override
+  public Reply post(String path, Duration timeout) {
     return urgent(path, request(path).POST(BodyPublishers.noBody()), timeout);
   }
 
-  Reply post(String path, String json, Duration timeout) {
-    return urgent(
-        path,
+  @Override
+  public Reply post(String path, String json, Duration timeout, BooleanSupplier isCut) {
+    HttpRequest request =
         request(path)
             .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(json)),
-        timeout);
+            .POST(
+                new GuardedBody(json.getBytes(StandardCharsets.UTF_8), () -> !isCut.getAsBoolean()))
+            .build();
+    return calls.urgent(path, () -> request, timeout, isCut);
   }
 
-  /**
-   * For calls that are not urgent: waits behind status and login.
-   *
-   * @param waitMax for its turn
-   * @param isCut asked while the call waits; ends the wait
-   */
-  Reply bulk(
+  @Override
+  public Reply bulk(
       String method, String path, Duration timeout, Duration waitMax, BooleanSupplier isCut) {
     HttpRequest request = request(path).method(method, BodyPublishers.noBody()).build();
     return calls.bulk(path, () -> request, timeout, waitMax, isCut);
@@ -107,7 +124,7 @@ final class GatewayCalls implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(base + path)).header("User-Agent", "understudyd");
+    return HttpRequest.newBuilder(address(path)).header("User-Agent", "understudyd");
   }
 
   private Reply urgent(String path, HttpRequest.Builder builder, Duration timeout) {

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.io.BaseEncoding;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.program.Countdown;
@@ -14,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.MessageDigest;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -45,12 +47,14 @@ final class GatewayCertificate {
   private static final Duration LOOK = Duration.ofMillis(25);
 
   private final Path directory;
+  private final ProgramCertificate.Pair pair;
   private final X509Certificate certificate;
   private final String password;
 
-  private GatewayCertificate(Path directory, X509Certificate certificate, String password) {
+  private GatewayCertificate(Path directory, ProgramCertificate.Pair pair, String password) {
     this.directory = directory;
-    this.certificate = certificate;
+    this.pair = pair;
+    this.certificate = pair.chain().getFirst();
     this.password = password;
   }
 
@@ -92,8 +96,7 @@ final class GatewayCertificate {
           Files.newOutputStream(PrivateFiles.create(directory.resolve(KEYSTORE)))) {
         store.store(out, password.toCharArray());
       }
-      GatewayCertificate given =
-          new GatewayCertificate(directory, pair.chain().getFirst(), password);
+      GatewayCertificate given = new GatewayCertificate(directory, pair, password);
       given.writeTrustStore();
       return given;
     } catch (IOException | GeneralSecurityException e) {
@@ -109,15 +112,17 @@ final class GatewayCertificate {
     return BaseEncoding.base16().lowerCase().encode(random);
   }
 
-  private static Optional<GatewayCertificate> kept(Path directory, Instant now) {
+  /** The certificate that the directory holds, if it can still be used. */
+  static Optional<GatewayCertificate> kept(Path directory, Instant now) {
     try {
       String password = Files.readString(directory.resolve(PASSWORD_FILE));
-      X509Certificate certificate = read(directory.resolve(KEYSTORE), password);
+      ProgramCertificate.Pair pair = read(directory.resolve(KEYSTORE), password);
+      X509Certificate certificate = pair.chain().getFirst();
       boolean lasts =
           certificate.getNotBefore().toInstant().isBefore(now)
               && certificate.getNotAfter().toInstant().isAfter(now.plus(VALID_MIN));
       return lasts
-          ? Optional.of(new GatewayCertificate(directory, certificate, password))
+          ? Optional.of(new GatewayCertificate(directory, pair, password))
           : Optional.empty();
     } catch (IOException | GeneralSecurityException _) {
       // There is none yet, or it was not finished.
@@ -142,6 +147,11 @@ final class GatewayCertificate {
     Files.write(
         PrivateFiles.create(root.resolve(KEYSTORE)),
         Files.readAllBytes(directory.resolve(KEYSTORE)));
+  }
+
+  /** With its key, for the endpoint, which shows trading programs the same. */
+  ProgramCertificate.Pair pair() {
+    return pair;
   }
 
   /** What the gateway must be told to open its keystore. */
@@ -192,14 +202,15 @@ final class GatewayCertificate {
     }
   }
 
-  private static X509Certificate read(Path keystore, String password)
+  private static ProgramCertificate.Pair read(Path keystore, String password)
       throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("JKS");
     try (InputStream in = Files.newInputStream(keystore)) {
       store.load(in, password.toCharArray());
     }
-    if (store.getCertificate(ALIAS) instanceof X509Certificate certificate) {
-      return certificate;
+    if (store.getCertificate(ALIAS) instanceof X509Certificate certificate
+        && store.getKey(ALIAS, password.toCharArray()) instanceof PrivateKey key) {
+      return new ProgramCertificate.Pair(key, ImmutableList.of(certificate));
     }
     throw new KeyStoreException("no certificate in " + keystore);
   }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.program.ChildProgram;
@@ -38,6 +39,9 @@ final class GatewayHost {
   private final AtomicReference<@Nullable Running> running = new AtomicReference<>();
   private volatile boolean searchedOrphans;
 
+  /** The certificate of the last start, or the one that a start would use. */
+  private volatile Optional<ProgramCertificate.Pair> shown = Optional.empty();
+
   GatewayHost(ClientPortalSettings settings, RunDirectory directory, IbkrLimits limits) {
     this.settings = settings;
     this.directory = directory;
@@ -59,6 +63,32 @@ final class GatewayHost {
    * take long on a busy machine. A caller that shares a turn with other gateways does so before it.
    */
   GatewayCertificate certificate(Cuts.Work work) throws DriverException {
+    GatewayCertificate certificate = givenOrOwn(work);
+    shown = Optional.of(certificate.pair());
+    return certificate;
+  }
+
+  /**
+   * What trading programs are shown, also before the first start. Empty until a start has made a
+   * certificate, where none is configured or kept.
+   */
+  Optional<ProgramCertificate.Pair> shownCertificate() {
+    return shown.or(this::existingCertificate);
+  }
+
+  private Optional<ProgramCertificate.Pair> existingCertificate() {
+    Instant now = InstantSource.system().instant();
+    if (settings.certificate().isPresent()) {
+      try {
+        return Optional.of(settings.certificate().get().read(now));
+      } catch (DriverException _) {
+        // A start says what is wrong with it.
+      }
+    }
+    return GatewayCertificate.kept(directory.certificate(), now).map(GatewayCertificate::pair);
+  }
+
+  private GatewayCertificate givenOrOwn(Cuts.Work work) throws DriverException {
     Instant now = InstantSource.system().instant();
     if (settings.certificate().isPresent()) {
       try {

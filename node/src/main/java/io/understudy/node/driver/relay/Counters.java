@@ -1,6 +1,5 @@
 package io.understudy.node.driver.relay;
 
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What has passed, and what was refused. Written by the event loop, read by any thread. */
@@ -11,7 +10,4 @@ final class Counters {
   final AtomicLong bytesToGateway = new AtomicLong();
   final AtomicLong bytesToClients = new AtomicLong();
   volatile int openConnections;
-
-  /** When the last connection ended, on the nano clock. */
-  volatile Optional<Long> lastEnd = Optional.empty();
 }

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,7 +64,6 @@ final class NettyRelay implements TradingRelay {
   private final RelaySettings settings;
   private final GatewayId gateway;
   private final LeaseGuard guard;
-  private final Supplier<Duration> heldBack;
   private final RelayTap tap;
   private final SingleThreadEventLoop loop;
   private final ClientLog clients;
@@ -92,16 +90,10 @@ final class NettyRelay implements TradingRelay {
 
   private boolean loopbackTaken;
 
-  NettyRelay(
-      RelaySettings settings,
-      LeaseGuard guard,
-      Supplier<Duration> heldBack,
-      RelayTap tap,
-      SingleThreadEventLoop loop) {
+  NettyRelay(RelaySettings settings, LeaseGuard guard, RelayTap tap, SingleThreadEventLoop loop) {
     this.settings = settings;
     this.gateway = settings.gateway();
     this.guard = guard;
-    this.heldBack = heldBack;
     this.tap = tap;
     this.loop = loop;
     clients =
@@ -114,7 +106,7 @@ final class NettyRelay implements TradingRelay {
 
   @Override
   public void open(Epoch epoch) throws DriverException {
-    Opening.Way way = new Opening.ToGateway(program(), served, heldBack, tap);
+    Opening.Way way = new Opening.ToGateway(program(), served, tap);
     if (!isOpen(way, epoch)) {
       open(new Gate(gateway, epoch, guard), way);
     }
@@ -226,18 +218,14 @@ final class NettyRelay implements TradingRelay {
   @Override
   public long servingOpening() {
     Opening now = opening;
-    return now != null && now.way.counters() == served && now.gate.permits() ? now.number : 0;
+    return now != null && now.way instanceof Opening.ToGateway && now.gate.permits()
+        ? now.number
+        : 0;
   }
 
   @Override
   public boolean listens() {
     return binding || opening != null;
-  }
-
-  @Override
-  public boolean usedWithin(Duration time) {
-    return served.openConnections > 0
-        || served.lastEnd.filter(end -> System.nanoTime() - end < time.toNanos()).isPresent();
   }
 
   @Override

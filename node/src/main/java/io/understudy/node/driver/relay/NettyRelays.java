@@ -9,7 +9,6 @@ import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.TradingRelay;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** Creates relays, which share one event loop thread. Close it after the relays. */
 public final class NettyRelays implements AutoCloseable {
@@ -26,16 +25,15 @@ public final class NettyRelays implements AutoCloseable {
   /**
    * Creates a relay that is shut.
    *
-   * @param heldBack how long a client that connects now must wait: until the broker would answer
-   *     what this node has just asked
+   * @param port on loopback, where the gateway program or its endpoint listens
    * @param tap reads along, on the thread that all relays share
    */
-  public TradingRelay relay(GatewayConfig gateway, Supplier<Duration> heldBack, RelayTap tap) {
-    return relay(RelaySettings.of(gateway), heldBack, tap);
+  public TradingRelay relay(GatewayConfig gateway, int port, RelayTap tap) {
+    return relay(RelaySettings.of(gateway, port), tap);
   }
 
-  NettyRelay relay(RelaySettings settings, Supplier<Duration> heldBack, RelayTap tap) {
-    return new NettyRelay(settings, guard, heldBack, tap, (SingleThreadEventLoop) group.next());
+  NettyRelay relay(RelaySettings settings, RelayTap tap) {
+    return new NettyRelay(settings, guard, tap, (SingleThreadEventLoop) group.next());
   }
 
   @Override

@@ -11,14 +11,11 @@ import io.netty.channel.socket.SocketChannel;
 import io.understudy.node.core.failover.Route;
 import io.understudy.node.spi.RelayTap;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * The clients of a relay from its opening until it is shut. A client waits in the {@link
@@ -29,9 +26,6 @@ import java.util.function.Supplier;
 final class Opening {
   private static final int CONNECT_MILLIS_MAX = 3_000;
 
-  /** A client that returns within this time is not new: some programs connect for each request. */
-  private static final Duration AWAY_MAX = Duration.ofMinutes(1);
-
   final long number;
   final Gate gate;
   final Way way;
@@ -40,11 +34,6 @@ final class Opening {
   private final WaitingRoom waiting;
   private final Set<Connection> connections = new LinkedHashSet<>();
 
-  /** Until when clients wait, on the nano clock. */
-  private long free = System.nanoTime();
-
-  private Optional<Long> lastEnd = Optional.empty();
-
   /** Where an opening leads. */
   sealed interface Way {
     InetSocketAddress target();
@@ -52,19 +41,13 @@ final class Opening {
     Counters counters();
   }
 
-  /**
-   * To this node's gateway.
-   *
-   * @param heldBack how long a client that connects now must wait
-   */
-  record ToGateway(
-      InetSocketAddress target, Counters counters, Supplier<Duration> heldBack, RelayTap tap)
-      implements Way {}
+  /** To this node's gateway. */
+  record ToGateway(InetSocketAddress target, Counters counters, RelayTap tap) implements Way {}
 
   /** To the relay of the node that serves. */
   record ToNode(InetSocketAddress target, Counters counters, Route route) implements Way {}
 
-  /** To this node's gateway, which answers that no node serves. */
+  /** To this node's endpoint, which answers that no node serves. */
   record ToExplanation(InetSocketAddress target, Counters counters) implements Way {}
 
   Opening(long number, Gate gate, Way way, RelaySettings settings, ClientLog log) {
@@ -121,7 +104,6 @@ final class Opening {
       Connection.close(channel);
       return;
     }
-    boolean wasAtWork = isAtWork();
     Connection connection = new Connection(gate, channel, settings.limits(), this::forget);
     connections.add(connection);
     way.counters().accepted.incrementAndGet();
@@ -130,11 +112,7 @@ final class Opening {
     switch (way) {
       case ToGateway gateway -> {
         log.accepted(gate.epoch(), client);
-        if (!wasAtWork) {
-          // Asked only now: from here on, this node's own requests take the client into account.
-          free = System.nanoTime() + gateway.heldBack().get().toNanos();
-        }
-        whenFree(channel, connection, () -> lead(channel, connection, sent, gateway.tap()));
+        lead(channel, connection, sent, gateway.tap());
       }
       case ToNode node -> {
         log.passedOn(node.route().node(), client);
@@ -161,30 +139,7 @@ final class Opening {
 
   private void forget(Connection ended) {
     connections.remove(ended);
-    lastEnd = Optional.of(System.nanoTime());
-    way.counters().lastEnd = lastEnd;
     way.counters().openConnections = connections.size();
-  }
-
-  /** This node's requests do not delay a program that is already at work. */
-  private boolean isAtWork() {
-    return !connections.isEmpty()
-        || lastEnd.filter(end -> System.nanoTime() - end < AWAY_MAX.toNanos()).isPresent();
-  }
-
-  private void whenFree(Channel client, Connection connection, Runnable task) {
-    long pause = free - System.nanoTime();
-    if (pause <= 0) {
-      task.run();
-      return;
-    }
-    Runnable ifStillThere =
-        () -> {
-          if (connections.contains(connection)) {
-            task.run();
-          }
-        };
-    var _ = client.eventLoop().schedule(ifStillThere, pause, TimeUnit.NANOSECONDS);
   }
 
   /** Connects onward, and leads each side's bytes to the other, beginning with those given. */

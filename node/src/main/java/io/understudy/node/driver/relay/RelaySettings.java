@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param listen where trading clients connect to
  * @param loopback whether they may also connect to that port on 127.0.0.1
- * @param target where the gateway's API listens
+ * @param target where the gateway program or its endpoint listens
  * @param peers the relays of the other nodes; empty if the configuration does not name them
  * @param explains whether the target itself tells clients that this node does not serve; the relay
  *     leads there, too, while no node is known to serve, and such a connection begins with an empty
@@ -37,12 +37,12 @@ record RelaySettings(
     Dialect dialect) {
   static final String LOOPBACK = "127.0.0.1";
 
-  static RelaySettings of(GatewayConfig gateway) {
+  static RelaySettings of(GatewayConfig gateway, int port) {
     return new RelaySettings(
         gateway.id(),
         gateway.get(GatewayKeys.RELAY_LISTEN),
         gateway.get(GatewayKeys.RELAY_LOOPBACK),
-        HostAndPort.fromParts(LOOPBACK, gateway.programPort()),
+        HostAndPort.fromParts(LOOPBACK, port),
         gateway.get(GatewayKeys.RELAY_PEERS).entrySet().stream()
             .collect(
                 ImmutableMap.toImmutableMap(
@@ -52,7 +52,7 @@ record RelaySettings(
                             InetAddresses.forString(peer.getValue().getHost()),
                             peer.getValue().getPort()))),
         Limits.of(gateway.relayPlaces()),
-        gateway.driver() == Driver.WEB_API,
+        gateway.driver() != Driver.IB_GATEWAY,
         gateway.dialect());
   }
 

@@ -1,8 +1,10 @@
 package io.understudy.node.driver.webapi;
 
+import io.understudy.node.driver.rest.GuardedBody;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.RestCalls;
+import io.understudy.node.driver.rest.RestSession;
 import io.understudy.oauth.Handshake;
 import io.understudy.oauth.Moment;
 import io.understudy.oauth.SessionToken;
@@ -27,14 +29,14 @@ import javax.net.ssl.SSLException;
  *
  * <p>A request without a token is not signed, and IBKR refuses it.
  */
-final class SignedCalls implements AutoCloseable {
+final class SignedCalls implements RestSession.Calls, AutoCloseable {
   static final String AGENT = "understudyd";
 
   private final URI upstream;
   private final boolean signQuery;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
-  private final IbkrLimits limits;
+  private final HttpClient client;
   private final RestCalls calls;
   private volatile Optional<SessionToken> token = Optional.empty();
 
@@ -43,8 +45,8 @@ final class SignedCalls implements AutoCloseable {
     this.upstream = settings.upstream();
     this.signQuery = settings.signQuery();
     this.clock = clock;
-    this.limits = limits;
-    this.calls = new RestCalls(settings.gateway(), client(settings), limits, SignedCalls::failed);
+    this.client = client(settings);
+    this.calls = new RestCalls(settings.gateway(), client, limits, SignedCalls::failed);
   }
 
   /** A client that calls IBKR from the configured address. */
@@ -58,6 +60,10 @@ final class SignedCalls implements AutoCloseable {
       builder = builder.localAddress(InetAddress.getByName(settings.localAddress().get()));
     }
     return builder.build();
+  }
+
+  HttpClient client() {
+    return client;
   }
 
   /** Signs with this token from now on; empty forgets the last one. */
@@ -132,33 +138,13 @@ final class SignedCalls implements AutoCloseable {
         isCut);
   }
 
-  Reply post(String path, Duration timeout) {
-    return post(path, timeout, () -> false);
+  @Override
+  public Reply post(String path, Duration timeout) {
+    return calls.urgent(path, () -> signed("POST", path, BodyPublishers.noBody()), timeout);
   }
 
-  /**
-   * @param isCut asked until the request leaves
-   */
-  Reply post(String path, Duration timeout, BooleanSupplier isCut) {
-    return calls.urgent(path, () -> signed("POST", path, BodyPublishers.noBody()), timeout, isCut);
-  }
-
-  /** Why nobody may ask IBKR for anything now; empty when that is allowed. */
-  Optional<Reply.Failed> silence() {
-    return limits
-        .shutOut()
-        .map(spell -> new Reply.Failed(Reply.Failure.SHUT_OUT, spell.sentence()));
-  }
-
-  /** IBKR has refused a request of a trading program, because there were too many. */
-  void tooMany() {
-    limits.tooMany();
-  }
-
-  /**
-   * @param isCut asked until the request leaves
-   */
-  Reply post(String path, String json, Duration timeout, BooleanSupplier isCut) {
+  @Override
+  public Reply post(String path, String json, Duration timeout, BooleanSupplier isCut) {
     return calls.urgent(
         path,
         () ->
@@ -171,13 +157,8 @@ final class SignedCalls implements AutoCloseable {
         isCut);
   }
 
-  /**
-   * For calls that are not urgent: waits behind status and login.
-   *
-   * @param waitMax for its turn
-   * @param isCut asked while the call waits; ends the wait
-   */
-  Reply bulk(
+  @Override
+  public Reply bulk(
       String method, String path, Duration timeout, Duration waitMax, BooleanSupplier isCut) {
     return calls.bulk(
         path, () -> signed(method, path, BodyPublishers.noBody()), timeout, waitMax, isCut);

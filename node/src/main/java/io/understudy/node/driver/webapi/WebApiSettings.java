@@ -23,7 +23,6 @@ import java.util.Optional;
  * @param port of the endpoint for trading programs, on this machine
  * @param upstream IBKR's address, without a path
  * @param signQuery whether a signature covers the query of an address, as RFC 5849 says
- * @param clientToken that trading programs must show; empty if they need none
  * @param username for whom OAuth 2.0 asks for a session
  * @param publicAddress from which IBKR sees this machine; only OAuth 2.0 needs it
  * @param localAddress from which IBKR is called; empty for the usual one
@@ -36,7 +35,6 @@ public record WebApiSettings(
     int port,
     URI upstream,
     boolean signQuery,
-    Optional<SecretSource> clientToken,
     SecretSource username,
     Optional<String> publicAddress,
     Optional<String> localAddress,
@@ -74,9 +72,6 @@ public record WebApiSettings(
         gateway.programPort(),
         gateway.get(GatewayKeys.WEB_UPSTREAM),
         gateway.get(GatewayKeys.WEB_SIGN_QUERY),
-        gateway
-            .findPath(GatewayKeys.WEB_CLIENT_TOKEN_FILE)
-            .map(file -> () -> SecretFile.read(file)),
         () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE)),
         gateway.find(GatewayKeys.WEB_PUBLIC_ADDRESS),
         gateway.find(GatewayKeys.WEB_LOCAL_ADDRESS),

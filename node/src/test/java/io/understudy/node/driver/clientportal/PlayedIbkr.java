@@ -9,6 +9,10 @@ import io.understudy.node.config.Browser;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Program;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Upstream;
+import io.understudy.node.driver.endpoint.Endpoint;
+import io.understudy.node.driver.endpoint.Endpoints;
+import io.understudy.node.driver.endpoint.PlayedEndpoint;
+import io.understudy.node.driver.endpoint.PlayedGate;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
@@ -79,8 +83,8 @@ final class PlayedIbkr implements AutoCloseable {
   /** How much more time has passed for the limits of the drivers than for IBKR. */
   private volatile Duration ahead = Duration.ZERO;
 
-  /** What the relay says of trading programs. */
-  volatile boolean tradersCall;
+  final PlayedGate gate = new PlayedGate();
+  private final Endpoints endpoints;
 
   private PlayedIbkr(Broker broker, Path folder, int gatewayPort) {
     this.broker = broker;
@@ -89,6 +93,7 @@ final class PlayedIbkr implements AutoCloseable {
     this.limits =
         new IbkrLimits(
             stateDirectory(), Clock.systemUTC(), () -> System.nanoTime() + ahead.toNanos());
+    this.endpoints = new Endpoints(limits);
   }
 
   static PlayedIbkr open(Path folder, String... gatewayOptions) throws IOException {
@@ -150,12 +155,17 @@ final class PlayedIbkr implements AutoCloseable {
 
   /** A driver with other settings than the usual ones. */
   ClientPortalDriver driver(UnaryOperator<SettingsBuilder> change) {
+    return driver(change, endpoint());
+  }
+
+  /** For a driver; it does not listen yet. */
+  Endpoint endpoint() {
+    return endpoints.endpoint(PlayedEndpoint.SETTINGS, gate);
+  }
+
+  ClientPortalDriver driver(UnaryOperator<SettingsBuilder> change, Endpoint endpoint) {
     return new ClientPortalDriver(
-        change.apply(settingsBuilder()).build(),
-        Clock.systemUTC(),
-        new Turns(),
-        limits,
-        () -> tradersCall);
+        change.apply(settingsBuilder()).build(), Clock.systemUTC(), new Turns(), limits, endpoint);
   }
 
   ClientPortalDriver driver() {
@@ -261,6 +271,7 @@ final class PlayedIbkr implements AutoCloseable {
   @Override
   public void close() throws IOException {
     client.close();
+    endpoints.close();
     broker.close();
     RunDirectory directory = new RunDirectory(settings());
     for (ProcessHandle left : OwnProcesses.find(directory.base(), directory.pidFile())) {

@@ -14,16 +14,24 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.driver.endpoint.Endpoint;
+import io.understudy.node.driver.endpoint.PlayedStream;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Turn;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -37,12 +45,14 @@ final class SessionTest {
 
   @TempDir private Path folder;
   private PlayedIbkr ibkr;
+  private Endpoint endpoint;
   private ClientPortalDriver driver;
 
   @BeforeEach
   void startGateway() throws Exception {
     ibkr = PlayedIbkr.open(folder);
-    driver = ibkr.driver();
+    endpoint = ibkr.endpoint();
+    driver = ibkr.driver(UnaryOperator.identity(), endpoint);
     var _ = driver.start();
   }
 
@@ -166,12 +176,14 @@ final class SessionTest {
   @IndependentTest
   void whereNothingIsUpTheSingleSignOnIsAskedWhetherItHasEnded() throws Exception {
     logIn();
-    ibkr.tradersCall = true;
-    ibkr.fault(
-        """
-        {"kind": "status", "status": 200, "path": "/iserver/auth/status",
-         "body": "{\\"authenticated\\": false, \\"connected\\": false, \\"competing\\": false}"}
-        """);
+    for (String page : List.of("/iserver/auth/status", "/v1/api/tickle")) {
+      ibkr.fault(
+          """
+          {"kind": "status", "status": 200, "path": "%s",
+           "body": "{\\"authenticated\\": false, \\"connected\\": false, \\"competing\\": false}"}
+          """
+              .formatted(page));
+    }
     assertThat(driver.probe().session()).isEqualTo(SessionState.NOT_ESTABLISHED);
 
     ibkr.fault("{\"kind\": \"status\", \"status\": 401, \"path\": \"/sso/validate\"}");
@@ -277,19 +289,28 @@ final class SessionTest {
   }
 
   @IndependentTest
-  void pagesThatTradingProgramsAskForAreLeftToThemOnceTheyAreConnected() throws Exception {
+  void tradingProgramsSeeTheProgramsCertificateAlsoWhileItIsDown() throws Exception {
     logIn();
-    assertThat(driver.positions()).isEmpty();
-    ibkr.positions("[" + position("1", "10", "20", "USD") + "]");
+    endpoint.listen();
+    String address = "://localhost:" + endpoint.address().orElseThrow().getPort();
+    HttpRequest accounts =
+        HttpRequest.newBuilder(URI.create("https" + address + "/v1/api/iserver/accounts")).build();
+    GatewayCertificate own =
+        GatewayCertificate.kept(new RunDirectory(ibkr.settings()).certificate(), Instant.now())
+            .orElseThrow();
+    try (HttpClient program = HttpClient.newBuilder().sslContext(own.clientContext()).build()) {
+      assertThat(program.send(accounts, HttpResponse.BodyHandlers.ofString()).body())
+          .contains(PlayedIbkr.ACCOUNT);
+      try (PlayedStream stream =
+          PlayedStream.open(program, URI.create("wss" + address + "/v1/api/ws"))) {
+        assertThat(stream.next()).contains(PlayedIbkr.USER);
+      }
 
-    ibkr.tradersCall = true;
-    Duration before = ibkr.limits().untilFree();
-    assertThat(driver.positions()).hasSize(1);
-    assertThat(ibkr.limits().untilFree()).as("not asked again").isLessThan(before);
+      driver.fence(END);
 
-    ibkr.tradersCall = false;
-    assertThat(driver.positions()).hasSize(1);
-    assertThat(ibkr.limits().untilFree()).as("asked again").isPositive();
+      assertThat(program.send(accounts, HttpResponse.BodyHandlers.ofString()).statusCode())
+          .isEqualTo(503);
+    }
   }
 
   @IndependentTest

@@ -267,7 +267,6 @@ final class ClientsTest {
                 new Limits(PLACES, Duration.ofMillis(2), LONG, firstByteMax, WAITING_MAX),
                 /* explains= */ false,
                 Dialect.CLUSTER),
-            () -> Duration.ZERO,
             RelayTap.NONE);
     open.add(relay);
     return relay;

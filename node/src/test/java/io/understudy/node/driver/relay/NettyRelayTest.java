@@ -33,7 +33,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.core.ConditionFactory;
@@ -62,9 +61,7 @@ final class NettyRelayTest {
   /** Runs once, the next time that the lease is asked for. */
   private final AtomicReference<Runnable> whenAsked = new AtomicReference<>(() -> {});
 
-  private volatile Duration heldBack = Duration.ZERO;
   private RelayTap tap = RelayTap.NONE;
-  private final AtomicInteger heldBackAsked = new AtomicInteger();
 
   private final NettyRelays relays =
       new NettyRelays((gateway, epoch) -> {
@@ -111,7 +108,6 @@ final class NettyRelayTest {
     assertThat(relay.traffic().bytesToGateway()).isEqualTo(5);
     assertThat(relay.traffic().connections()).isEqualTo(1);
     assertThat(relay.traffic().openConnections()).isEqualTo(1);
-    assertThat(relay.usedWithin(Duration.ZERO)).isTrue();
   }
 
   @Test
@@ -147,44 +143,6 @@ final class NettyRelayTest {
     server.close();
     SOON.until(() -> read.contains("end"));
     assertThat(String.join("", read)).isEqualTo("orderend");
-  }
-
-  @Test
-  void aNewClientWaitsWhileTheBrokerWouldRefuseIt() throws Exception {
-    heldBack = Duration.ofHours(1);
-    relay.open(SEVEN);
-    Socket first = greeting();
-    SOON.until(() -> heldBackAsked.get() == 1);
-    heldBack = Duration.ZERO;
-    Socket second = greeting();
-    SOON.until(() -> relay.traffic().connections() == 2);
-    relay.shut();
-    assertReset(first);
-    assertReset(second);
-
-    heldBack = Duration.ofMillis(50);
-    relay.open(SEVEN);
-    connect().getOutputStream().write("third".getBytes(UTF_8));
-    assertThat(gateway.nextConnection().getInputStream().readNBytes(5))
-        .as("the first that comes through")
-        .asString(UTF_8)
-        .isEqualTo("third");
-  }
-
-  @Test
-  void aProgramThatConnectsForEachRequestIsHeldBackOnceAtMost() throws Exception {
-    relay.open(SEVEN);
-    greeting().close();
-    try (Socket server = greeted()) {
-      assertThat(server.getInputStream().read()).isEqualTo(-1);
-    }
-    SOON.until(() -> relay.traffic().openConnections() == 0);
-
-    heldBack = Duration.ofHours(1);
-    connect().getOutputStream().write("order".getBytes(UTF_8));
-    assertThat(gateway.nextConnection().getInputStream().readNBytes(5))
-        .asString(UTF_8)
-        .isEqualTo("order");
   }
 
   @Test
@@ -523,11 +481,6 @@ final class NettyRelayTest {
             limits,
             /* explains= */ false,
             dialect),
-        () -> {
-          Duration wait = heldBack;
-          var _ = heldBackAsked.incrementAndGet();
-          return wait;
-        },
         tap);
   }
 

@@ -91,8 +91,6 @@ final class PassingOnTest {
 
     SOON.until(() -> a.traffic().bytesToGateway() == 5 && a.traffic().bytesToClients() == 6);
     assertThat(String.join("", read)).isEqualTo("order");
-    assertThat(a.usedWithin(Duration.ZERO)).isTrue();
-    assertThat(b.usedWithin(Duration.ofHours(1))).isFalse();
     assertThat(b.traffic().connections()).isZero();
     assertThat(b.traffic().passedOn()).isEqualTo(1);
   }
@@ -323,7 +321,6 @@ final class PassingOnTest {
             new Limits(CONNECTIONS_MAX, Duration.ofMillis(20), Duration.ofMinutes(1), firstByteMax),
             explains,
             Dialect.DAEMON),
-        () -> Duration.ZERO,
         tap);
   }
 
@@ -337,7 +334,6 @@ final class PassingOnTest {
     Socket told = gateway.nextConnection();
     assertThat(told.getInputStream().readNBytes(MARK.length)).isEqualTo(MARK);
     assertThat(told.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("order");
-    assertThat(b.usedWithin(Duration.ofHours(1))).isFalse();
     assertThat(b.traffic().connections()).isZero();
     assertThat(b.listens()).isTrue();
     assertThat(b.servingOpening()).isZero();

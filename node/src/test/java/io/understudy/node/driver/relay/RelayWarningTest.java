@@ -18,7 +18,6 @@ import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +73,6 @@ final class RelayWarningTest {
                 Limits.of(1),
                 /* explains= */ false,
                 Dialect.DAEMON),
-            () -> Duration.ZERO,
             RelayTap.NONE);
     relay.open(SEVEN);
     end.run();

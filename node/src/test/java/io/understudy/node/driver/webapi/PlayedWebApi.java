@@ -7,6 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.node.config.ConsumerKeyFiles;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.endpoint.EndpointSettings;
+import io.understudy.node.driver.endpoint.Endpoints;
+import io.understudy.node.driver.endpoint.PlayedEndpoint;
+import io.understudy.node.driver.endpoint.PlayedGate;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.webapi.WebApiSettings.Timings;
 import io.understudy.node.program.PrivateFiles;
@@ -33,13 +37,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** The simulator's broker in this process, and an application that is registered there. */
 final class PlayedWebApi implements AutoCloseable {
@@ -50,19 +52,17 @@ final class PlayedWebApi implements AutoCloseable {
   private final Path folder;
   private final Broker broker;
   private final int port;
+  private final IbkrLimits limits;
+  private final Endpoints endpoints;
   private final Reloaded<TlsMaterial> tls;
   private final HttpClient client = HttpClient.newHttpClient();
 
   private volatile Duration passed = Duration.ZERO;
 
-  /** What trading programs must show to the next driver. */
-  Optional<String> clientToken = Optional.empty();
-
   /** Whether the node logs in by OAuth 2.0. */
   volatile boolean byClient;
 
-  /** The number of the relay's opening to this node; 0 while it is shut. */
-  volatile long gateOpening = 1;
+  final PlayedGate gate = new PlayedGate();
 
   /** Whether the node leads. */
   volatile boolean leads = true;
@@ -72,6 +72,8 @@ final class PlayedWebApi implements AutoCloseable {
     this.broker = broker;
     this.port = port;
     this.tls = tls;
+    this.limits = new IbkrLimits(folder.resolve("state"), Clock.systemUTC());
+    this.endpoints = new Endpoints(limits);
   }
 
   static PlayedWebApi open() throws Exception {
@@ -109,13 +111,16 @@ final class PlayedWebApi implements AutoCloseable {
   }
 
   WebApiSettings settings() {
+    return settings(URI.create("http://127.0.0.1:" + broker.port() + "/"), port, this::readKeys);
+  }
+
+  static WebApiSettings settings(URI upstream, int port, WebApiSettings.KeySource keys) {
     return new WebApiSettings(
         GATEWAY,
-        this::readKeys,
+        keys,
         port,
-        URI.create("http://127.0.0.1:" + broker.port() + "/"),
+        upstream,
         true,
-        clientToken.map(token -> () -> Secret.of(token)),
         () -> Secret.of(USER),
         Optional.of("127.0.0.1"),
         Optional.empty(),
@@ -129,10 +134,16 @@ final class PlayedWebApi implements AutoCloseable {
     return new WebApiDriver(
         settings(),
         () -> Instant.now().plus(passed),
-        new IbkrLimits(folder.resolve("state"), Clock.systemUTC()),
-        () -> false,
+        limits,
         new Guard(),
-        () -> gateOpening,
+        endpoints.endpoint(
+            new EndpointSettings(
+                GATEWAY,
+                Optional.of(new EndpointSettings.Port(port, "web-api.listen-port")),
+                Optional.empty(),
+                true,
+                64),
+            gate),
         tls);
   }
 
@@ -149,15 +160,7 @@ final class PlayedWebApi implements AutoCloseable {
 
   /** For a trading program that trusts the cluster's authority. */
   SSLContext trustingContext() throws GeneralSecurityException, IOException {
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    trusted.setCertificateEntry("authority", tls.current().authorities().getFirst());
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context;
+    return PlayedEndpoint.trusting(tls.current().authorities().getFirst());
   }
 
   /** The clocks of the node and of IBKR move on. */
@@ -187,6 +190,7 @@ final class PlayedWebApi implements AutoCloseable {
   @Override
   public void close() throws IOException {
     client.close();
+    endpoints.close();
     broker.close();
     PrivateFiles.deleteTree(folder);
   }

@@ -20,7 +20,6 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,7 +36,7 @@ final class WebApiDriverTest {
   private static final LoginPermit PERMIT = new LoginPermit("attempt-1", new Epoch(7));
 
   private final PlayedWebApi ibkr;
-  private WebApiDriver driver;
+  private final WebApiDriver driver;
 
   WebApiDriverTest() throws Exception {
     ibkr = PlayedWebApi.open();
@@ -87,7 +86,7 @@ final class WebApiDriverTest {
   void nothingPassesWhileTheGateIsShut() throws Exception {
     var _ = logIn();
     await("the session is established").until(() -> driver.probe().usable());
-    ibkr.gateOpening = 0;
+    ibkr.gate.shut();
 
     assertThat(ask("GET", "/", "").statusCode()).isEqualTo(503);
     HttpResponse<String> refusal = ask("GET", "/v1/api/iserver/accounts", "");
@@ -146,22 +145,6 @@ final class WebApiDriverTest {
     assertThat(ask("GET", "/v1/api/iserver/accounts", "").body()).contains(PlayedWebApi.ACCOUNT);
     driver.logout(Duration.ofSeconds(5));
     assertThat(ibkr.report().path("violationList").toString()).isEqualTo("[]");
-  }
-
-  @Test
-  void aTradingProgramShowsTheTokenWhereOneIsWanted() throws Exception {
-    driver.fence(Duration.ofSeconds(5));
-    ibkr.clientToken = Optional.of("let-me-in");
-    driver = ibkr.driver();
-    var _ = driver.start();
-    var _ = logIn();
-    String accounts = "/v1/api/iserver/accounts";
-
-    assertThat(ask("GET", accounts, "").statusCode()).isEqualTo(401);
-    assertThat(ask("GET", accounts, "", "Authorization", "Bearer let-me").statusCode())
-        .isEqualTo(401);
-    assertThat(ask("GET", accounts, "", "Authorization", "Bearer let-me-in").statusCode())
-        .isEqualTo(200);
   }
 
   @Test
@@ -238,7 +221,7 @@ final class WebApiDriverTest {
     LoginResult result = logIn();
 
     assertThat(result.kind()).isEqualTo(LoginResult.Kind.CREDENTIALS_REFUSED);
-    assertThat(result.detail()).contains("invalid consumer", "nightly reset");
+    assertThat(result.detail()).contains("invalid consumer", "two weeks");
     assertThat(driver.probe().session()).isEqualTo(SessionState.LOGGED_OUT);
   }
 

@@ -1,6 +1,4 @@
-package io.understudy.node.driver.webapi;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
+package io.understudy.node.driver.endpoint;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
@@ -14,13 +12,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.driver.rest.Reply;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +29,7 @@ import java.util.stream.Stream;
  * session that came. So the second order is never placed, and all that is left to do is to find the
  * first one in IBKR's lists and to answer what it became. Any thread; blocks.
  */
-final class RepeatedOrders {
+final class RepeatedOrders implements Stage {
   private static final String LIST = "/v1/api/iserver/account/orders";
   private static final String TRADES = "/v1/api/iserver/account/trades";
   private static final Pattern PLACING =
@@ -53,13 +49,10 @@ final class RepeatedOrders {
           .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
           .build();
 
-  private static final Duration CALL_MAX = Duration.ofSeconds(10);
-  private static final Duration TURN_MAX = Duration.ofSeconds(15);
-
   /** IBKR's list is empty until it is loaded. */
   private static final int READINGS_MAX = 3;
 
-  private final SignedCalls calls;
+  private final Stage next;
 
   /** For how long the last list tells what became of an order. */
   private static final Duration READING_MAX = Duration.ofSeconds(30);
@@ -70,13 +63,14 @@ final class RepeatedOrders {
 
   private record Reading(String account, long begun, JsonNode orders, JsonNode trades) {}
 
-  /** Sends the request with this body. */
-  interface Sending {
-    Answer send(byte[] body);
+  RepeatedOrders(Stage next) {
+    this.next = next;
   }
 
-  RepeatedOrders(SignedCalls calls) {
-    this.calls = calls;
+  @Override
+  public Response send(Request request, Caller caller) {
+    Optional<String> account = account(request.method(), request.page());
+    return account.isPresent() ? place(account.get(), request, caller) : next.send(request, caller);
   }
 
   /** The account for which a request places orders; empty when it does something else. */
@@ -87,37 +81,29 @@ final class RepeatedOrders {
         : Optional.empty();
   }
 
-  /**
-   * Places the orders, or answers what became of them when IBKR has them already.
-   *
-   * @param key of the whole request; orders without an id of their own get one from it
-   * @param admitted whether the request may still go on to IBKR
-   */
-  Answer place(
-      String account,
-      byte[] body,
-      Optional<String> key,
-      Sending sending,
-      BooleanSupplier admitted) {
+  /** Places the orders, or answers what became of them when IBKR has them already. */
+  private Response place(String account, Request placing, Caller caller) {
+    // Orders without an id of their own get one from it.
+    Optional<String> key = placing.header("Idempotency-Key");
     if (key.isPresent() && !KEY.matcher(key.get()).matches()) {
-      return Answer.problem(
+      return Response.problem(
           400, "An Idempotency-Key has up to 60 letters, digits and the characters _ -");
     }
     JsonNode request;
     try {
-      request = JSON.readTree(body);
+      request = JSON.readTree(placing.body());
     } catch (IOException _) {
-      return sending.send(body);
+      return next.send(placing, caller);
     }
     ArrayNode orders =
         request != null && request.path("orders") instanceof ArrayNode array
             ? array
             : JsonNodeFactory.instance.arrayNode();
     boolean named = key.isPresent() && name(orders, key.get());
-    Answer answer = sending.send(named ? written(request) : body);
+    Response answer = next.send(named ? placing.withBody(written(request)) : placing, caller);
     ImmutableList<JsonNode> sought = sought(orders);
     return isKnown(answer) && !sought.isEmpty()
-        ? first(account, sought, admitted).orElse(answer)
+        ? first(account, sought, caller).orElse(answer)
         : answer;
   }
 
@@ -162,32 +148,26 @@ final class RepeatedOrders {
         : own;
   }
 
-  private static boolean isKnown(Answer answer) {
-    try {
-      JsonNode json = JSON.readTree(new String(answer.body(), UTF_8));
-      return json != null && json.path("error").asText("").toLowerCase(Locale.ROOT).contains(KNOWN);
-    } catch (JsonProcessingException _) {
-      return false;
-    }
+  private static boolean isKnown(Response answer) {
+    return answer.json().path("error").asText("").toLowerCase(Locale.ROOT).contains(KNOWN);
   }
 
   /** What IBKR answered first, as far as its list still says it; empty unless all are there. */
-  private Optional<Answer> first(
-      String account, ImmutableList<JsonNode> sought, BooleanSupplier admitted) {
+  private Optional<Response> first(String account, ImmutableList<JsonNode> sought, Caller caller) {
     Reading latest = last;
     boolean isFresh = System.nanoTime() - latest.begun() < READING_MAX.toNanos();
-    Optional<Answer> results = isFresh ? results(latest, account, sought) : Optional.empty();
-    for (int i = 0; results.isEmpty() && i < READINGS_MAX && admitted.getAsBoolean(); i++) {
-      Optional<Reading> next = readAfter(System.nanoTime(), account, admitted);
-      if (next.isEmpty()) {
+    Optional<Response> results = isFresh ? results(latest, account, sought) : Optional.empty();
+    for (int i = 0; results.isEmpty() && i < READINGS_MAX && caller.isWanted(); i++) {
+      Optional<Reading> reading = readAfter(System.nanoTime(), account, caller);
+      if (reading.isEmpty()) {
         return Optional.empty();
       }
-      results = results(next.get(), account, sought);
+      results = results(reading.get(), account, sought);
     }
     return results;
   }
 
-  private static Optional<Answer> results(
+  private static Optional<Response> results(
       Reading reading, String account, ImmutableList<JsonNode> sought) {
     ArrayNode results = JsonNodeFactory.instance.arrayNode();
     if (reading.account().equals(account)) {
@@ -199,7 +179,7 @@ final class RepeatedOrders {
             .ifPresent(results::add);
       }
     }
-    return results.size() == sought.size() ? Optional.of(Answer.json(results)) : Optional.empty();
+    return results.size() == sought.size() ? Optional.of(Response.json(results)) : Optional.empty();
   }
 
   /** By IBKR's description, its list lacks the orders that were filled in another session. */
@@ -230,26 +210,23 @@ final class RepeatedOrders {
   }
 
   /** One list is read at a time, and those who asked before share it. */
-  private synchronized Optional<Reading> readAfter(
-      long asked, String account, BooleanSupplier admitted) {
+  private synchronized Optional<Reading> readAfter(long asked, String account, Caller caller) {
     if (last.account().equals(account) && last.begun() - asked >= 0) {
       return Optional.of(last);
     }
     long begun = System.nanoTime();
-    Optional<JsonNode> list = read(LIST + "?accountId=" + account, admitted);
+    Optional<JsonNode> list = read(LIST + "?accountId=" + account, caller);
     if (list.isEmpty()) {
       return Optional.empty();
     }
-    JsonNode trades = read(TRADES, admitted).orElse(MissingNode.getInstance());
-    Reading next = new Reading(account, begun, list.get().path("orders"), trades);
-    last = next;
-    return Optional.of(next);
+    JsonNode trades = read(TRADES, caller).orElse(MissingNode.getInstance());
+    Reading reading = new Reading(account, begun, list.get().path("orders"), trades);
+    last = reading;
+    return Optional.of(reading);
   }
 
-  private Optional<JsonNode> read(String page, BooleanSupplier admitted) {
-    Reply reply = calls.bulk("GET", page, CALL_MAX, TURN_MAX, () -> !admitted.getAsBoolean());
-    return reply instanceof Reply.Answered answered && answered.ok()
-        ? Optional.of(answered.json())
-        : Optional.empty();
+  private Optional<JsonNode> read(String page, Caller caller) {
+    Response response = next.send(Request.of("GET", page), caller.forOwnRequest());
+    return response.ok() ? Optional.of(response.json()) : Optional.empty();
   }
 }

@@ -1,0 +1,24 @@
+package io.understudy.node.driver.endpoint;
+
+/** A new session refuses orders until its accounts were asked for: asks, and sends them again. */
+final class AccountsFirst implements Stage {
+  private static final String ACCOUNTS = "/v1/api/iserver/accounts";
+
+  private final Stage next;
+
+  AccountsFirst(Stage next) {
+    this.next = next;
+  }
+
+  @Override
+  public Response send(Request request, Caller caller) {
+    Response response = next.send(request, caller);
+    boolean wantsAccounts =
+        response.status() == 500
+            && RepeatedOrders.account(request.method(), request.page()).isPresent()
+            && response.text().contains("/accounts");
+    return wantsAccounts && next.send(Request.of("GET", ACCOUNTS), caller.forOwnRequest()).ok()
+        ? next.send(request, caller)
+        : response;
+  }
+}

@@ -1,0 +1,63 @@
+package io.understudy.node.driver.endpoint;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The open connections of an endpoint. An idle one may stay for as long as there is room. When the
+ * relay is nearly full, the longest idle ones are closed, so that a further program finds a place,
+ * also at a standby's relay. Event loop only.
+ */
+final class Connections {
+  static final Duration SWEEP_EVERY = Duration.ofSeconds(1);
+
+  /** A connection that was used so recently is probably about to be used again. */
+  private static final Duration IDLE_MIN = Duration.ofSeconds(1);
+
+  /** One in so many places is kept free. */
+  private static final int FREE_SHARE = 8;
+
+  private final int places;
+  private final Set<ConnectionHandler> open = new LinkedHashSet<>();
+
+  Connections(int places) {
+    this.places = places;
+  }
+
+  /** Whether there are more than the relay can have sent. */
+  boolean isOverrun() {
+    return open.size() >= 2 * places;
+  }
+
+  void add(ConnectionHandler connection) {
+    open.add(connection);
+    makeRoom();
+  }
+
+  void remove(ConnectionHandler connection) {
+    open.remove(connection);
+  }
+
+  /** Closes what has stalled, and makes room. */
+  void sweep() {
+    List.copyOf(open).stream()
+        .filter(ConnectionHandler::hasStalled)
+        .forEach(ConnectionHandler::reset);
+    makeRoom();
+  }
+
+  private void makeRoom() {
+    int surplus = open.size() - Math.max(1, places - Math.ceilDiv(places, FREE_SHARE));
+    if (surplus > 0) {
+      open.stream()
+          .filter(connection -> connection.isIdleFor(IDLE_MIN))
+          .sorted(Comparator.comparingLong(ConnectionHandler::lastActive))
+          .limit(surplus)
+          .toList()
+          .forEach(ConnectionHandler::reset);
+    }
+  }
+}

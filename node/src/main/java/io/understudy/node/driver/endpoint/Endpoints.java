@@ -1,0 +1,47 @@
+package io.understudy.node.driver.endpoint;
+
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.understudy.node.driver.rest.IbkrLimits;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Creates the endpoints of a node. They share one thread, which is not that of the relays, and the
+ * memory that the daemon can spare for large bodies. Close it after the endpoints.
+ */
+public final class Endpoints implements AutoCloseable {
+  /** Small, because orders are parsed, which takes ten times their size. */
+  private static final int REQUESTS_BYTES_MAX = 2 << 20;
+
+  private static final int ANSWERS_BYTES_MAX = 8 << 20;
+  private static final int CLOSE_MAX_MILLIS = 500;
+
+  final NioEventLoopGroup events =
+      new NioEventLoopGroup(1, new DefaultThreadFactory("endpoint", /* daemon= */ true));
+  final ByteBudget requests = new ByteBudget(REQUESTS_BYTES_MAX);
+  final ByteBudget answers = new ByteBudget(ANSWERS_BYTES_MAX);
+  final IbkrLimits limits;
+  final LongSupplier nanoTime;
+
+  public Endpoints(IbkrLimits limits) {
+    this(limits, System::nanoTime);
+  }
+
+  Endpoints(IbkrLimits limits, LongSupplier nanoTime) {
+    this.limits = limits;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Creates an endpoint that does not listen yet. */
+  public Endpoint endpoint(EndpointSettings settings, Endpoint.Gate gate) {
+    return new Endpoint(settings, gate, this);
+  }
+
+  @Override
+  public void close() {
+    events
+        .shutdownGracefully(0, CLOSE_MAX_MILLIS, TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(CLOSE_MAX_MILLIS);
+  }
+}

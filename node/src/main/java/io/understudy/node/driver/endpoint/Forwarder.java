@@ -1,0 +1,149 @@
+package io.understudy.node.driver.endpoint;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import io.understudy.node.driver.rest.RestSession;
+import io.understudy.node.driver.rest.Sessions;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.Secret;
+import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which requests of trading programs go on to IBKR. The session belongs to the cluster:
+ * programs neither end it nor take it from another login. Any thread; blocks.
+ */
+final class Forwarder {
+  private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
+  private static final String REAUTHENTICATE = Targets.API + "iserver/reauthenticate";
+  private static final Duration STREAM_OPENING_MAX = Duration.ofSeconds(10);
+
+  private final EndpointSettings settings;
+  private final Supplier<Optional<Upstream>> upstream;
+  private final Stage stages;
+  private final Sessions sessions;
+
+  /** When a request was last passed on, on the nano clock. */
+  private volatile Optional<Long> lastUse = Optional.empty();
+
+  Forwarder(
+      EndpointSettings settings,
+      Supplier<Optional<Upstream>> upstream,
+      Stage stages,
+      Sessions sessions) {
+    this.settings = settings;
+    this.upstream = upstream;
+    this.stages = stages;
+    this.sessions = sessions;
+  }
+
+  Response pass(Request request, Caller caller) {
+    return refusal(request, caller).orElseGet(() -> send(withoutToken(request), caller));
+  }
+
+  /** Drills ask for this to see which node serves. It needs no token and never reaches IBKR. */
+  private static boolean isProbe(Request request) {
+    return request.target().equals("/");
+  }
+
+  private Response send(Request request, Caller caller) {
+    if (request.page().startsWith(Targets.API)) {
+      lastUse = Optional.of(System.nanoTime());
+    }
+    return switch (Ascii.toLowerCase(request.page())) {
+      // Libraries call both when they start. This one would take the session from another login,
+      // and the cluster opens a lost session again by itself.
+      case REAUTHENTICATE -> Response.of(200, Response.JSON, "{\"message\":\"triggered\"}");
+      case RestSession.INIT -> {
+        Request harmless = Request.of("POST", RestSession.INIT, RestSession.opening(false));
+        Response response = stages.send(harmless, caller);
+        sessions.begin();
+        yield response;
+      }
+      default -> stages.send(request, caller);
+    };
+  }
+
+  boolean usedWithin(Duration time) {
+    return lastUse.filter(use -> System.nanoTime() - use < time.toNanos()).isPresent();
+  }
+
+  /** The answer to a request that is not passed on. */
+  private Optional<Response> refusal(Request request, Caller caller) {
+    Optional<Response> stranger = isProbe(request) ? Optional.empty() : checkToken(request);
+    if (stranger.isPresent()) {
+      return stranger;
+    }
+    Optional<Upstream> present = upstream.get();
+    return present.isPresent() && caller.isAdmitted()
+        ? present.get().intercept(request)
+        : Optional.of(Response.notServing());
+  }
+
+  private Optional<Response> checkToken(Request request) {
+    if (settings.token().isEmpty()) {
+      return Optional.empty();
+    }
+    try (Secret wanted = settings.token().get().read()) {
+      byte[] right = ("Bearer " + wanted.reveal()).getBytes(UTF_8);
+      return MessageDigest.isEqual(
+              right, request.header("Authorization").orElse("").getBytes(UTF_8))
+          ? Optional.empty()
+          : Optional.of(
+              Response.problem(
+                  401, "Trading programs need this relay's token: Authorization: Bearer TOKEN."));
+    } catch (DriverException e) {
+      LOG.warn(
+          "Refused a trading program gateway={} reason=\"{}\"", settings.gateway(), e.getMessage());
+      return Optional.of(Response.problem(500, "This node cannot read the relay's token."));
+    }
+  }
+
+  private Request withoutToken(Request request) {
+    return settings.token().isPresent() ? request.withoutHeader("Authorization") : request;
+  }
+
+  /**
+   * Opens a WebSocket at IBKR.
+   *
+   * @param bridge gets the WebSocket and its messages
+   * @return why there is none; empty when it is open
+   */
+  Optional<Response> openStream(Request request, WebSocket.Listener bridge, Caller caller) {
+    Optional<Response> refusal = refusal(request, caller);
+    if (refusal.isPresent()) {
+      return refusal;
+    }
+    // A WebSocket is opened past the token of a probe, and past the stages.
+    if (!request.page().equals(Targets.API + "ws")) {
+      return Optional.of(Response.problem(404, "IBKR's WebSocket is at " + Targets.API + "ws."));
+    }
+    Optional<Upstream> present = upstream.get();
+    Optional<Upstream.Stream> stream =
+        present.flatMap(way -> way.stream(withoutToken(request), stages, caller));
+    if (stream.isEmpty() || !caller.isWanted()) {
+      return Optional.of(Response.notServing());
+    }
+    WebSocket.Builder builder =
+        present.orElseThrow().client().newWebSocketBuilder().connectTimeout(STREAM_OPENING_MAX);
+    stream.get().headers().forEach(builder::header);
+    try {
+      var _ = builder.buildAsync(stream.get().address(), bridge).join();
+      return Optional.empty();
+    } catch (CompletionException e) {
+      String status =
+          e.getCause() instanceof WebSocketHandshakeException refused
+              ? " (" + refused.getResponse().statusCode() + ")"
+              : "";
+      return Optional.of(Response.problem(502, "IBKR did not open its WebSocket" + status + "."));
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.understudy.node.driver.endpoint;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.rest.Turn;
+
+/** Keeps the requests of trading programs within IBKR's limits. */
+final class Pacing implements Stage {
+  private final GatewayId gateway;
+  private final IbkrLimits limits;
+  private final Stage next;
+  private final SharedReads reads;
+
+  Pacing(GatewayId gateway, IbkrLimits limits, Stage next) {
+    this.gateway = gateway;
+    this.limits = limits;
+    this.next = next;
+    this.reads = new SharedReads(this::sendInTurn, () -> limits.countShared(gateway));
+  }
+
+  @Override
+  public Response send(Request request, Caller caller) {
+    if (!request.page().startsWith(Targets.API) && !request.page().startsWith("/sso/")) {
+      // The gateway program's own pages do not reach IBKR.
+      return next.send(request, caller);
+    }
+    return IbkrLimits.isShareable(request.method(), request.page())
+        ? reads.send(request, caller)
+        : sendInTurn(request, caller, () -> {});
+  }
+
+  private Response sendInTurn(Request request, Caller caller, Runnable beforeSending) {
+    Turn turn = limits.await(gateway, request.method(), request.page(), () -> !caller.isWanted());
+    return switch (turn) {
+      case Turn.Refused _ when !caller.isAdmitted() -> Response.notServing();
+      case Turn.Refused refused ->
+          Response.problem(503, "Not passed on: " + refused.failure().sentence() + ".")
+              .withRetryAfter(refused.retryAfter());
+      case Turn.Granted granted -> {
+        try (granted) {
+          beforeSending.run();
+          Response response = next.send(request, caller);
+          if (response.isFromIbkr()) {
+            granted.answered(response.status(), () -> isQuestion(response));
+          }
+          yield response;
+        }
+      }
+    };
+  }
+
+  private static boolean isQuestion(Response response) {
+    JsonNode first = response.json().path(0);
+    return first.has("id") && first.has("message");
+  }
+}

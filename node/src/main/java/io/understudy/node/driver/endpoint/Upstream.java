@@ -1,0 +1,39 @@
+package io.understudy.node.driver.endpoint;
+
+import com.google.common.collect.ImmutableMap;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.util.Optional;
+
+/** How a driver's requests reach IBKR: where they go, and what authorises them. Any thread. */
+public interface Upstream {
+  /** The answer to a request that this driver does not pass on; empty for all others. */
+  Optional<Response> intercept(Request request);
+
+  HttpClient client();
+
+  /**
+   * Gives a request that leaves now its address and its authorisation.
+   *
+   * @param builder has the request's headers
+   * @return false if there is no session
+   */
+  boolean authorise(Request request, HttpRequest.Builder builder);
+
+  /**
+   * Where a program's WebSocket leads; empty if there is no session. May block.
+   *
+   * @param stages for a call that the driver needs first
+   */
+  Optional<Stream> stream(Request request, Stage stages, Caller caller);
+
+  /** Address and headers with which a WebSocket is opened. */
+  record Stream(URI address, ImmutableMap<String, String> headers) {
+    /** Both may hold secrets. */
+    @Override
+    public String toString() {
+      return "stream at " + address.getPath();
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.understudy.node.driver.endpoint;
+
+/** A trading gate that a test opens and shuts. It begins open. */
+public final class PlayedGate implements Endpoint.Gate {
+  public static final String REASON = "an operator has halted trading";
+
+  private long openings = 1;
+  private volatile long opening = 1;
+
+  public synchronized void open() {
+    opening = ++openings;
+  }
+
+  public void shut() {
+    opening = 0;
+  }
+
+  @Override
+  public long opening() {
+    return opening;
+  }
+
+  @Override
+  public String reason() {
+    return REASON;
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of the driver for IBKR's Web API, against the simulated broker. */
+@NullMarked
+package io.understudy.node.driver.endpoint;
+
+import org.jspecify.annotations.NullMarked;
