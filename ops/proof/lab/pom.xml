@@ -81,17 +81,6 @@
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- What bundles bring must be what the daemon reads. -->
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-bundle</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-node</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

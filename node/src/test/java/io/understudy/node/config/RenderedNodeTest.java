@@ -1,4 +1,4 @@
-package io.understudy.lab.cluster;
+package io.understudy.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,12 +10,9 @@ import io.understudy.bundle.cluster.GatewayCredential;
 import io.understudy.bundle.render.Bundle;
 import io.understudy.bundle.render.RenderedFile;
 import io.understudy.bundle.render.Renderer;
-import io.understudy.lab.process.PrivateFiles;
-import io.understudy.node.config.GatewayConfig;
-import io.understudy.node.config.LogConfig;
-import io.understudy.node.config.NodeConfig;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.ClientPortalSettings;
+import io.understudy.node.program.PrivateFiles;
 import io.understudy.oauth.KeyFile;
 import io.understudy.oauth.PackedKeys;
 import io.understudy.settings.gateway.Dialect;
@@ -34,7 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,12 +118,18 @@ class RenderedNodeTest {
             orders-pause: 1s, count-orders: true}
       """;
 
-  @TempDir private Path root;
-  private ClusterFile cluster;
-  private NodeConfig config;
+  @SuppressWarnings("NullAway.Init") // Set before all tests.
+  private static Path root;
 
-  @BeforeEach
-  void renderAndLoad() throws Exception {
+  @SuppressWarnings("NullAway.Init") // Set before all tests.
+  private static ClusterFile cluster;
+
+  @SuppressWarnings("NullAway.Init") // Set before all tests.
+  private static NodeConfig config;
+
+  @BeforeAll
+  static void renderAndLoad(@TempDir Path folder) throws Exception {
+    root = folder;
     String selectors =
         GatewayKeys.SELECTORS.values().stream()
             .map(Key::name)
@@ -148,12 +151,12 @@ class RenderedNodeTest {
     config = NodeConfig.load(install(beta), _ -> Optional.empty());
   }
 
-  private GatewayConfig daemon(String gateway) {
+  private static GatewayConfig daemon(String gateway) {
     return Objects.requireNonNull(config.gateways().get(new GatewayId(gateway)));
   }
 
   /** The bundle's files below a folder, with the paths in the settings moved along. */
-  private Path install(Bundle bundle) throws IOException {
+  private static Path install(Bundle bundle) throws IOException {
     for (RenderedFile file : bundle.files()) {
       Path path = root.resolve(file.target().substring(1));
       Files.createDirectories(path.getParent());
@@ -168,7 +171,7 @@ class RenderedNodeTest {
     return root.resolve("etc/understudy/understudyd.yaml");
   }
 
-  private void provideWhatIsNotInTheBundle() throws IOException {
+  private static void provideWhatIsNotInTheBundle() throws IOException {
     Files.createDirectories(root.resolve("gateway"));
     Path credentials = PrivateFiles.directory(root.resolve("credentials"));
     for (Gateway gateway : cluster.gateways().values()) {
@@ -180,7 +183,7 @@ class RenderedNodeTest {
     }
   }
 
-  private String keys() throws IOException {
+  private static String keys() throws IOException {
     Path folder = root.resolve("keys");
     var _ = InstallWebApiKeys.install(folder, "TESTCONS");
     Map<KeyFile, String> texts = new EnumMap<>(KeyFile.class);
