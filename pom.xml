@@ -26,6 +26,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Error Prone needs the -J options below. The scripts give them to Maven's own JVM, and save the forks. -->
     <maven.compiler.fork>true</maven.compiler.fork>
+    <!-- The scripts switch off the checks for libraries that we do not use. -->
+    <errorprone.options/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
@@ -473,7 +475,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true ${errorprone.options}</arg>
             <!-- A compiler that runs for half a minute does not repay the JVM's second compiler. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>

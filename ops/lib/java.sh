@@ -132,7 +132,8 @@ run_maven() {
   # The start-up caches fit only the jars that they were made of.
   ! "$force" || rm -f "$ROOT/target/built"
   (cd "$ROOT" && MAVEN_OPTS="$MAVEN_OPTS ${MAVEN_JVM[*]}" \
-    mvn -B -ntp -T 1C -Dmaven.compiler.fork=false -Dstyle.color=never -Dunderstudy.version="$version" -Dmaven.jar.forceCreation="$force" "$@" </dev/null) || return
+    mvn -B -ntp -T 1C -Dmaven.compiler.fork=false -Derrorprone.options=@ops/lib/lint/errorprone-unused.args -Dstyle.color=never \
+      -Dunderstudy.version="$version" -Dmaven.jar.forceCreation="$force" "$@" </dev/null) || return
   mkdir -p "$ROOT/target"
   echo "$version" >"$stamp"
 }
