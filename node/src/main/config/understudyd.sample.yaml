@@ -126,6 +126,11 @@ gateways:
       # key: /etc/understudy/tls/relay.key
       # The address of IBKR, or of a simulated broker.
       upstream: https://api.ibkr.com
+      # A token that trading programs must show.
+      # client-token-file: /etc/understudy/secrets/live-client-token
+      # Whether an order that is sent again with the same cOID or Idempotency-Key gets the first
+      # result.
+      orders-once: false
       # The browser that fills in the login page. A single value in place of this section sets
       # engine.
       browser:

@@ -80,6 +80,8 @@ class RenderedNodeTest {
             call-timeout: 6s
             upstream-timeout: 11s
             orders-pause: 0s
+            orders-once: true
+            client-token: true
             count-orders: false
             selectors:
               username: ["#user", 'input[name="a: b"]:not(.c), #d\\:é']

@@ -40,9 +40,10 @@ public record EndpointSettings(
                 new Port(gateway.programPort(), gateway.dialect().name(GatewayKeys.WEB_PORT)))
             : Optional.empty(),
         gateway
-            .findPath(GatewayKeys.WEB_CLIENT_TOKEN_FILE)
+            .findPath(
+                webApi ? GatewayKeys.WEB_CLIENT_TOKEN_FILE : GatewayKeys.PORTAL_CLIENT_TOKEN_FILE)
             .map(file -> () -> SecretFile.read(file)),
-        webApi,
+        webApi || gateway.get(GatewayKeys.PORTAL_ORDERS_ONCE),
         gateway.relayPlaces());
   }
 }

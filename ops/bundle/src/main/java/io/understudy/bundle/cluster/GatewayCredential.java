@@ -33,21 +33,20 @@ public enum GatewayCredential {
   }
 
   /** The daemon's key that names its file. */
-  public Key<String> key() {
-    return key;
+  public Key<String> keyFor(Gateway gateway) {
+    return this == CLIENT_TOKEN && gateway.driver() == Driver.CLIENT_PORTAL
+        ? GatewayKeys.PORTAL_CLIENT_TOKEN_FILE
+        : key;
   }
 
   /** Those that the gateway needs. */
   public static ImmutableList<GatewayCredential> of(Gateway gateway) {
     ImmutableList.Builder<GatewayCredential> needed = ImmutableList.builder();
     needed.add(USERNAME);
-    if (gateway.driver() == Driver.WEB_API) {
-      needed.add(KEYS);
-      if (gateway.values().get(GatewayKeys.WEB_CLIENT_TOKEN)) {
-        needed.add(CLIENT_TOKEN);
-      }
-    } else {
-      needed.add(PASSWORD);
+    needed.add(gateway.driver() == Driver.WEB_API ? KEYS : PASSWORD);
+    if (gateway.values().find(GatewayKeys.PORTAL_CLIENT_TOKEN).orElse(false)
+        || gateway.values().find(GatewayKeys.WEB_CLIENT_TOKEN).orElse(false)) {
+      needed.add(CLIENT_TOKEN);
     }
     if (gateway.secondFactor() == SecondFactor.TOTP) {
       needed.add(TOTP);

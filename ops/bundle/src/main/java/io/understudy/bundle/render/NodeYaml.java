@@ -133,7 +133,8 @@ final class NodeYaml {
 
   private static Map<Key<?>, Object> derived(Place place, Gateway gateway) {
     Map<Key<?>, Object> values = new HashMap<>();
-    GatewayCredential.of(gateway).forEach(each -> values.put(each.key(), each.readAt(gateway)));
+    GatewayCredential.of(gateway)
+        .forEach(each -> values.put(each.keyFor(gateway), each.readAt(gateway)));
     values.put(GatewayKeys.RELAY_LISTEN, place.host().address() + ":" + gateway.relayPort());
     values.put(GatewayKeys.RELAY_LOOPBACK, true);
     values.put(GatewayKeys.RELAY_PEERS, otherRelays(place, gateway));

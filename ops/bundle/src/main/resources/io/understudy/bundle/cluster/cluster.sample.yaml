@@ -109,6 +109,11 @@ gateways:
       java-options: [-Xmx128m]
       # The address of IBKR, or of a simulated broker.
       upstream: https://api.ibkr.com
+      # Whether trading programs must show a token, which install.sh asks for.
+      client-token: false
+      # Whether an order that is sent again with the same cOID or Idempotency-Key gets the first
+      # result.
+      orders-once: false
       # The browser that fills in the login page. A single value in place of this section sets
       # engine.
       browser:

@@ -76,6 +76,16 @@ final class NodeYamlTest {
   }
 
   @Test
+  void theClientPortalAsksForATokenOnlyWhereThatIsWanted() {
+    assertThat(config(Clusters.MAIN)).doesNotContain("client-token", "orders-once");
+    assertThat(
+            config(
+                Clusters.withGateway("second-factor: totp, client-portal: {client-token: true}")))
+        .contains("client-token-file: /run/credentials/understudyd.service/live-client-token")
+        .doesNotContain("web-api");
+  }
+
+  @Test
   void aRelayAlsoListensOnLoopbackAndKnowsThoseOfTheOtherNodes() {
     assertThat(config(Clusters.MAIN))
         .contains(

@@ -158,6 +158,14 @@ public final class GatewayKeys {
       certificate("client-portal", FileKind.FILE).unset("one that nobody else can verify");
   public static final Key<String> PORTAL_KEY = privateKey("client-portal", FileKind.FILE);
   public static final Key<URI> PORTAL_UPSTREAM = upstream("client-portal");
+  public static final Key<Boolean> PORTAL_CLIENT_TOKEN = clientToken("client-portal");
+  public static final Key<String> PORTAL_CLIENT_TOKEN_FILE = clientTokenFile(PORTAL_CLIENT_TOKEN);
+  public static final Key<Boolean> PORTAL_ORDERS_ONCE =
+      key(
+              "client-portal.orders-once",
+              TRUTH,
+              "Whether an order that is sent again with the same cOID or Idempotency-Key gets the first result.")
+          .byDefault(false);
 
   static {
     section("client-portal.browser", "engine", "The browser that fills in the login page.");
@@ -314,20 +322,8 @@ public final class GatewayKeys {
   public static final Key<String> WEB_CERTIFICATE =
       certificate("web-api", FileKind.CERTIFICATE).unset("the node's");
   public static final Key<String> WEB_KEY = privateKey("web-api", FileKind.PRIVATE_KEY);
-  public static final Key<Boolean> WEB_CLIENT_TOKEN =
-      key(
-              "web-api.client-token",
-              TRUTH,
-              "Whether trading programs must show a token, which install.sh asks for.")
-          .inClusterOnly()
-          .byDefault(false);
-  public static final Key<String> WEB_CLIENT_TOKEN_FILE =
-      path(
-              "web-api.client-token-file",
-              FileKind.SECRET_LINE,
-              "A token that trading programs must show.")
-          .shown(SECRETS + "live-client-token")
-          .derivedFrom(WEB_CLIENT_TOKEN);
+  public static final Key<Boolean> WEB_CLIENT_TOKEN = clientToken("web-api");
+  public static final Key<String> WEB_CLIENT_TOKEN_FILE = clientTokenFile(WEB_CLIENT_TOKEN);
   public static final Key<String> WEB_PUBLIC_ADDRESS =
       key(
               "web-api.public-address",
@@ -696,6 +692,24 @@ public final class GatewayKeys {
             duration(Duration.ZERO, ofSeconds(10)),
             "An empty list of open orders is trusted only after six times this duration, because IBKR may still be loading it.")
         .byDefault(ofSeconds(5));
+  }
+
+  private static Key<Boolean> clientToken(String driver) {
+    return key(
+            driver + ".client-token",
+            TRUTH,
+            "Whether trading programs must show a token, which install.sh asks for.")
+        .inClusterOnly()
+        .byDefault(false);
+  }
+
+  private static Key<String> clientTokenFile(Key<Boolean> wanted) {
+    return path(
+            wanted.path() + "-file",
+            FileKind.SECRET_LINE,
+            "A token that trading programs must show.")
+        .shown(SECRETS + "live-client-token")
+        .derivedFrom(wanted);
   }
 
   private static Key<CountOrders> countOrders(String driver, String advice) {
