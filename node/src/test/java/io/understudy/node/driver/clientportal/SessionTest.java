@@ -176,6 +176,8 @@ final class SessionTest {
   @IndependentTest
   void whereNothingIsUpTheSingleSignOnIsAskedWhetherItHasEnded() throws Exception {
     logIn();
+    // Time passes below for the limits of the driver only.
+    ibkr.control("POST", "limits", "{\"on\": false}");
     for (String page : List.of("/iserver/auth/status", "/v1/api/tickle")) {
       ibkr.fault(
           """

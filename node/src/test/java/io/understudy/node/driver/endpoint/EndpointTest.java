@@ -12,8 +12,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Trading programs at the endpoint of each REST driver, with the simulated broker behind it. */
 @Timeout(120)
@@ -21,8 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class EndpointTest {
   private static final String ACCOUNTS = "/v1/api/iserver/accounts";
 
-  @ParameterizedTest
-  @EnumSource(names = {"CLIENT_PORTAL", "WEB_API"})
+  @BothDrivers
   void aProgramTradesAndStreamsButTheSessionStaysTheClusters(Driver driver) throws Exception {
     try (PlayedEndpoint played = PlayedEndpoint.open(driver)) {
       played.control("limits", "{\"on\": false}");
