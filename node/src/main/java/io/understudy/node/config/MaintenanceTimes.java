@@ -13,7 +13,7 @@ import java.time.ZoneId;
  * at "approximately 0100 local time by region", and the rest "receives maintenance only on Saturday
  * evenings". IBKR's system status page has other times; they are those of Trader Workstation.
  */
-final class MaintenanceTimes {
+public final class MaintenanceTimes {
   /** IBKR names no zone for it; the weekends of its other products are New York's everywhere. */
   private static final MaintenanceWindow SATURDAY_EVENING =
       new MaintenanceWindow(
@@ -25,24 +25,24 @@ final class MaintenanceTimes {
   private MaintenanceTimes() {}
 
   static ImmutableList<MaintenanceWindow> of(MaintenanceRegion region) {
-    return switch (region) {
-      case NONE -> ImmutableList.of();
-      case NORTH_AMERICA -> windows("America/New_York");
-      case EUROPE -> windows("Europe/Zurich");
-      case ASIA_PACIFIC -> windows("Asia/Hong_Kong");
-    };
+    return region == MaintenanceRegion.NONE
+        ? ImmutableList.of()
+        : ImmutableList.of(reset(zone(region)), SATURDAY_EVENING);
   }
 
-  private static ImmutableList<MaintenanceWindow> windows(String zone) {
-    return ImmutableList.of(reset(zone), SATURDAY_EVENING);
+  /** The zone of the nightly reset; that of New York where no region is chosen. */
+  public static ZoneId zone(MaintenanceRegion region) {
+    return ZoneId.of(
+        switch (region) {
+          case NONE, NORTH_AMERICA -> "America/New_York";
+          case EUROPE -> "Europe/Zurich";
+          case ASIA_PACIFIC -> "Asia/Hong_Kong";
+        });
   }
 
   /** IBKR names neither begin nor length more exactly than "approximately" and "briefly". */
-  private static MaintenanceWindow reset(String zone) {
+  private static MaintenanceWindow reset(ZoneId zone) {
     return new MaintenanceWindow(
-        ImmutableSet.copyOf(DayOfWeek.values()),
-        LocalTime.of(0, 55),
-        LocalTime.of(1, 10),
-        ZoneId.of(zone));
+        ImmutableSet.copyOf(DayOfWeek.values()), LocalTime.of(0, 55), LocalTime.of(1, 10), zone);
   }
 }

@@ -41,7 +41,7 @@ final class FailedLoginRules {
       case CREDENTIALS_REFUSED, CODE_REFUSED, NO_ANSWER, SUBMITTED, SESSION_RETAKEN ->
           again(cell, tries.failed(0, result.detail()), result);
       case ABANDONED, LOCAL_FAILURE -> trouble(cell, tries, code, result.detail());
-      case PAGE_NOT_LOADED -> {
+      case PAGE_NOT_LOADED, SESSION_NOT_OPENED -> {
         // IBKR's maintenance meets every node alike: another one would do no better.
         if (cell.maintenance().isPresent()) {
           pause(cell, tries, code, result.detail());

@@ -71,6 +71,11 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
     ADDRESS_REFUSED(Verdict.NOT_SUBMITTED, true),
     /** The page did not load: the gateway or IBKR is away. Nothing was submitted. */
     PAGE_NOT_LOADED(Verdict.NOT_SUBMITTED, true),
+    /**
+     * IBKR accepted the keys of its Web API and opened no brokerage session. It refused nothing, so
+     * this counts as little as a login that was never submitted.
+     */
+    SESSION_NOT_OPENED(Verdict.NOT_SUBMITTED, true),
     /** The page loaded and is not the page we know. Nothing was submitted. */
     PAGE_UNRECOGNISED(Verdict.NOT_SUBMITTED, false),
     /**

@@ -26,7 +26,7 @@ public record LoginAttempt(
     /** The permit was granted; nothing more is known. Counts as failed. */
     OPEN(true),
     SUCCEEDED(false),
-    /** Nothing reached IBKR. Does not count. */
+    /** Nothing reached IBKR that it could hold against the user. Does not count. */
     NOT_SUBMITTED(false),
     /** IBKR refused the credentials, the code, or heard no second factor in time. */
     REFUSED(true),

@@ -1,6 +1,7 @@
 package io.understudy.node.driver.endpoint;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -137,6 +138,17 @@ public final class Endpoint implements AutoCloseable {
   /** The driver tells of each new brokerage session here. */
   public Sessions sessions() {
     return sessions;
+  }
+
+  /**
+   * Closes all WebSockets, so that programs subscribe again: a new session has no subscriptions.
+   */
+  public void closeStreams() {
+    for (Channel channel : channels) {
+      if (channel.pipeline().get(StreamBridge.class) != null) {
+        var _ = channel.close();
+      }
+    }
   }
 
   /** Whether trading programs have sent requests to IBKR within the last minute. */

@@ -152,14 +152,24 @@ public final class RestSession {
       throw DriverException.transientError(
           "The brokerage session could not be opened again: " + reading.sentence());
     }
-    // Each call waits until IBKR's limits allow it.
-    while (reading.state() == SessionState.NOT_ESTABLISHED && !deadline.isOver()) {
-      if (isCut.getAsBoolean()) {
-        throw DriverException.transientError("Opening the brokerage session again was cut short");
-      }
-      reading = noted(SessionReading.of(calls.post(STATUS, deadline.left(timings.call()))));
+    reading = awaitUp(calls, reading, deadline, isCut);
+    if (reading.state() == SessionState.NOT_ESTABLISHED && isCut.getAsBoolean()) {
+      throw DriverException.transientError("Opening the brokerage session again was cut short");
     }
     return status(reading);
+  }
+
+  /** Watches a session that was asked for, for as long as it is on its way. */
+  public SessionReading awaitUp(
+      Calls calls, SessionReading first, Countdown deadline, BooleanSupplier isCut) {
+    SessionReading reading = first;
+    // Each call waits until IBKR's limits allow it.
+    while (reading.state() == SessionState.NOT_ESTABLISHED
+        && !deadline.isOver()
+        && !isCut.getAsBoolean()) {
+      reading = noted(SessionReading.of(calls.post(STATUS, timings.call())));
+    }
+    return reading;
   }
 
   /** Ends the brokerage session at IBKR; returns why that is not certain. */

@@ -61,13 +61,15 @@ public record SessionReading(SessionState state, String sentence) {
     return switch (answered.status()) {
       case 200 -> ofOk(answered, status);
       case 400 -> of400(answered);
-      case 401 -> new SessionReading(SessionState.LOGGED_OUT, "IBKR says: not logged in (401)");
+      case 401 ->
+          new SessionReading(
+              SessionState.LOGGED_OUT, "IBKR says: not logged in (401)" + reason(answered));
       case 404 ->
           answered.text().contains("Access Denied")
               ? unknown("The gateway refuses our address (ips.allow)")
-              : unknown("IBKR answered 404");
+              : unknown("IBKR answered 404" + reason(answered));
       case 429 -> unknown("IBKR answered 429: too many requests from this address");
-      default -> unknown("IBKR answered " + answered.status());
+      default -> unknown("IBKR answered " + answered.status() + reason(answered));
     };
   }
 
@@ -76,7 +78,7 @@ public record SessionReading(SessionState state, String sentence) {
     return text.contains("Init session first") || text.contains("no bridge")
         ? new SessionReading(
             SessionState.NOT_ESTABLISHED, "IBKR says: logged in without a brokerage session")
-        : unknown("IBKR answered 400");
+        : unknown("IBKR answered 400" + reason(answered));
   }
 
   private static SessionReading ofOk(Reply.Answered answered, JsonNode status) {
@@ -126,6 +128,10 @@ public record SessionReading(SessionState state, String sentence) {
 
   private static SessionReading unknown(String sentence) {
     return new SessionReading(SessionState.UNKNOWN, sentence);
+  }
+
+  private static String reason(Reply.Answered answered) {
+    return answered.error().isEmpty() ? "" : ": " + quote(answered.error());
   }
 
   private static String quote(String text) {

@@ -28,10 +28,12 @@ import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.oauth.SessionToken;
 import io.understudy.settings.gateway.CountOrders;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -55,6 +57,7 @@ public final class WebApiDriver implements GatewayDriver {
 
   private static final String NOT_STARTED = "The driver is not started";
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+  private static final Duration LOOK = Duration.ofMillis(50);
   private static final Duration RENEWAL_EVERY = Duration.ofMinutes(1);
 
   private final WebApiSettings settings;
@@ -71,6 +74,8 @@ public final class WebApiDriver implements GatewayDriver {
 
   /** Whether the brokerage session still belongs to a token that another one has replaced. */
   private volatile boolean moving;
+
+  private volatile Instant renewal = Instant.MAX;
 
   /** Whether IBKR refused to renew the token: the next login shows why. */
   private volatile boolean renewalRefused;
@@ -194,24 +199,20 @@ public final class WebApiDriver implements GatewayDriver {
       // A new session refuses calls about orders before this one, and programs stay connected.
       Duration call = settings.timings().call();
       var _ = present.calls().bulk("GET", ACCOUNTS, call, call, () -> !mayAct());
+      if (reading.state() == SessionState.ESTABLISHED) {
+        endpoint.closeStreams();
+      }
     }
     return session.status(reading);
   }
 
   /** A token lives for a day, and another one needs no second factor. */
   private boolean renewedInTime(Running present) {
-    boolean due =
-        !renewalRefused
-            && present
-                .calls()
-                .token()
-                .filter(token -> !clock.instant().isBefore(token.renewal()))
-                .isPresent();
+    boolean due = !renewalRefused && !clock.instant().isBefore(renewal);
     if (!due || !renewals.isDue() || !mayAct()) {
       return false;
     }
-    TokenRequest.Outcome outcome =
-        TokenRequest.run(settings, clock, present.calls(), () -> !mayAct());
+    TokenRequest.Outcome outcome = requestToken(present, () -> !mayAct());
     renewalRefused = outcome.result().kind() == LoginResult.Kind.CREDENTIALS_REFUSED;
     LOG.info(
         outcome.agreed()
@@ -220,6 +221,15 @@ public final class WebApiDriver implements GatewayDriver {
         settings.gateway(),
         outcome.result().detail());
     return outcome.agreed();
+  }
+
+  private TokenRequest.Outcome requestToken(Running present, BooleanSupplier isCut) {
+    TokenRequest.Outcome outcome = TokenRequest.run(settings, clock, present.calls(), isCut);
+    if (outcome.agreed()) {
+      Instant latest = present.calls().token().map(SessionToken::renewal).orElse(Instant.MAX);
+      renewal = new RenewalTime(settings.timings().resetZone()).of(clock.instant(), latest);
+    }
+    return outcome;
   }
 
   @Override
@@ -247,30 +257,45 @@ public final class WebApiDriver implements GatewayDriver {
     try {
       conversation.progress("Asking IBKR for a live session token");
       conversation.checkEntitled();
-      TokenRequest.Outcome outcome = TokenRequest.run(settings, clock, present.calls(), isCut);
+      TokenRequest.Outcome outcome = requestToken(present, isCut);
       if (!outcome.agreed()) {
         return outcome.result();
       }
       conversation.progress("Opening the brokerage session");
-      conversation.checkEntitled();
-      Countdown patience = Countdown.of(settings.timings().reopen());
-      SessionReading reading = session.open(present.calls(), /* compete= */ true, isCut);
-      while (reading.state() == SessionState.UNKNOWN
-          && !isCut.getAsBoolean()
-          && !patience.isOver()
-          && patience.pause(RETRY_PAUSE)) {
-        conversation.checkEntitled();
-        reading = session.open(present.calls(), /* compete= */ true, isCut);
-      }
-      return reading.state() == SessionState.UNKNOWN
-          ? LoginResult.of(
-              LoginResult.Kind.NO_ANSWER,
-              "IBKR accepted the keys and opened no brokerage session: " + reading.sentence())
-          : LoginResult.of(
-              LoginResult.Kind.SUBMITTED, "IBKR accepted the keys: " + reading.sentence());
+      SessionReading reading = openFirstSession(present, conversation, isCut);
+      return switch (reading.state()) {
+        case ESTABLISHED, COMPETING ->
+            LoginResult.of(
+                LoginResult.Kind.SUBMITTED, "IBKR accepted the keys: " + reading.sentence());
+        case LOGGED_OUT, NOT_ESTABLISHED, UNKNOWN ->
+            LoginResult.of(
+                LoginResult.Kind.SESSION_NOT_OPENED,
+                "IBKR accepted the keys and opened no brokerage session: " + reading.sentence());
+      };
     } catch (LoginAbandoned e) {
       present.calls().sign(Optional.empty());
       return LoginResult.of(LoginResult.Kind.ABANDONED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Asks again after growing pauses while IBKR gives no clear answer. */
+  private SessionReading openFirstSession(
+      Running present, LoginConversation conversation, BooleanSupplier isCut)
+      throws LoginAbandoned {
+    Countdown deadline = Countdown.of(settings.timings().login());
+    for (Duration pause = RETRY_PAUSE; ; pause = pause.multipliedBy(2)) {
+      conversation.checkEntitled();
+      SessionReading reading = session.open(present.calls(), /* compete= */ true, isCut);
+      reading = session.awaitUp(present.calls(), reading, deadline, isCut);
+      if (reading.state() != SessionState.UNKNOWN || deadline.left().compareTo(pause) < 0) {
+        return reading;
+      }
+      conversation.progress("Opening the brokerage session: " + reading.sentence());
+      for (Countdown wait = Countdown.of(pause); !wait.isOver(); ) {
+        if (isCut.getAsBoolean() || !wait.pause(LOOK)) {
+          return reading;
+        }
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.understudy.node.driver.webapi;
 
 import io.understudy.node.config.ConsumerKeyFiles;
 import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.config.MaintenanceTimes;
 import io.understudy.node.config.SecretFile;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
@@ -14,6 +15,7 @@ import io.understudy.settings.gateway.Mode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Optional;
 
 /**
@@ -59,9 +61,12 @@ public record WebApiSettings(
    *
    * @param call one request
    * @param reopen until the brokerage session is up again
+   * @param login from the token until the first brokerage session is up
+   * @param resetZone in which IBKR has its nightly reset
    * @param ordersPause an empty list of orders counts after six of these
    */
-  public record Timings(Duration call, Duration reopen, Duration ordersPause) {}
+  public record Timings(
+      Duration call, Duration reopen, Duration login, ZoneId resetZone, Duration ordersPause) {}
 
   /** From the configuration. */
   public static WebApiSettings of(GatewayConfig gateway) {
@@ -80,6 +85,8 @@ public record WebApiSettings(
         new Timings(
             gateway.get(GatewayKeys.WEB_UPSTREAM_TIMEOUT),
             Duration.ofSeconds(15),
+            gateway.get(GatewayKeys.VERIFY_TIMEOUT),
+            MaintenanceTimes.zone(gateway.get(GatewayKeys.MAINTENANCE_REGION)),
             gateway.get(GatewayKeys.WEB_ORDERS_PAUSE)),
         gateway.dialect());
   }

@@ -77,6 +77,25 @@ class VerifyingRulesTest {
   }
 
   @Test
+  void acceptedKeysWithoutASessionCostNoBudgetAndAreTriedAgainMoreSlowly() throws DriverException {
+    node.logsIn();
+    for (int tries = 1; tries <= 8; tries++) {
+      node.forgets(Effect.StartGateway.class);
+      node.loginEnds(LoginResult.Kind.SESSION_NOT_OPENED);
+      node.waits(Duration.ofSeconds(3L * tries - 1));
+      assertThat(node.asks(Effect.StartGateway.class)).isFalse();
+      node.waits(Duration.ofSeconds(2));
+      node.ends(Effect.StartGateway.class);
+      node.waits(Duration.ofSeconds(1));
+    }
+
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(node.records().ledger().value().failuresInRow())
+        .as("the login under way")
+        .isEqualTo(1);
+  }
+
+  @Test
   void anEmptyFormIsAnsweredWithOneMoreTryAndThenWithAPerson() {
     node.logsIn();
     node.loginEnds(LoginResult.Kind.FORM_RETURNED);

@@ -40,6 +40,7 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -48,6 +49,9 @@ final class PlayedWebApi implements AutoCloseable {
   static final GatewayId GATEWAY = new GatewayId("live");
   static final String USER = "ana-surname";
   static final String ACCOUNT = "U7654321";
+
+  /** Too short for a second request for a session. */
+  private static final Duration LOGIN = Duration.ofMillis(500);
 
   private final Path folder;
   private final Broker broker;
@@ -126,7 +130,12 @@ final class PlayedWebApi implements AutoCloseable {
         Optional.empty(),
         Mode.LIVE,
         CountOrders.AUTO,
-        new Timings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(1)),
+        new Timings(
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(10),
+            LOGIN,
+            ZoneOffset.UTC,
+            Duration.ofSeconds(1)),
         Dialect.DAEMON);
   }
 

@@ -9,6 +9,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.driver.endpoint.PlayedStream;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.simulator.InstallWebApiKeys;
@@ -17,14 +18,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,10 +149,20 @@ final class WebApiDriverTest {
     // The broker would drop a session that was silent for all that time.
     ibkr.control("faults", "{\"kind\": \"stranded-session\"}");
 
-    ibkr.passes(Duration.ofHours(23).plusMinutes(5));
-    await("there is another token")
-        .until(() ->
-            driver.probe().usable() && ibkr.report().path("logins").path("succeeded").asInt() == 2);
+    try (HttpClient client = HttpClient.newBuilder().sslContext(ibkr.trustingContext()).build();
+        PlayedStream stream =
+            PlayedStream.open(
+                client, URI.create("wss://127.0.0.1:" + ibkr.port() + "/v1/api/ws"))) {
+      assertThat(stream.next()).contains(PlayedWebApi.USER);
+      ibkr.passes(Duration.ofHours(23).plusMinutes(5));
+      await("there is another token")
+          .until(() ->
+              driver.probe().usable()
+                  && ibkr.report().path("logins").path("succeeded").asInt() == 2);
+      assertThat(stream.nextWith(PlayedStream.END))
+          .as("so that the program subscribes again")
+          .isEqualTo(PlayedStream.END);
+    }
     ibkr.passes(Duration.ofHours(2));
 
     assertThat(driver.probe().session()).isEqualTo(SessionState.ESTABLISHED);
@@ -167,34 +172,20 @@ final class WebApiDriverTest {
   }
 
   @Test
-  void aStreamPassesInBothDirections() throws Exception {
-    var _ = logIn();
-    await("the session is established").until(() -> driver.probe().usable());
-    BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-    try (HttpClient client = HttpClient.newBuilder().sslContext(ibkr.trustingContext()).build()) {
-      WebSocket stream =
-          client
-              .newWebSocketBuilder()
-              .buildAsync(
-                  URI.create("wss://127.0.0.1:" + ibkr.port() + "/v1/api/ws"),
-                  new WebSocket.Listener() {
-                    @Override
-                    public @Nullable CompletionStage<?> onText(
-                        WebSocket socket, CharSequence data, boolean last) {
-                      heard.add(data.toString());
-                      socket.request(1);
-                      return null;
-                    }
-                  })
-              .get(20, TimeUnit.SECONDS);
-      assertThat(heard.poll(10, TimeUnit.SECONDS)).contains(PlayedWebApi.USER);
+  void troubleWithTheSessionIsNoFailedLoginAndQuotesIbkr() throws Exception {
+    ibkr.control(
+        "faults",
+        """
+        {"kind": "status", "status": 500, "path": "/iserver/auth/ssodh/init", "count": 1,
+         "body": "{\\"error\\": \\"failed to generate sso dh token\\"}"}
+        """);
 
-      var _ = stream.sendText("sor+{}", true).get(10, TimeUnit.SECONDS);
+    LoginResult result = logIn();
 
-      await("the orders have come")
-          .until(() -> heard.stream().anyMatch(text -> text.contains("sor")));
-      stream.abort();
-    }
+    assertThat(result.kind().verdict().counts()).isFalse();
+    assertThat(result.reportsSuccess()).isFalse();
+    assertThat(result.detail()).contains("500: failed to generate sso dh token");
+    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
   }
 
   @Test
