@@ -14,6 +14,7 @@ import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.driver.webapi.WebApiDriver;
 import io.understudy.node.driver.webapi.WebApiSettings;
+import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
@@ -60,12 +61,13 @@ final class GatewayDrivers implements AutoCloseable {
   }
 
   /** Opens the endpoint of a REST driver, before its relay and its driver are made. */
-  void openEndpoint(GatewayConfig gateway, Endpoint.Gate gate) throws DriverException {
+  void openEndpoint(GatewayConfig gateway, Endpoint.Gate gate, ChoiceStore choices)
+      throws DriverException {
     if (gateway.driver() == Driver.IB_GATEWAY) {
       return;
     }
     EndpointSettings settings = EndpointSettings.of(gateway);
-    Endpoint endpoint = endpoints.endpoint(settings, gate);
+    Endpoint endpoint = endpoints.endpoint(settings, gate, choices);
     endpointOf.put(gateway.id(), endpoint);
     try {
       endpoint.listen();

@@ -48,6 +48,7 @@ import io.understudy.node.spi.FaultInjector;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
+import io.understudy.node.spi.SecretSource;
 import io.understudy.node.spi.SessionRecord;
 import io.understudy.node.spi.Supervisor;
 import io.understudy.node.spi.TradingRelay;
@@ -79,7 +80,7 @@ final class Wiring {
 
   private final NodeConfig config;
   private final StateLock lock;
-  private final CoordinationDriver coordination;
+  private final ZooKeeperCoordination coordination;
   private final Reloaded<TlsMaterial> apiTls;
   private final Optional<Reloaded<TlsMaterial>> coordinationTls;
 
@@ -125,10 +126,13 @@ final class Wiring {
             ? Optional.of(config.coordination().tls().get().reloaded("coordination", clock))
             : Optional.empty();
     relayTls = relayTls(config, clock);
-    for (GatewayConfig gateway : config.gateways().values()) {
-      gatewayDrivers.openEndpoint(gateway, gate(gateway.id()));
-    }
     coordination = new ZooKeeperCoordination(zooKeeper(config), lifeRecord(config, state));
+    for (GatewayConfig gateway : config.gateways().values()) {
+      SecretSource username =
+          () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE));
+      gatewayDrivers.openEndpoint(
+          gateway, gate(gateway.id()), coordination.choices(gateway.id(), username));
+    }
     peers = GrpcPeerClient.create(config.node(), apiTls, revoked::current);
     files = FileWatch.start(watched());
     loop =

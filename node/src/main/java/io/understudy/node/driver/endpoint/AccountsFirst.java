@@ -15,8 +15,8 @@ final class AccountsFirst implements Stage {
     Response response = next.send(request, caller);
     boolean wantsAccounts =
         response.status() == 500
-            && RepeatedOrders.account(request.method(), request.page()).isPresent()
-            && response.text().contains("/accounts");
+            && !request.page().equals(ACCOUNTS)
+            && response.text().contains("query /accounts");
     return wantsAccounts && next.send(Request.of("GET", ACCOUNTS), caller.forOwnRequest()).ok()
         ? next.send(request, caller)
         : response;

@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.driver.rest.Sessions;
+import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.DriverException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -63,19 +64,16 @@ public final class Endpoint implements AutoCloseable {
   private Optional<ProgramCertificate.Pair> shown = Optional.empty();
   private Optional<SslContext> tls = Optional.empty();
 
-  Endpoint(EndpointSettings settings, Gate gate, Endpoints shared) {
+  Endpoint(EndpointSettings settings, Gate gate, ChoiceStore choices, Endpoints shared) {
     this.settings = settings;
     this.gate = gate;
     this.shared = shared;
     this.channels = new DefaultChannelGroup(shared.events.next(), /* stayClosed= */ true);
     this.connections = new Connections(settings.places());
     Stage exchange = new GuardedExchange(this::upstream, shared.answers);
-    this.forwarder =
-        new Forwarder(
-            settings,
-            this::upstream,
-            Stages.before(exchange, settings, shared.limits, sessions),
-            sessions);
+    Stages stages = new Stages(exchange, settings, gate, choices, sessions, shared);
+    sessions.watch(stages);
+    this.forwarder = new Forwarder(settings, this::upstream, stages, sessions);
   }
 
   /**

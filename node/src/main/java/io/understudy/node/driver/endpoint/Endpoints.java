@@ -3,6 +3,7 @@ package io.understudy.node.driver.endpoint;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.spi.ChoiceStore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -34,8 +35,8 @@ public final class Endpoints implements AutoCloseable {
   }
 
   /** Creates an endpoint that does not listen yet. */
-  public Endpoint endpoint(EndpointSettings settings, Endpoint.Gate gate) {
-    return new Endpoint(settings, gate, this);
+  public Endpoint endpoint(EndpointSettings settings, Endpoint.Gate gate, ChoiceStore choices) {
+    return new Endpoint(settings, gate, choices, this);
   }
 
   @Override

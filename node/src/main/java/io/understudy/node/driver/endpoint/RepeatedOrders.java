@@ -1,232 +1,330 @@
 package io.understudy.node.driver.endpoint;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.ImmutableList;
-import java.io.IOException;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.endpoint.OrderBook.Placed;
+import io.understudy.node.program.Countdown;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Locale;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Places an order once, however often a trading program sends it: after a takeover, the program
- * does not know whether IBKR has got the last one.
+ * does not know whether IBKR got the last one.
  *
- * <p>IBKR refuses an order whose own id ({@code cOID}) it has seen within 24 hours, from whichever
- * session that came. So the second order is never placed, and all that is left to do is to find the
- * first one in IBKR's lists and to answer what it became. Any thread; blocks.
+ * <p>IBKR refuses an order whose own id ({@code cOID}) it has seen, but is not known to do so in a
+ * new session. So an order is sent only when the book shows that no former session has it, and one
+ * request at a time is under way for an id.
  */
 final class RepeatedOrders implements Stage {
-  private static final String LIST = "/v1/api/iserver/account/orders";
-  private static final String TRADES = "/v1/api/iserver/account/trades";
-  private static final Pattern PLACING =
-      Pattern.compile("/v1/api/iserver/account/([A-Za-z0-9]{1,32})/orders");
+  /** Below the 10 s after which common clients give up. */
+  static final Duration WAIT_MAX = Duration.ofSeconds(8);
+
+  /** On the answer to an order that was sent although the lists could not be read. */
+  static final String UNCHECKED = "Understudy-Unchecked";
+
+  private static final Logger LOG = LoggerFactory.getLogger(RepeatedOrders.class);
 
   /** An id has at most 64 characters, with the number that follows the key. */
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{1,60}");
 
-  /** Of IBKR's sentence {@code Local order ID=... is already registered}. */
-  private static final String KNOWN = "local order id=";
+  private static final Duration LOOK = Duration.ofMillis(10);
 
-  /** Leaves numbers as they were written. */
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-          .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
-          .build();
-
-  /** IBKR's list is empty until it is loaded. */
-  private static final int READINGS_MAX = 3;
-
+  private final GatewayId gateway;
   private final Stage next;
+  private final OrderBook book;
+  private final Duration waitMax;
+  private final AskedOrders asked;
+  private final OrderSearch search;
 
-  /** For how long the last list tells what became of an order. */
-  private static final Duration READING_MAX = Duration.ofSeconds(30);
+  /** The ids for which a request is under way. Guarded by itself. */
+  private final Set<OrderBook.Id> underWay = new HashSet<>();
 
-  /** The last list that was read. */
-  private volatile Reading last =
-      new Reading("", System.nanoTime(), MissingNode.getInstance(), MissingNode.getInstance());
-
-  private record Reading(String account, long begun, JsonNode orders, JsonNode trades) {}
-
-  RepeatedOrders(Stage next) {
+  /**
+   * @param next adds the lists of orders that pass it to the book
+   */
+  RepeatedOrders(
+      GatewayId gateway, Stage next, OrderBook book, InstantSource clock, Duration waitMax) {
+    this.gateway = gateway;
     this.next = next;
+    this.book = book;
+    this.waitMax = waitMax;
+    this.asked = new AskedOrders(clock);
+    this.search = new OrderSearch(next, book, clock);
+  }
+
+  /**
+   * @param afterLogin whether another node may have served since the last session
+   */
+  void beginSession(boolean afterLogin) {
+    book.beginSession(afterLogin);
+    asked.close();
+    if (afterLogin) {
+      search.beginLogin();
+    }
+  }
+
+  /** Shortens the wait of the first order after a login. Blocks. */
+  void warmUp(Caller daemon) {
+    search.warmUp(daemon);
   }
 
   @Override
   public Response send(Request request, Caller caller) {
-    Optional<String> account = account(request.method(), request.page());
-    return account.isPresent() ? place(account.get(), request, caller) : next.send(request, caller);
+    Optional<String> account = OrderPages.placedAccount(request);
+    if (account.isPresent()) {
+      return place(account.get(), request, caller);
+    }
+    Optional<String> question = OrderPages.answeredQuestion(request);
+    Optional<Placement> placement = question.flatMap(asked::about);
+    if (placement.isPresent()) {
+      return alone(
+          placement.get(),
+          caller,
+          Countdown.of(waitMax),
+          () -> reply(question.orElseThrow(), placement.get(), request, caller));
+    }
+    asked.close();
+    return next.send(request, caller);
   }
 
-  /** The account for which a request places orders; empty when it does something else. */
-  static Optional<String> account(String method, String page) {
-    Matcher placing = PLACING.matcher(page);
-    return method.equals("POST") && placing.matches()
-        ? Optional.of(placing.group(1))
-        : Optional.empty();
-  }
-
-  /** Places the orders, or answers what became of them when IBKR has them already. */
-  private Response place(String account, Request placing, Caller caller) {
-    // Orders without an id of their own get one from it.
-    Optional<String> key = placing.header("Idempotency-Key");
+  private Response place(String account, Request given, Caller caller) {
+    Optional<String> key = given.header("Idempotency-Key");
     if (key.isPresent() && !KEY.matcher(key.get()).matches()) {
       return Response.problem(
           400, "An Idempotency-Key has up to 60 letters, digits and the characters _ -");
     }
-    JsonNode request;
+    Request request =
+        key.map(each -> given.withBody(Placement.namedBy(each, given.body()))).orElse(given);
+    Placement placement = Placement.of(account, request.body());
+    Countdown deadline = Countdown.of(waitMax);
+    return alone(
+        placement,
+        caller,
+        deadline,
+        () ->
+            asked
+                .stillOpen(placement)
+                .orElseGet(() -> placeUnlessFound(placement, request, caller, deadline)));
+  }
+
+  /** Runs when no other request with one of the ids is under way. */
+  private Response alone(
+      Placement placement, Caller caller, Countdown deadline, Supplier<Response> work) {
+    if (!await(() -> take(placement), caller, deadline)) {
+      return notSent(caller, "another request with the same id is still under way");
+    }
     try {
-      request = JSON.readTree(placing.body());
-    } catch (IOException _) {
-      return next.send(placing, caller);
-    }
-    ArrayNode orders =
-        request != null && request.path("orders") instanceof ArrayNode array
-            ? array
-            : JsonNodeFactory.instance.arrayNode();
-    boolean named = key.isPresent() && name(orders, key.get());
-    Response answer = next.send(named ? placing.withBody(written(request)) : placing, caller);
-    ImmutableList<JsonNode> sought = sought(orders);
-    return isKnown(answer) && !sought.isEmpty()
-        ? first(account, sought, caller).orElse(answer)
-        : answer;
-  }
-
-  private static byte[] written(JsonNode request) {
-    try {
-      return JSON.writeValueAsBytes(request);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("what was read can be written", e);
-    }
-  }
-
-  /**
-   * Whether any order had no id of its own. No key has the dot, so no two keys give the same id.
-   */
-  private static boolean name(ArrayNode orders, String key) {
-    boolean named = false;
-    for (int i = 0; i < orders.size(); i++) {
-      if (orders.get(i) instanceof ObjectNode order
-          && order.path("cOID").asText("").isEmpty()
-          && !isChild(order)) {
-        order.put("cOID", i == 0 ? key : key + "." + (i + 1));
-        named = true;
+      return work.get();
+    } finally {
+      synchronized (underWay) {
+        placement.ids().forEach(underWay::remove);
       }
     }
-    return named;
   }
 
-  /** A child of a bracket has no id of its own: it is placed and refused with its parent. */
-  private static boolean isChild(JsonNode order) {
-    return order.path("cOID").asText("").isEmpty() && !order.path("parentId").asText("").isEmpty();
-  }
-
-  /** Those to look for; none if one of them could not be recognised. */
-  private static ImmutableList<JsonNode> sought(ArrayNode orders) {
-    ImmutableList<JsonNode> own =
-        orders
-            .valueStream()
-            .filter(order -> !isChild(order))
-            .collect(ImmutableList.toImmutableList());
-    return own.stream().anyMatch(order -> order.path("cOID").asText("").isEmpty())
-        ? ImmutableList.of()
-        : own;
-  }
-
-  private static boolean isKnown(Response answer) {
-    return answer.json().path("error").asText("").toLowerCase(Locale.ROOT).contains(KNOWN);
-  }
-
-  /** What IBKR answered first, as far as its list still says it; empty unless all are there. */
-  private Optional<Response> first(String account, ImmutableList<JsonNode> sought, Caller caller) {
-    Reading latest = last;
-    boolean isFresh = System.nanoTime() - latest.begun() < READING_MAX.toNanos();
-    Optional<Response> results = isFresh ? results(latest, account, sought) : Optional.empty();
-    for (int i = 0; results.isEmpty() && i < READINGS_MAX && caller.isWanted(); i++) {
-      Optional<Reading> reading = readAfter(System.nanoTime(), account, caller);
-      if (reading.isEmpty()) {
-        return Optional.empty();
+  private boolean take(Placement placement) {
+    synchronized (underWay) {
+      boolean free = Collections.disjoint(underWay, placement.ids());
+      if (free) {
+        underWay.addAll(placement.ids());
       }
-      results = results(reading.get(), account, sought);
+      return free;
     }
-    return results;
   }
 
-  private static Optional<Response> results(
-      Reading reading, String account, ImmutableList<JsonNode> sought) {
-    ArrayNode results = JsonNodeFactory.instance.arrayNode();
-    if (reading.account().equals(account)) {
-      for (JsonNode order : sought) {
-        rowsOf(order, reading.orders())
-            .findFirst()
-            .map(row -> result(row.path("orderId"), row.path("status").asText()))
-            .or(() -> executed(order, reading.trades()))
-            .ifPresent(results::add);
+  private Response placeUnlessFound(
+      Placement placement, Request request, Caller caller, Countdown deadline) {
+    boolean ended =
+        await(
+            () ->
+                isPlaced(placement)
+                    || isCleared(placement)
+                    || !search.pursue(placement.account(), doubt(placement), caller),
+            caller,
+            deadline);
+    // Asked first: the list that clears it may also be the one that shows it.
+    boolean cleared = isCleared(placement);
+    if (isPlaced(placement)) {
+      return firstResult(placement, caller, deadline);
+    }
+    if (cleared) {
+      return forward(placement, request, caller);
+    }
+    return ended
+        ? unchecked(placement, request, caller)
+        : notSent(caller, "IBKR's lists do not show yet whether a former session has this order");
+  }
+
+  private long doubt(Placement placement) {
+    return placement.ids().stream().mapToLong(book::doubtfulUntil).max().orElse(0);
+  }
+
+  private boolean isCleared(Placement placement) {
+    return book.isRead(placement.account(), doubt(placement));
+  }
+
+  private boolean isPlaced(Placement placement) {
+    return placement.ids().stream().anyMatch(id -> book.fate(id).orElse(null) instanceof Placed);
+  }
+
+  /** Trading goes on without the lists, except for an order that is known to be a repetition. */
+  private Response unchecked(Placement placement, Request request, Caller caller) {
+    if (placement.ids().stream().anyMatch(book::isLeftFromFormerSession)) {
+      LOG.warn(
+          "Refused a repeated order, because IBKR's lists cannot be read gateway={} id={}",
+          gateway,
+          name(placement));
+      return Response.problem(
+          409,
+          "Not passed on: a former session may have placed this order, and IBKR's lists cannot be"
+              + " read. Look for it before you send it with a new id.");
+    }
+    LOG.warn(
+        "Passed on an order without looking for it, because IBKR's lists cannot be read"
+            + " gateway={} id={}",
+        gateway,
+        name(placement));
+    return forward(placement, request, caller).withHeader(UNCHECKED, "true");
+  }
+
+  private Response reply(String question, Placement placement, Request request, Caller caller) {
+    if (isPlaced(placement)) {
+      return firstResult(placement, caller, Countdown.of(waitMax));
+    }
+    return asked.isReplaced(question)
+        ? Response.problem(
+            409, "Not passed on: the order was sent again after this question was asked.")
+        : forward(placement, request, caller);
+  }
+
+  /** Sends an order or a reply, and notes what becomes of it. */
+  private Response forward(Placement placement, Request request, Caller caller) {
+    asked.close();
+    long sent = book.mark();
+    Response response = next.send(request, caller);
+    OrderAnswer answer = OrderAnswer.of(response);
+    if (answer != OrderAnswer.Other.NOT_TAKEN) {
+      asked.replace(placement);
+    }
+    switch (answer) {
+      case OrderAnswer.Accepted(var rows) ->
+          placement
+              .named()
+              .forEach(order ->
+                  book.note(
+                      order.id(),
+                      placement
+                          .rowOf(order, rows)
+                          .map(RepeatedOrders::placed)
+                          .orElse(Placed.SOMEHOW)));
+      case OrderAnswer.Question(String id, _) -> asked.add(id, placement, response);
+      case OrderAnswer.Other.UNKNOWN ->
+          placement.ids().forEach(id -> book.note(id, new OrderBook.Unanswered(sent)));
+      case OrderAnswer.Other.REGISTERED -> {
+        // Of several ids, IBKR may know only one.
+        placement.ids().stream()
+            .filter(id ->
+                placement.named().size() == 1 || response.text().contains("=" + id.name() + " "))
+            .forEach(id -> book.note(id, Placed.SOMEHOW));
+        return lookedUp(placement, caller, Countdown.of(waitMax)).orElse(response);
       }
+      case OrderAnswer.Other.REJECTED, OrderAnswer.Other.NOT_TAKEN -> {}
     }
-    return results.size() == sought.size() ? Optional.of(Response.json(results)) : Optional.empty();
+    return response;
   }
 
-  /** By IBKR's description, its list lacks the orders that were filled in another session. */
-  private static Optional<ObjectNode> executed(JsonNode order, JsonNode trades) {
-    BigDecimal filled =
-        rowsOf(order, trades)
-            .map(row -> row.path("size").decimalValue())
-            .reduce(BigDecimal.ZERO, BigDecimal::add);
-    boolean whole =
-        filled.signum() > 0 && filled.compareTo(order.path("quantity").decimalValue()) == 0;
-    return rowsOf(order, trades)
-        .filter(row -> whole && row.hasNonNull("order_id"))
-        .findFirst()
-        .map(row -> result(row.path("order_id"), "Filled"));
+  private static Placed placed(JsonNode row) {
+    return new Placed(
+        OrderBook.number(row.path("order_id")),
+        row.path("order_status").asText(""),
+        BigDecimal.ZERO);
   }
 
-  private static Stream<JsonNode> rowsOf(JsonNode order, JsonNode rows) {
-    return rows.valueStream()
-        .filter(row -> row.path("order_ref").asText("").equals(order.path("cOID").asText()));
+  /** The answer to an order that IBKR has; IBKR's own refusal where its number is not known. */
+  private Response firstResult(Placement placement, Caller caller, Countdown deadline) {
+    LOG.info("Recognised a repeated order gateway={} id={}", gateway, name(placement));
+    return lookedUp(placement, caller, deadline)
+        .orElseGet(() ->
+            Response.problem(
+                200,
+                "Order couldn't be submitted: Local order ID="
+                    + name(placement)
+                    + " is already registered."));
   }
 
-  private static ObjectNode result(JsonNode number, String status) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("order_id", number.isNumber() ? Long.toString(number.asLong()) : number.asText())
-        .put("order_status", status)
-        .put("encrypt_message", "1");
-  }
-
-  /** One list is read at a time, and those who asked before share it. */
-  private synchronized Optional<Reading> readAfter(long asked, String account, Caller caller) {
-    if (last.account().equals(account) && last.begun() - asked >= 0) {
-      return Optional.of(last);
-    }
-    long begun = System.nanoTime();
-    Optional<JsonNode> list = read(LIST + "?accountId=" + account, caller);
-    if (list.isEmpty()) {
+  private Optional<Response> lookedUp(Placement placement, Caller caller, Countdown deadline) {
+    if (!placement.allNamed() || placement.named().isEmpty()) {
       return Optional.empty();
     }
-    JsonNode trades = read(TRADES, caller).orElse(MissingNode.getInstance());
-    Reading reading = new Reading(account, begun, list.get().path("orders"), trades);
-    last = reading;
-    return Optional.of(reading);
+    long now = book.mark();
+    var _ =
+        await(
+            () ->
+                results(placement).isPresent()
+                    || book.isRead(placement.account(), now)
+                    || !search.pursue(placement.account(), now, caller),
+            caller,
+            deadline);
+    return results(placement);
   }
 
-  private Optional<JsonNode> read(String page, Caller caller) {
-    Response response = next.send(Request.of("GET", page), caller.forOwnRequest());
-    return response.ok() ? Optional.of(response.json()) : Optional.empty();
+  /** Empty unless number and status of all orders are known. */
+  private Optional<Response> results(Placement placement) {
+    ArrayNode results = JsonNodeFactory.instance.arrayNode();
+    for (Placement.Named order : placement.named()) {
+      if (!(book.fate(order.id()).orElse(null) instanceof Placed placed)) {
+        return Optional.empty();
+      }
+      boolean filled =
+          placed.executed().signum() > 0 && placed.executed().compareTo(order.quantity()) == 0;
+      String status = filled ? "Filled" : placed.status();
+      if (placed.number().isEmpty() || status.isEmpty()) {
+        return Optional.empty();
+      }
+      results
+          .addObject()
+          .put("order_id", placed.number())
+          .put("order_status", status)
+          .put("encrypt_message", "1");
+    }
+    return Optional.of(Response.json(results));
+  }
+
+  /** The id that stands for the request in a message: one that IBKR has, or else the first. */
+  private String name(Placement placement) {
+    return placement.ids().stream()
+        .filter(id -> book.fate(id).orElse(null) instanceof Placed)
+        .findFirst()
+        .orElse(placement.ids().getFirst())
+        .name()
+        .replaceAll("\\p{Cntrl}", " ");
+  }
+
+  private static Response notSent(Caller caller, String reason) {
+    return caller.isAdmitted()
+        ? Response.problem(503, "Not passed on: " + reason + ".")
+            .withRetryAfter(Duration.ofSeconds(1))
+        : Response.notServing();
+  }
+
+  private static boolean await(BooleanSupplier condition, Caller caller, Countdown deadline) {
+    while (!condition.getAsBoolean()) {
+      if (deadline.isOver() || !caller.isWanted() || !deadline.pause(LOOK)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

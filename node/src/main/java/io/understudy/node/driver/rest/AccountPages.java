@@ -32,7 +32,7 @@ final class AccountPages {
 
   private final OrderLists orderLists;
   private final BooleanSupplier countOrders;
-  private final OrderTally orders = new OrderTally();
+  private final OrderTally orders;
   private ImmutableList<String> accounts = ImmutableList.of();
 
   /** The last reading of each account. */
@@ -45,8 +45,9 @@ final class AccountPages {
    * @param orderLists shared with everything else that reads orders
    * @param countOrders whether orders are read; asked before each reading
    */
-  AccountPages(OrderLists orderLists, BooleanSupplier countOrders) {
+  AccountPages(OrderLists orderLists, OrderTally orders, BooleanSupplier countOrders) {
     this.orderLists = orderLists;
+    this.orders = orders;
     this.countOrders = countOrders;
   }
 
@@ -74,7 +75,8 @@ final class AccountPages {
           "The accounts are not known: they are read with the positions, by a reconciliation");
     }
     Countdown deadline = Countdown.of(READ_MAX);
-    boolean known = countOrders.getAsBoolean() && readOrders(pages);
+    boolean listed = countOrders.getAsBoolean() && readOrders(pages);
+    boolean known = orders.takeListedByProgram() || listed;
     Optional<DriverException> failure = Optional.empty();
     int turns = Math.min(ACCOUNTS_PER_LOOK, accounts.size());
     for (int turn = 0; turn < turns && !deadline.isOver(); turn++) {

@@ -66,12 +66,14 @@ public final class Accounts {
    * @param limits shared by all gateways of this node
    * @param tradersCall whether trading programs may be calling IBKR through this gateway, too
    */
-  public Accounts(Settings settings, IbkrLimits limits, BooleanSupplier tradersCall) {
+  public Accounts(
+      Settings settings, IbkrLimits limits, BooleanSupplier tradersCall, Sessions sessions) {
     this.settings = settings;
     this.limits = limits;
     this.tradersCall = tradersCall;
-    this.orderLists = new OrderLists(settings.ordersPause().multipliedBy(ORDER_PAUSES));
-    this.values = new AccountPages(orderLists, this::mayCountOrders);
+    this.orderLists =
+        new OrderLists(settings.ordersPause().multipliedBy(ORDER_PAUSES), sessions::listed);
+    this.values = new AccountPages(orderLists, sessions.tally(), this::mayCountOrders);
   }
 
   /** A login begins, possibly with other accounts. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Consumer;
 
 /**
  * Reads the day's orders, account by account. Lists are empty until IBKR has loaded them for the
@@ -21,14 +22,17 @@ import java.util.Queue;
  */
 final class OrderLists {
   private final Duration patience;
+  private final Consumer<OrderList> reader;
 
   /** When the first empty list of an account was seen in this session. */
   private final Map<String, Countdown> loading = new HashMap<>();
 
   /**
    * @param patience how long a list must stay empty before it counts
+   * @param reader gets each list, too
    */
-  OrderLists(Duration patience) {
+  OrderLists(Duration patience, Consumer<OrderList> reader) {
+    this.reader = reader;
     this.patience = patience;
   }
 
@@ -45,10 +49,10 @@ final class OrderLists {
     if (!orders.isArray()) {
       throw Pages.unusable("no list instead of the orders of " + account);
     }
+    OrderList list = new OrderList(Optional.of(account), false, answer);
+    reader.accept(list);
     boolean counts =
-        !orders.isEmpty()
-            || answer.path("snapshot").asBoolean(false)
-            || loading.computeIfAbsent(account, _ -> Countdown.of(patience)).isOver();
+        list.isLoaded() || loading.computeIfAbsent(account, _ -> Countdown.of(patience)).isOver();
     return counts ? Optional.of(orders) : Optional.empty();
   }
 

@@ -79,7 +79,7 @@ public final class RestSession {
     this.timings = timings;
     this.clock = clock;
     this.limits = limits;
-    this.accounts = new Accounts(accounts, limits, programsCall);
+    this.accounts = new Accounts(accounts, limits, programsCall, sessions);
     this.sessions = sessions;
     this.programsCall = programsCall;
     this.brokerClock = new BrokerClock(clock);
@@ -113,6 +113,7 @@ public final class RestSession {
   /** A login begins, possibly with other accounts. */
   public void beginLogin() {
     numbered = false;
+    sessions.beginLogin();
     accounts.beginSession();
   }
 

@@ -1,21 +1,58 @@
 package io.understudy.node.driver.rest;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Numbers the brokerage sessions of one gateway on this node. IBKR forgets what was chosen in a
- * session when the next one begins. Any thread.
+ * What the daemon and the endpoint share about the brokerage sessions of one gateway on this node:
+ * when one begins, and which orders it has. Any thread.
  */
 public final class Sessions {
+  /** Must not block. */
+  public interface Watcher {
+    /**
+     * A session has begun, or may have.
+     *
+     * @param afterLogin whether another node may have served since the last one
+     */
+    void began(boolean afterLogin);
+
+    /** The daemon has read a list of orders. */
+    void listed(OrderList list);
+  }
+
   private final AtomicLong number = new AtomicLong();
+  private final OrderTally tally = new OrderTally();
+  private volatile Optional<Watcher> watcher = Optional.empty();
+  private boolean loggingIn = true;
+
+  public void watch(Watcher only) {
+    watcher = Optional.of(only);
+  }
 
   /** Grows whenever a session has begun, or may have. */
   public long number() {
     return number.get();
   }
 
+  public OrderTally tally() {
+    return tally;
+  }
+
+  /** The next session is the first of a login. */
+  public synchronized void beginLogin() {
+    loggingIn = true;
+  }
+
   /** After a login, a reopening or a renewal, and when a session is up that was seen down. */
-  public void begin() {
+  public synchronized void begin() {
     number.incrementAndGet();
+    boolean afterLogin = loggingIn;
+    loggingIn = false;
+    watcher.ifPresent(each -> each.began(afterLogin));
+  }
+
+  void listed(OrderList list) {
+    watcher.ifPresent(each -> each.listed(list));
   }
 }

@@ -33,6 +33,11 @@ record ClusterPaths(String clusterName) {
     return gateway(gateway) + "/drills";
   }
 
+  /** Created by its first write. */
+  String choices(GatewayId gateway) {
+    return gateway(gateway) + "/choices";
+  }
+
   String record(GatewayId gateway, RecordName name) {
     return gateway(gateway)
         + switch (name) {

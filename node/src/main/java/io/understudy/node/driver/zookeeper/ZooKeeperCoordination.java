@@ -10,9 +10,11 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.SessionId;
 import io.understudy.node.driver.zookeeper.SnapshotReader.MissingRecordException;
+import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Secret;
+import io.understudy.node.spi.SecretSource;
 import io.understudy.node.spi.SessionRecord;
 import java.time.Duration;
 import java.util.List;
@@ -221,6 +223,16 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
   public ImmutableList<Drill> pastDrills(GatewayId gateway, int limit) throws DriverException {
     CoordinationSession session = started().connection().session();
     return drills.newest(session, known(gateway), limit, callDeadline());
+  }
+
+  /** Where the choices of a gateway's trading programs are kept. */
+  public ChoiceStore choices(GatewayId gateway, SecretSource username) {
+    return new ChoiceRecord(
+        known(gateway),
+        paths,
+        () -> started().connection().session(),
+        settings.callTimeout(),
+        username);
   }
 
   @Override

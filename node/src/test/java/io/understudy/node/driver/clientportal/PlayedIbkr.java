@@ -11,6 +11,7 @@ import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Upstream;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.driver.endpoint.Endpoints;
+import io.understudy.node.driver.endpoint.FakeChoiceStore;
 import io.understudy.node.driver.endpoint.PlayedEndpoint;
 import io.understudy.node.driver.endpoint.PlayedGate;
 import io.understudy.node.driver.rest.IbkrLimits;
@@ -160,7 +161,7 @@ final class PlayedIbkr implements AutoCloseable {
 
   /** For a driver; it does not listen yet. */
   Endpoint endpoint() {
-    return endpoints.endpoint(PlayedEndpoint.SETTINGS, gate);
+    return endpoints.endpoint(PlayedEndpoint.SETTINGS, gate, new FakeChoiceStore());
   }
 
   ClientPortalDriver driver(UnaryOperator<SettingsBuilder> change, Endpoint endpoint) {

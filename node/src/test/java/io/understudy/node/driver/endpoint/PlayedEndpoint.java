@@ -52,13 +52,14 @@ public final class PlayedEndpoint implements AutoCloseable {
   public static final String PASSWORD = "correct horse";
   public static final String ACCOUNT = "U7654321";
   public static final EndpointSettings SETTINGS =
-      new EndpointSettings(GATEWAY, Optional.empty(), Optional.empty(), true, 64);
+      new EndpointSettings(GATEWAY, Optional.empty(), Optional.empty(), false, 64);
 
   /** What a driver has after its login. */
   public record Login(Upstream upstream, RestSession.Calls calls, Runnable end) {}
 
   private final Path folder = Files.createTempDirectory("endpoint");
   private final PlayedGate gate = new PlayedGate();
+  private final FakeChoiceStore choices;
   private final IbkrLimits limits;
   private final Endpoints endpoints;
   private final Endpoint endpoint;
@@ -70,9 +71,14 @@ public final class PlayedEndpoint implements AutoCloseable {
   private volatile Duration passed = Duration.ZERO;
 
   private PlayedEndpoint(EndpointSettings settings) throws Exception {
+    this(settings, new FakeChoiceStore());
+  }
+
+  private PlayedEndpoint(EndpointSettings settings, FakeChoiceStore choices) throws Exception {
+    this.choices = choices;
     limits = new IbkrLimits(folder.resolve("state"), Clock.systemUTC(), this::nanoTime);
     endpoints = new Endpoints(limits, this::nanoTime);
-    endpoint = endpoints.endpoint(settings, gate);
+    endpoint = endpoints.endpoint(settings, gate, choices);
     TlsMaterial tls =
         new TestAuthority(folder, "authority").issue("node", "node").material().current();
     endpoint.attach(
@@ -118,7 +124,7 @@ public final class PlayedEndpoint implements AutoCloseable {
   /** {@link #SETTINGS} with a token that programs must show. */
   public static EndpointSettings withToken(String token) {
     return new EndpointSettings(
-        GATEWAY, Optional.empty(), Optional.of(() -> Secret.of(token)), true, SETTINGS.places());
+        GATEWAY, Optional.empty(), Optional.of(() -> Secret.of(token)), false, SETTINGS.places());
   }
 
   private void logIn(Driver driver) throws Exception {
@@ -142,10 +148,30 @@ public final class PlayedEndpoint implements AutoCloseable {
                     Duration.ofSeconds(2),
                     100,
                     Clock.systemUTC())));
+    openSession(driver, folder.resolve("keys"));
+  }
+
+  /**
+   * This node dies, and another one logs in at the same broker. It has nothing but the cluster's
+   * records. Close it before this one.
+   */
+  public PlayedEndpoint failOver(Driver driver, EndpointSettings settings) throws Exception {
+    gate.shut();
+    endpoint.close();
+    endLogin();
+    PlayedEndpoint next = new PlayedEndpoint(settings, choices);
+    next.broker = broker;
+    next.gate.shut();
+    next.openSession(driver, folder.resolve("keys"));
+    next.gate.open();
+    return next;
+  }
+
+  private void openSession(Driver driver, Path keys) throws Exception {
     // The login takes no time here, and must not use up what a test may send.
     control("limits", "{\"on\": false}");
     if (driver == Driver.WEB_API) {
-      login = Optional.of(SignedLogin.at(brokerAddress(), folder.resolve("keys"), limits));
+      login = Optional.of(SignedLogin.at(brokerAddress(), keys, limits));
       passForLimits(Duration.ofSeconds(2));
       var _ = session.open(calls(), /* compete= */ true, () -> false);
     } else {

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** A look at sixteen accounts. */
 class AccountPagesTest {
-  private final OrderLists orderLists = new OrderLists(Duration.ofHours(1));
+  private final OrderLists orderLists = new OrderLists(Duration.ofHours(1), _ -> {});
 
-  private AccountPages accounts = new AccountPages(orderLists, () -> true);
+  private AccountPages accounts = new AccountPages(orderLists, new OrderTally(), () -> true);
   private final PlayedPages ibkr = new PlayedPages();
 
   @BeforeEach
@@ -66,7 +66,7 @@ class AccountPagesTest {
 
   @Test
   void noOrdersAreReadWhereNobodyWantsThemCounted() throws Exception {
-    accounts = new AccountPages(orderLists, () -> false);
+    accounts = new AccountPages(orderLists, new OrderTally(), () -> false);
     know();
     assertThat(look()).isEqualTo(4);
     assertThat(ibkr.calls).noneMatch(call -> call.contains("/orders"));

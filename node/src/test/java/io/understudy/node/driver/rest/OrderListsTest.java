@@ -31,7 +31,8 @@ final class OrderListsTest {
   void anEmptyListThatMayStillBeLoadingIsAskedForAgain() throws Exception {
     orders("U1", COLD, COLD, COLD, listOf("Submitted", "Filled", "PreSubmitted"));
 
-    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1"))).hasSize(2);
+    assertThat(new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1")))
+        .hasSize(2);
   }
 
   @Test
@@ -41,7 +42,8 @@ final class OrderListsTest {
         "{'orders': [{'orderId': 1, 'status': 'Inactive', 'order_ccp_status': 'Pending Submit'},"
             + " {'orderId': 2, 'status': 'Inactive'}]}");
 
-    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1"))).hasSize(1);
+    assertThat(new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1")))
+        .hasSize(1);
   }
 
   @Test
@@ -50,14 +52,15 @@ final class OrderListsTest {
     orders("U2", COMPLETE);
     orders("U3", listOf("Submitted", "Submitted"));
 
-    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1", "U2", "U3")))
+    assertThat(
+            new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1", "U2", "U3")))
         .hasSize(2);
     assertThat(ibkr.calls).hasSize(4);
   }
 
   @Test
   void aListThatStaysEmptyCountsInTheEndAndAtOnceFromThenOn() throws Exception {
-    OrderLists lists = new OrderLists(Duration.ofMillis(50));
+    OrderLists lists = new OrderLists(Duration.ofMillis(50), _ -> {});
     orders("U1", COLD);
 
     long before = System.nanoTime();
@@ -72,7 +75,7 @@ final class OrderListsTest {
 
   @Test
   void aNewSessionBeginsWithListsThatAreNotLoaded() throws Exception {
-    OrderLists lists = new OrderLists(Duration.ofMillis(300));
+    OrderLists lists = new OrderLists(Duration.ofMillis(300), _ -> {});
     orders("U1", COLD);
     assertThat(lists.open(ibkr.pages(), ImmutableSet.of("U1"))).isEmpty();
     assertThat(lists.read(ibkr.pages(), "U1")).isPresent();
@@ -88,7 +91,7 @@ final class OrderListsTest {
         "{'orders': [{'account': 'U1', 'conid': 756733, 'orderId': 473740665, 'totalSize': 1.5,"
             + " 'side': 'BUY', 'status': 'Submitted', 'order_ref': 'mine-7'}]}");
 
-    assertThat(new OrderLists(FOR_EVER).open(ibkr.pages(), ImmutableSet.of("U1")))
+    assertThat(new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1")))
         .containsExactly(
             new WorkingOrder("473740665", "U1", "756733", "BUY", "1.5", "Submitted", "mine-7"));
   }

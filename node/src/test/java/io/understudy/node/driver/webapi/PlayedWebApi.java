@@ -9,6 +9,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.endpoint.EndpointSettings;
 import io.understudy.node.driver.endpoint.Endpoints;
+import io.understudy.node.driver.endpoint.FakeChoiceStore;
 import io.understudy.node.driver.endpoint.PlayedEndpoint;
 import io.understudy.node.driver.endpoint.PlayedGate;
 import io.understudy.node.driver.rest.IbkrLimits;
@@ -150,9 +151,10 @@ final class PlayedWebApi implements AutoCloseable {
                 GATEWAY,
                 Optional.of(new EndpointSettings.Port(port, "web-api.listen-port")),
                 Optional.empty(),
-                true,
+                false,
                 64),
-            gate),
+            gate,
+            new FakeChoiceStore()),
         tls);
   }
 

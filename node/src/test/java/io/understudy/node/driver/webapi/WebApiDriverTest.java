@@ -4,7 +4,6 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
@@ -88,46 +87,6 @@ final class WebApiDriverTest {
     assertThat(refusal.statusCode()).isEqualTo(503);
     assertThat(refusal.headers().firstValue("Retry-After")).isPresent();
     assertThat(driver.probe().usable()).isTrue();
-  }
-
-  @Test
-  void anOrderThatIsSentAgainIsPlacedOnce() throws Exception {
-    var _ = logIn();
-    await("the session is established").until(() -> driver.probe().usable());
-    String orders = "/v1/api/iserver/account/" + PlayedWebApi.ACCOUNT + "/orders";
-    String order =
-        "{\"orders\":[{\"conid\":265598,\"orderType\":\"LMT\",\"side\":\"BUY\",\"tif\":\"DAY\",\"quantity\":100.0,\"price\":1.5}]}";
-
-    HttpResponse<String> first = ask("POST", orders, order, "Idempotency-Key", "one");
-    HttpResponse<String> second = ask("POST", orders, order, "Idempotency-Key", "two");
-    HttpResponse<String> again = ask("POST", orders, order, "Idempotency-Key", "one");
-    HttpResponse<String> byOwnId =
-        ask("POST", orders, order.replace("\"conid\"", "\"cOID\":\"two\",\"conid\""));
-
-    assertThat(first.body()).contains("order_id");
-    assertThat(second.body()).contains("order_id").isNotEqualTo(first.body());
-    assertThat(again.body()).isEqualTo(first.body());
-    assertThat(byOwnId.body()).isEqualTo(second.body());
-    assertThat(ask("POST", orders, order, "Idempotency-Key", "a b").statusCode()).isEqualTo(400);
-  }
-
-  @Test
-  void aFilledBracketThatTheListLacksIsFoundByItsExecutions() throws Exception {
-    ibkr.control("users/" + PlayedWebApi.USER, "{\"coldOrderLists\": 100}");
-    var _ = logIn();
-    await("the session is established").until(() -> driver.probe().usable());
-    String orders = "/v1/api/iserver/account/" + PlayedWebApi.ACCOUNT + "/orders";
-    String bracket =
-        """
-        {"orders": [{"conid": 265598, "cOID": "one", "side": "BUY", "quantity": 3, "price": 1.5},
-          {"conid": 265598, "parentId": "one", "side": "SELL", "quantity": 3, "price": 2}]}
-        """;
-    String number =
-        new ObjectMapper().readTree(ask("POST", orders, bracket).body()).at("/0/order_id").asText();
-    ibkr.control("fills/" + PlayedWebApi.USER, "{\"orderId\": " + number + "}");
-
-    assertThat(ask("POST", orders, bracket).body())
-        .contains("\"order_id\":\"" + number + "\",\"order_status\":\"Filled\"");
   }
 
   @Test

@@ -1,0 +1,205 @@
+package io.understudy.node.driver.endpoint;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.cache.CacheBuilder;
+import io.understudy.node.driver.rest.OrderList;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What this node knows of the orders that have an id of their own: from IBKR's answers to them, and
+ * from its lists of orders and executions. Events are ordered by <em>marks</em>, which only grow.
+ * Any thread.
+ */
+final class OrderBook {
+  /** IBKR allows an id again after this. */
+  private static final Duration ID_LIFETIME = Duration.ofHours(24);
+
+  /** The last order of the former session may take a moment to appear in the lists. */
+  static final Duration SETTLING = Duration.ofSeconds(2);
+
+  /** An empty list that IBKR does not mark as loaded counts this long after the first one. */
+  private static final Duration LOADING = Duration.ofSeconds(20);
+
+  private static final int ORDERS_MAX = 10_000;
+  private static final int ACCOUNTS_MAX = 256;
+
+  /** An order as its program names it. */
+  record Id(String account, String name) {}
+
+  /** What became of an order. */
+  sealed interface Fate {}
+
+  /**
+   * IBKR has it.
+   *
+   * @param number empty while it is not known
+   * @param status the last one seen; empty while it is not known
+   * @param executed the quantity in the list of executions
+   */
+  record Placed(String number, String status, BigDecimal executed) implements Fate {
+    static final Placed SOMEHOW = new Placed("", "", BigDecimal.ZERO);
+  }
+
+  /** It was sent at that mark, and no answer says whether IBKR has it. */
+  record Unanswered(long mark) implements Fate {}
+
+  private record Entry(Fate fate, Instant since) {}
+
+  private final InstantSource clock;
+  private final InstantSource wallClock;
+  private final Map<Id, Entry> orders = bounded(ORDERS_MAX);
+
+  /** By account: the mark of its last complete list. */
+  private final Map<String, Long> listed = bounded(ACCOUNTS_MAX);
+
+  private long executionsListed;
+  private long marks;
+  private long login;
+  private long session;
+  private Instant sessionSince;
+  private Optional<Instant> firstList = Optional.empty();
+  private boolean executionsAsked;
+
+  /**
+   * @param clock never goes back
+   * @param wallClock for the times in IBKR's lists
+   */
+  OrderBook(InstantSource clock, InstantSource wallClock) {
+    this.wallClock = wallClock;
+    this.clock = clock;
+    this.sessionSince = clock.instant();
+  }
+
+  /** A map for any thread that drops what was used least recently. */
+  static <K, V> Map<K, V> bounded(int size) {
+    return CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(size).<K, V>build().asMap();
+  }
+
+  /**
+   * @param afterLogin whether another node may have served since the last session
+   */
+  synchronized void beginSession(boolean afterLogin) {
+    session = mark();
+    login = afterLogin ? session : login;
+    sessionSince = clock.instant();
+    firstList = Optional.empty();
+    executionsAsked = false;
+  }
+
+  synchronized long mark() {
+    return ++marks;
+  }
+
+  /** Whether any list of orders was read in this session. */
+  synchronized boolean hasSeenList() {
+    return firstList.isPresent();
+  }
+
+  synchronized Optional<Fate> fate(Id id) {
+    return entry(id).map(Entry::fate);
+  }
+
+  /** Whether the lists of an account were read after a mark. */
+  synchronized boolean isRead(String account, long mark) {
+    return areOrdersRead(account, mark) && areExecutionsRead(mark);
+  }
+
+  synchronized boolean areOrdersRead(String account, long mark) {
+    return mark == 0 || listed.getOrDefault(account, 0L) > mark;
+  }
+
+  synchronized boolean areExecutionsRead(long mark) {
+    return mark == 0 || executionsListed > mark;
+  }
+
+  /**
+   * The mark after which the lists must have been read, to be sure that no former session has the
+   * order. Within a session, IBKR itself refuses a second one.
+   */
+  synchronized long doubtfulUntil(Id id) {
+    return isLeftFromFormerSession(id) ? session : login;
+  }
+
+  /** Whether this node sent the order in a former session, and got no answer. */
+  synchronized boolean isLeftFromFormerSession(Id id) {
+    return fate(id).orElse(null) instanceof Unanswered(long sent) && sent < session;
+  }
+
+  /** Notes what is not known yet; an order that IBKR has stays so. */
+  synchronized void note(Id id, Fate fate) {
+    Optional<Entry> before = entry(id);
+    if (!(before.map(Entry::fate).orElse(null) instanceof Placed known)) {
+      orders.put(id, new Entry(fate, clock.instant()));
+    } else if (fate instanceof Placed(String number, String status, BigDecimal executed)) {
+      Placed merged =
+          new Placed(
+              known.number().isEmpty() ? number : known.number(),
+              status.isEmpty() ? known.status() : status,
+              executed.max(known.executed()));
+      orders.put(id, new Entry(merged, before.orElseThrow().since()));
+    }
+  }
+
+  synchronized void add(OrderList list) {
+    for (JsonNode row : list.rows()) {
+      String name = row.path("order_ref").asText("");
+      if (!name.isEmpty() && !isOld(row.path("lastExecutionTime_r"))) {
+        note(
+            new Id(list.accountOf(row), name),
+            new Placed(
+                number(row.path("orderId")), row.path("status").asText(""), BigDecimal.ZERO));
+      }
+    }
+    boolean loaded = list.isLoaded() || firstList.filter(at -> isPast(at, LOADING)).isPresent();
+    firstList = firstList.or(() -> Optional.of(clock.instant()));
+    if (loaded && isPast(sessionSince, SETTLING)) {
+      list.covered().ifPresent(account -> listed.put(account, mark()));
+    }
+  }
+
+  /**
+   * Adds the executions of the last day. The first answer of a session may be empty in error.
+   *
+   * @param account for rows that name none
+   */
+  synchronized void addExecutions(String account, JsonNode rows) {
+    Map<Id, Placed> sums = new HashMap<>();
+    for (JsonNode row : rows) {
+      String name = row.path("order_ref").asText("");
+      if (!name.isEmpty() && !isOld(row.path("trade_time_r"))) {
+        sums.merge(
+            new Id(row.path("account").asText(account), name),
+            new Placed(number(row.path("order_id")), "", row.path("size").decimalValue()),
+            (one, other) -> new Placed(one.number(), "", one.executed().add(other.executed())));
+      }
+    }
+    sums.forEach(this::note);
+    if ((executionsAsked || !rows.isEmpty()) && isPast(sessionSince, SETTLING)) {
+      executionsListed = mark();
+    }
+    executionsAsked = true;
+  }
+
+  static String number(JsonNode value) {
+    return value.isNumber() ? Long.toString(value.asLong()) : value.asText("");
+  }
+
+  private Optional<Entry> entry(Id id) {
+    return Optional.ofNullable(orders.get(id)).filter(entry -> !isPast(entry.since(), ID_LIFETIME));
+  }
+
+  private boolean isOld(JsonNode millis) {
+    return millis.isNumber()
+        && Instant.ofEpochMilli(millis.asLong()).isBefore(wallClock.instant().minus(ID_LIFETIME));
+  }
+
+  private boolean isPast(Instant since, Duration length) {
+    return Duration.between(since, clock.instant()).compareTo(length) >= 0;
+  }
+}

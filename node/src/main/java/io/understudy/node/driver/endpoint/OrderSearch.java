@@ -1,0 +1,129 @@
+package io.understudy.node.driver.endpoint;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.node.program.Countdown;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Has IBKR's lists of orders and executions read into the book, when an order waits for them. One
+ * reading serves all orders of an account, and outlasts the request that began it. Any thread.
+ */
+final class OrderSearch {
+  /** After this, orders no longer wait for the lists. */
+  static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** IBKR's default, the current day, would miss an execution just before midnight. */
+  private static final String EXECUTIONS = OrderPages.TRADES + "?days=2";
+
+  /** Between two rounds. The pacing adds what IBKR's limits require. */
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  private static final Duration ROUND_MAX = Duration.ofSeconds(15);
+  private static final int ACCOUNTS_MAX = 256;
+
+  /** The reading of one account. */
+  private static final class Reading {
+    private final Instant begun;
+    private volatile long mark;
+    private volatile Thread thread = Thread.ofVirtual().unstarted(() -> {});
+    private Instant lastStart;
+
+    Reading(Instant begun) {
+      this.begun = begun;
+      this.lastStart = begun;
+    }
+  }
+
+  private final Stage next;
+  private final OrderBook book;
+  private final InstantSource clock;
+  private final Map<String, Reading> readings = OrderBook.bounded(ACCOUNTS_MAX);
+
+  /**
+   * @param next adds the lists of orders that pass it to the book
+   */
+  OrderSearch(Stage next, OrderBook book, InstantSource clock) {
+    this.next = next;
+    this.book = book;
+    this.clock = clock;
+  }
+
+  /** The lists get a new chance after a login. */
+  void beginLogin() {
+    readings.clear();
+  }
+
+  /** IBKR loads the lists when they are first asked for, so ask before an order needs them. */
+  void warmUp(Caller daemon) {
+    readExecutions("", daemon);
+    if (!book.hasSeenList()) {
+      var _ =
+          next.send(
+              Request.of("GET", OrderPages.LIST), daemon.waitingWhile(() -> !book.hasSeenList()));
+    }
+  }
+
+  /**
+   * Sees to it that the lists of an account are read after a mark. Returns at once.
+   *
+   * @return false when that has failed for so long that it is not worth waiting
+   */
+  synchronized boolean pursue(String account, long mark, Caller caller) {
+    Reading reading = readings.get(account);
+    if (reading == null || book.isRead(account, reading.mark)) {
+      reading = new Reading(clock.instant());
+      readings.put(account, reading);
+    }
+    reading.mark = Math.max(reading.mark, mark);
+    boolean hopeful = isWithinPatience(reading.begun);
+    if (!reading.thread.isAlive() && (hopeful || !isWithinPatience(reading.lastStart))) {
+      Reading started = reading;
+      reading.lastStart = clock.instant();
+      reading.thread =
+          Thread.ofVirtual().name("order-search").start(() -> read(account, started, caller));
+    }
+    return hopeful;
+  }
+
+  private void read(String account, Reading reading, Caller caller) {
+    BooleanSupplier isNeeded =
+        () -> readings.get(account) == reading && !book.isRead(account, reading.mark);
+    do {
+      Countdown round = Countdown.of(ROUND_MAX);
+      BooleanSupplier mayAsk = () -> isNeeded.getAsBoolean() && !round.isOver();
+      Caller forOrders =
+          new Caller(
+              caller.gate(),
+              () -> mayAsk.getAsBoolean() && !book.areOrdersRead(account, reading.mark));
+      if (forOrders.isWanted()) {
+        var _ = next.send(Request.of("GET", OrderPages.LIST + "?accountId=" + account), forOrders);
+      }
+      if (mayAsk.getAsBoolean() && !book.areExecutionsRead(reading.mark)) {
+        readExecutions(account, new Caller(caller.gate(), mayAsk));
+      }
+    } while (isNeeded.getAsBoolean()
+        && Countdown.of(PAUSE).pause(PAUSE)
+        && caller.isAdmitted()
+        && isWithinPatience(reading.begun));
+    if (!caller.isAdmitted()) {
+      // It was not the lists that failed.
+      readings.remove(account, reading);
+    }
+  }
+
+  private void readExecutions(String account, Caller caller) {
+    Response response = next.send(Request.of("GET", EXECUTIONS), caller);
+    JsonNode rows = response.json();
+    if (response.ok() && rows.isArray()) {
+      book.addExecutions(account, rows);
+    }
+  }
+
+  private boolean isWithinPatience(Instant since) {
+    return Duration.between(since, clock.instant()).compareTo(PATIENCE) < 0;
+  }
+}

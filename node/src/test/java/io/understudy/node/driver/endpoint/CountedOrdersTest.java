@@ -1,0 +1,66 @@
+package io.understudy.node.driver.endpoint;
+
+import static io.understudy.node.driver.endpoint.ScriptedIbkr.PROGRAM;
+import static io.understudy.node.driver.endpoint.ScriptedIbkr.get;
+import static io.understudy.node.driver.endpoint.ScriptedIbkr.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.node.core.account.OrderCounts;
+import io.understudy.node.driver.rest.OrderTally;
+import org.junit.jupiter.api.Test;
+
+final class CountedOrdersTest {
+  private static final Request ORDER = post("account/U1/orders", "{}");
+  private static final Request LIST = get("account/orders?accountId=U1");
+  private static final String ACCEPTED = "[{'order_id': '7'}]";
+  private static final String FILLED = "{'orders': [{'orderId': 7, 'status': 'Filled'}]}";
+
+  private final ScriptedIbkr ibkr = new ScriptedIbkr();
+  private final OrderTally tally = new OrderTally();
+  private final Stage counted = new CountedOrders(ibkr, tally, _ -> {});
+
+  private OrderCounts after(Request request, String answer) {
+    ibkr.answers(request.page().substring(ScriptedIbkr.API.length()), answer);
+    var _ = counted.send(request, PROGRAM);
+    return tally.counts();
+  }
+
+  @Test
+  void anOrderCountsOnceWithItsAnswerAndTheList() {
+    assertThat(after(LIST, "{'orders': [], 'snapshot': true}")).isEqualTo(OrderCounts.NONE);
+    assertThat(after(ORDER, ACCEPTED)).isEqualTo(new OrderCounts(1, 0, 0));
+    assertThat(after(LIST, FILLED)).isEqualTo(new OrderCounts(1, 1, 0));
+  }
+
+  @Test
+  void anOrderThatTheFirstListShowsBeforeItsAnswerCountsToo() {
+    assertThat(after(LIST, FILLED)).isEqualTo(OrderCounts.NONE);
+    assertThat(after(ORDER, ACCEPTED)).isEqualTo(new OrderCounts(1, 1, 0));
+  }
+
+  @Test
+  void aPartOfTheListIsNoFirstList() {
+    var _ =
+        after(
+            get("account/orders?accountId=U1&filters=submitted"), "{'orders':[],'snapshot':true}");
+    var _ = after(LIST, "{'orders': [], 'snapshot': false}");
+
+    assertThat(after(LIST, FILLED)).isEqualTo(OrderCounts.NONE);
+  }
+
+  @Test
+  void aQuestionCountsWithItsReplyUnlessItIsAboutAChange() {
+    var _ = after(post("account/U1/order/6", "{}"), "[{'id': 'change'}]");
+    assertThat(after(post("reply/change", "{}"), "[{'order_id': '6'}]"))
+        .isEqualTo(OrderCounts.NONE);
+    assertThat(after(ORDER, "[{'id': 'new'}]")).isEqualTo(OrderCounts.NONE);
+    assertThat(after(post("reply/new", "{}"), ACCEPTED)).isEqualTo(new OrderCounts(1, 0, 0));
+  }
+
+  @Test
+  void aRefusalCountsUnlessTheOrderWasRepeated() {
+    assertThat(after(ORDER, "{'error': 'Local order ID=a is already registered.'}"))
+        .isEqualTo(OrderCounts.NONE);
+    assertThat(after(ORDER, "{'error': 'Not enough margin'}")).isEqualTo(new OrderCounts(1, 0, 1));
+  }
+}

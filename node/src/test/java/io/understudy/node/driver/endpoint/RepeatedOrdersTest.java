@@ -1,0 +1,300 @@
+package io.understudy.node.driver.endpoint;
+
+import static io.understudy.node.driver.endpoint.ScriptedIbkr.answer;
+import static io.understudy.node.driver.endpoint.ScriptedIbkr.get;
+import static io.understudy.node.driver.endpoint.ScriptedIbkr.post;
+import static io.understudy.node.testing.DriverWaits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.node.driver.rest.OrderTally;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class RepeatedOrdersTest {
+  private static final String PLACE = "account/U1/orders";
+  private static final String LIST = "account/orders";
+  private static final String TRADES = "account/trades";
+  private static final String ACCEPTED = "[{'order_id': '7', 'order_status': 'Submitted'}]";
+  private static final String LISTED =
+      "{'orders': [{'account': 'U1', 'orderId': 7, 'order_ref': 'one', 'status': 'PreSubmitted'}]}";
+  private static final Response LOST = Response.problem(504, "IBKR did not answer in time.");
+
+  private volatile Instant now = Instant.parse("2026-11-20T10:00:00Z");
+  private volatile boolean serving = true;
+  private final Caller program = new Caller(() -> serving, () -> true);
+  private final ScriptedIbkr ibkr = new ScriptedIbkr();
+  private final OrderBook book = new OrderBook(() -> now, () -> now);
+  private final RepeatedOrders orders =
+      new RepeatedOrders(
+          PlayedEndpoint.GATEWAY,
+          new CountedOrders(ibkr, new OrderTally(), book::add),
+          book,
+          () -> now,
+          Duration.ofMinutes(1));
+
+  @BeforeEach
+  void logIn() {
+    ibkr.answers(PLACE, ACCEPTED);
+    ibkr.answers(LIST, "{'orders': [], 'snapshot': true}");
+    ibkr.answers(TRADES, "[]");
+    orders.beginSession(true);
+    orders.warmUp(program);
+    pass(OrderBook.SETTLING);
+    var _ = ibkr.takePages();
+  }
+
+  /** Ends a search that is still going on. */
+  @AfterEach
+  void shutGate() {
+    serving = false;
+  }
+
+  @Test
+  void oneReadingServesAllOrdersUntilTheNextLogin() {
+    assertThat(send(order("one")).text()).contains("7");
+    assertThat(ibkr.takePages()).containsExactly(LIST, TRADES, PLACE);
+
+    orders.beginSession(false);
+    var _ = send(order("two"));
+    assertThat(ibkr.takePages()).containsExactly(PLACE);
+
+    orders.beginSession(true);
+    assertThat(impatiently(order("three")).status()).isEqualTo(503);
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void anOrderWithoutAnIdNeverWaitsAndPassesUnchanged() {
+    var _ = send(post(PLACE, "{ 'orders': [{'price': 1.50}] }"));
+
+    assertThat(ibkr.bodies(PLACE)).containsExactly("{ 'orders': [{'price': 1.50}] }");
+    assertThat(ibkr.takePages()).containsExactly(PLACE);
+  }
+
+  @Test
+  void aKeyNamesEveryOrderButTheChildren() {
+    Request three = post(PLACE, "{'orders':[{'price':1.50},{'parentId':'k'},{}]}");
+
+    var _ = send(three.withHeader("Idempotency-Key", "k"));
+
+    assertThat(ibkr.bodies(PLACE))
+        .containsExactly("{'orders':[{'price':1.50,'cOID':'k'},{'parentId':'k'},{'cOID':'k.3'}]}");
+    assertThat(send(three.withHeader("Idempotency-Key", "a b")).status()).isEqualTo(400);
+  }
+
+  @Test
+  void anAnsweredOrderIsAnsweredAgainForADayInItsOwnAccount() {
+    var _ = send(order("one"));
+    orders.beginSession(false);
+
+    assertThat(send(order("one")).json().at("/0/order_id").asText()).isEqualTo("7");
+    assertThat(ibkr.bodies(PLACE)).hasSize(1);
+
+    pass(Duration.ofMinutes(1));
+    var _ = send(post("account/U2/orders", "{'orders': [{'cOID': 'one'}]}"));
+    assertThat(ibkr.bodies("account/U2/orders")).hasSize(1);
+
+    pass(Duration.ofHours(24));
+    var _ = send(order("one"));
+    assertThat(ibkr.bodies(PLACE)).hasSize(2);
+  }
+
+  @Test
+  void aListThatIsNotLoadedClearsNoOrder() {
+    AtomicInteger lists = new AtomicInteger();
+    ibkr.answers(
+        LIST,
+        () -> answer(200, lists.incrementAndGet() < 2 ? "{'orders':[],'snapshot':false}" : LISTED));
+
+    assertThat(send(order("one")).text()).contains("PreSubmitted");
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void anOrderThatWasStillOnItsWayHasTimeToAppear() {
+    orders.beginSession(true);
+    assertThat(until(order("one"), () -> ibkr.bodies(TRADES).size() >= 2).status()).isEqualTo(503);
+
+    ibkr.answers(LIST, LISTED);
+    assertThat(send(order("one")).text()).contains("PreSubmitted");
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void theListOfAProgramServesTooUnlessItIsFiltered() {
+    var _ = send(get(LIST + "?accountId=U1&filters=filled"));
+    assertThat(book.areOrdersRead("U1", 1)).isFalse();
+
+    var _ = send(get(LIST + "?accountId=U1"));
+    var _ = send(order("one"));
+    assertThat(ibkr.takePages()).containsExactly(LIST, LIST, TRADES, PLACE);
+  }
+
+  @Test
+  void aFilledBracketThatTheListLacksIsFoundByItsExecutions() {
+    String half = "{'order_ref': 'one', 'order_id': 7, 'size': 1.5}";
+    ibkr.answers(TRADES, "[" + half + "," + half + "]");
+
+    Response response =
+        send(post(PLACE, "{'orders': [{'cOID': 'one', 'quantity': 3}, {'parentId': 'one'}]}"));
+
+    assertThat(response.text()).contains("\"order_id\":\"7\",\"order_status\":\"Filled\"");
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void anOrderThatWasPartlyFilledIsNotSentAgain() {
+    ibkr.answers(TRADES, "[{'order_ref': 'one', 'order_id': 7, 'size': 1}]");
+
+    assertThat(send(order("one")).text()).contains("Local order ID=one is already registered");
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void anExecutionOfMoreThanADayAgoLeavesTheIdFree() {
+    long then = now.minus(Duration.ofHours(25)).toEpochMilli();
+    ibkr.answers(TRADES, "[{'order_ref': 'one', 'size': 3, 'trade_time_r': " + then + "}]");
+
+    var _ = send(order("one"));
+
+    assertThat(ibkr.bodies(PLACE)).hasSize(1);
+  }
+
+  @Test
+  void anUnansweredOrderIsLeftToIbkrWithinItsSession() {
+    ibkr.answers(PLACE, () -> LOST);
+    assertThat(send(order("one")).status()).isEqualTo(504);
+
+    ibkr.answers(PLACE, "{'error': 'Local order ID=one is already registered.'}");
+    ibkr.answers(LIST, LISTED);
+    assertThat(send(order("one")).text()).contains("PreSubmitted");
+    assertThat(ibkr.bodies(PLACE)).hasSize(2);
+  }
+
+  @Test
+  void anUnansweredOrderIsLookedForAfterARenewal() {
+    ibkr.answers(PLACE, () -> LOST);
+    var _ = send(order("one"));
+    var _ = send(order("never-arrived"));
+    orders.beginSession(false);
+    pass(OrderBook.SETTLING);
+    ibkr.answers(LIST, LISTED);
+    ibkr.answers(PLACE, ACCEPTED);
+
+    assertThat(send(order("one")).text()).contains("PreSubmitted");
+    assertThat(ibkr.bodies(PLACE)).hasSize(2);
+    assertThat(send(order("never-arrived")).text()).contains("\"Submitted");
+    assertThat(ibkr.bodies(PLACE)).hasSize(3);
+  }
+
+  @Test
+  void withoutListsTradingGoesOnWithAWarningButAKnownRepetitionIsRefused() {
+    ibkr.answers(PLACE, () -> LOST);
+    var _ = send(order("one"));
+    ibkr.answers(PLACE, ACCEPTED);
+    ibkr.answers(LIST, () -> answer(500, ""));
+    orders.beginSession(true);
+
+    Response early = impatiently(order("two"));
+    assertThat(early.status()).isEqualTo(503);
+    assertThat(early.header("Retry-After")).isPresent();
+
+    pass(OrderSearch.PATIENCE);
+    assertThat(send(order("two")).header(RepeatedOrders.UNCHECKED)).isPresent();
+    assertThat(send(order("one")).status()).isEqualTo(409);
+    assertThat(ibkr.bodies(PLACE)).hasSize(2);
+
+    ibkr.answers(LIST, LISTED);
+    await("the lists are tried again")
+        .until(() -> {
+          pass(OrderSearch.PATIENCE);
+          return send(order("one")).ok();
+        });
+    assertThat(ibkr.bodies(PLACE)).hasSize(2);
+  }
+
+  @Test
+  void aRepetitionWaitsForTheRequestThatIsUnderWay() {
+    CompletableFuture<Response> slow = new CompletableFuture<>();
+    ibkr.answers(PLACE, slow::join);
+    var first = CompletableFuture.supplyAsync(() -> send(order("one")), Thread::startVirtualThread);
+    await("the order is under way").until(() -> ibkr.bodies(PLACE).size() == 1);
+    assertThat(impatiently(order("one")).text()).contains("still under way");
+
+    Caller second =
+        new Caller(program.gate(), () -> slow.complete(answer(200, ACCEPTED)) || slow.isDone());
+    assertThat(orders.send(order("one"), second).text()).contains("\"7\"");
+    assertThat(first.join().ok()).isTrue();
+    assertThat(ibkr.bodies(PLACE)).hasSize(1);
+  }
+
+  @Test
+  void aRepetitionSharesTheOpenQuestionAndItsResult() {
+    ibkr.answers(PLACE, question("q1"));
+    ibkr.answers("reply/q1", ACCEPTED);
+
+    assertThat(send(order("one")).text()).contains("q1");
+    assertThat(send(order("one")).text()).contains("q1");
+    assertThat(send(reply("q1")).text()).contains("\"7\"");
+    assertThat(send(reply("q1")).text()).contains("\"7\"");
+    assertThat(send(order("one")).text()).contains("\"7\"");
+    assertThat(ibkr.takePages()).containsExactly(LIST, TRADES, PLACE, "reply/q1");
+  }
+
+  @Test
+  void onlyTheLastQuestionAboutAnOrderCanBeAnswered() {
+    ibkr.answers(PLACE, question("q1"));
+    var _ = send(order("one"));
+    ibkr.answers(PLACE, question("q2"));
+    ibkr.answers("reply/q2", ACCEPTED);
+
+    assertThat(send(post(PLACE, "{'orders': [{'cOID': 'one', 'quantity': 4}]}")).text())
+        .contains("q2");
+    assertThat(send(reply("q1")).status()).isEqualTo(409);
+    assertThat(send(reply("q2")).text()).contains("\"7\"");
+    assertThat(ibkr.bodies("reply/q1")).isEmpty();
+  }
+
+  @Test
+  void aRejectedOrderMayBeSentAgain() {
+    ibkr.answers(PLACE, "{'error': 'Not enough margin'}");
+    var _ = send(order("one"));
+    ibkr.answers(PLACE, ACCEPTED);
+
+    assertThat(send(order("one")).text()).contains("\"7\"");
+  }
+
+  private static Request order(String id) {
+    return post(PLACE, "{'orders': [{'cOID': '" + id + "', 'quantity': 3}]}");
+  }
+
+  private static String question(String id) {
+    return "[{'id': '" + id + "', 'message': ['Sure?'], 'messageIds': ['o163']}]";
+  }
+
+  private static Request reply(String id) {
+    return post("reply/" + id, "{'confirmed': true}");
+  }
+
+  private Response send(Request request) {
+    return orders.send(request, program);
+  }
+
+  private Response impatiently(Request request) {
+    return until(request, () -> true);
+  }
+
+  private Response until(Request request, BooleanSupplier givesUp) {
+    return orders.send(request, new Caller(program.gate(), () -> !givesUp.getAsBoolean()));
+  }
+
+  private synchronized void pass(Duration time) {
+    now = now.plus(time);
+  }
+}
