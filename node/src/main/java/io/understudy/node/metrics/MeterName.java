@@ -374,7 +374,7 @@ public enum MeterName {
       Kind.GAUGE,
       "",
       by("gateway"),
-      "1 while the orders at the broker are read, 0 while that is left to trading programs"),
+      "1 while the node sees what becomes of orders, 0 while the counts may be incomplete"),
   ORDERS_FILLED(
       "ib.orders.filled",
       Kind.COUNTER,
