@@ -2,6 +2,7 @@ package io.understudy.node.driver.endpoint;
 
 import io.understudy.node.driver.rest.OrderList;
 import io.understudy.node.driver.rest.OrderTally;
+import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -16,6 +17,8 @@ final class CountedOrders implements Stage {
 
   /** The questions about new orders. The reply to any other one only changes an order. */
   private final Set<String> questions = Collections.newSetFromMap(OrderBook.bounded(QUESTIONS_MAX));
+
+  private WeakReference<byte[]> lastList = new WeakReference<>(new byte[0]);
 
   /**
    * @param reader gets each list, too
@@ -52,7 +55,12 @@ final class CountedOrders implements Stage {
     }
   }
 
-  private void read(Request request, Response response) {
+  /** One at a time, and a shared answer once: a parsed list takes megabytes. */
+  private synchronized void read(Request request, Response response) {
+    if (lastList.refersTo(response.body())) {
+      return;
+    }
+    lastList = new WeakReference<>(response.body());
     // A forced reading empties IBKR's cache, and is answered with an empty list.
     boolean filtered =
         OrderPages.parameter(request, "(?i:filters)").isPresent()

@@ -131,12 +131,13 @@ final class OrderBook {
     return fate(id).orElse(null) instanceof Unanswered(long sent) && sent < session;
   }
 
-  /** Notes what is not known yet; an order that IBKR has stays so. */
+  /** Notes what is not known yet; an order that IBKR has stays so, with its first number. */
   synchronized void note(Id id, Fate fate) {
     Optional<Entry> before = entry(id);
     if (!(before.map(Entry::fate).orElse(null) instanceof Placed known)) {
       orders.put(id, new Entry(fate, clock.instant()));
-    } else if (fate instanceof Placed(String number, String status, BigDecimal executed)) {
+    } else if (fate instanceof Placed(String number, String status, BigDecimal executed)
+        && (known.number().isEmpty() || number.isEmpty() || known.number().equals(number))) {
       Placed merged =
           new Placed(
               known.number().isEmpty() ? number : known.number(),

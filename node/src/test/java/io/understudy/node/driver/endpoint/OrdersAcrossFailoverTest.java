@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.testing.IndependentTest;
+import io.understudy.testing.SystemTier;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * A program repeats its orders after a failover. The broker enforces IBKR's limits, and its new
  * session neither refuses an id of the former one nor lists its filled orders.
  */
+@SystemTier
 final class OrdersAcrossFailoverTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String ORDERS = "/v1/api/iserver/account/" + ACCOUNT + "/orders";
@@ -69,6 +71,7 @@ final class OrdersAcrossFailoverTest {
               .as(name)
               .containsExactly(number);
         }
+        assertThat(second.endpoint().sessions().tally().counts().submitted()).isEqualTo(1);
         assertThat(second.report().path("bans").asInt()).isZero();
       }
     }

@@ -106,6 +106,15 @@ final class RepeatedOrdersTest {
   }
 
   @Test
+  void anotherOrderWithTheSameReferenceDoesNotLendItsStatus() {
+    var _ = send(order("one"));
+    ibkr.answers(LIST, LISTED.replace("'orderId': 7", "'orderId': 8"));
+    var _ = send(get(LIST));
+
+    assertThat(send(order("one")).text()).contains("\"7\",\"order_status\":\"Submitted");
+  }
+
+  @Test
   void aListThatIsNotLoadedClearsNoOrder() {
     AtomicInteger lists = new AtomicInteger();
     ibkr.answers(

@@ -2,9 +2,13 @@ package io.understudy.node.driver.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class OrderListsTest {
@@ -25,6 +29,24 @@ final class OrderListsTest {
           .append("{'orderId': %d, 'status': '%s'}".formatted(id, statuses[id]));
     }
     return rows.append("]}").toString();
+  }
+
+  @Test
+  void eachListIsShared() throws Exception {
+    List<OrderList> shared = new ArrayList<>();
+    Pages pages =
+        new Pages((_, _) ->
+            new Reply.Answered(
+                200,
+                JsonNodeFactory.instance
+                    .objectNode()
+                    .set("orders", JsonNodeFactory.instance.arrayNode()),
+                "",
+                Optional.empty()));
+
+    var _ = new OrderLists(FOR_EVER, shared::add).read(pages, "U1");
+
+    assertThat(shared).extracting(OrderList::account).containsExactly(Optional.of("U1"));
   }
 
   @Test

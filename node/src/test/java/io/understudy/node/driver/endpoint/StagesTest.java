@@ -1,0 +1,71 @@
+package io.understudy.node.driver.endpoint;
+
+import static io.understudy.node.testing.DriverWaits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.rest.Sessions;
+import io.understudy.node.spi.ChoiceStore.Choices;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class StagesTest {
+  private final ScriptedIbkr ibkr = new ScriptedIbkr();
+  private final FakeChoiceStore store = new FakeChoiceStore();
+  private final Sessions sessions = new Sessions();
+  private Endpoints endpoints;
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    endpoints = new Endpoints(new IbkrLimits(folder, InstantSource.system()));
+  }
+
+  @AfterEach
+  void close() {
+    endpoints.close();
+  }
+
+  @Test
+  void aSessionIsPreparedBeforeAnyProgramAsks() {
+    store.stored = new Choices(ImmutableSet.of(), "U2", "");
+    ibkr.answers("account", "{'set': true}");
+    var _ = loggedIn(true);
+
+    await("the account is selected").until(() -> ibkr.bodies("account").size() == 1);
+    await("the lists are asked for").until(() -> ibkr.bodies("account/orders").size() == 1);
+    assertThat(ibkr.bodies("account/trades")).hasSize(1);
+
+    sessions.begin();
+    await("the account is selected again").until(() -> ibkr.bodies("account").size() == 2);
+  }
+
+  @Test
+  void withoutTheOptionEachOrderPassesAsItIs() {
+    String body = "{ 'orders': [{'cOID': 'one'}, {}] }";
+    Request order = ScriptedIbkr.post("account/U1/orders", body).withHeader("Idempotency-Key", "k");
+    ibkr.answers("account/U1/orders", "[{'order_id': '7', 'order_status': 'Submitted'}]");
+    Stage stages = loggedIn(false);
+
+    var _ = stages.send(order, ScriptedIbkr.PROGRAM);
+    var _ = stages.send(order, ScriptedIbkr.PROGRAM);
+
+    assertThat(ibkr.bodies("account/U1/orders")).containsExactly(body, body);
+    assertThat(ibkr.takePages()).hasSize(2);
+  }
+
+  private Stage loggedIn(boolean ordersOnce) {
+    EndpointSettings settings =
+        new EndpointSettings(
+            PlayedEndpoint.GATEWAY, Optional.empty(), Optional.empty(), ordersOnce, 1);
+    Stages stages = new Stages(ibkr, settings, new PlayedGate(), store, sessions, endpoints);
+    sessions.watch(stages);
+    sessions.begin();
+    return stages;
+  }
+}
