@@ -255,10 +255,6 @@ final class CellLanes implements AutoCloseable {
           () -> compare.id().equals(patient) && (relayOpened || clocks.monotonic().isBefore(end));
       try {
         report = Optional.of(comparer.report(compare, mayWait));
-        if (report.get().clean() && !relayOpened) {
-          // The gate opens next.
-          cell.gateway().leaveRoom(() -> compare.id().equals(patient));
-        }
       } catch (DriverException e) {
         sentence = e.getMessage();
         log.warn("Could not compare positions gateway={} reason=\"{}\"", cell.id(), sentence);

@@ -92,20 +92,8 @@ public interface GatewayDriver extends AutoCloseable {
    */
   ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException;
 
-  /**
-   * Whether {@link #openOrders} may be called only to show them. Not where the call could collide
-   * with one of a trading program.
-   */
+  /** Whether {@link #openOrders} may be called now only to show them. */
   boolean listsOrders();
-
-  /**
-   * Waits until the broker would answer a trading program that asks for the same as {@link
-   * #positions} and {@link #openOrders}. Returns at once where the broker does not count the
-   * requests of all programs together.
-   *
-   * @param mayGoOn asked by the calling thread; ends the wait
-   */
-  void leaveRoom(BooleanSupplier mayGoOn);
 
   /**
    * What the accounts are worth and what became of their orders, for metrics alone. Makes few

@@ -1,7 +1,5 @@
 package io.understudy.node.loop;
 
-import static io.understudy.node.testing.DriverWaits.await;
-
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
@@ -48,7 +46,6 @@ final class FakeGateway implements GatewayDriver {
   private volatile boolean stalls;
   private volatile boolean immortal;
   private volatile Optional<DriverException> broken = Optional.empty();
-  private volatile boolean crowded;
 
   FakeGateway(NodeId node, FakeBroker broker) {
     this.node = node;
@@ -215,18 +212,6 @@ final class FakeGateway implements GatewayDriver {
                     Optional.empty())),
             OrderCounts.NONE,
             true);
-  }
-
-  /** The broker would refuse a trading program that connects now. */
-  void isCrowded(boolean value) {
-    crowded = value;
-  }
-
-  @Override
-  public void leaveRoom(BooleanSupplier mayGoOn) {
-    await("there is room, or the call is given up")
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> !crowded || !mayGoOn.getAsBoolean());
   }
 
   @Override

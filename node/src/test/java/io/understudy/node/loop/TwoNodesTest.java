@@ -135,22 +135,6 @@ class TwoNodesTest extends LivePair {
   }
 
   @Test
-  void theGateWaitsUntilTheBrokerWouldAnswerATradingProgram() throws Exception {
-    b.gateway.isCrowded(true);
-    assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
-        .isInstanceOf(CommandAnswer.Accepted.class);
-    await("b is logged in").until(() -> b.cell().phase() == Phase.RECONCILING);
-    assertThat(b.ask(new Command.Logout(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    await("a logout does not wait for it").until(() -> b.cell().phase() == Phase.STANDBY);
-    assertThat(b.relay.openedNanos()).as("never opened").isZero();
-
-    b.gateway.isCrowded(false);
-    assertThat(b.ask(new Command.Login(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    await("b serves").until(b::serves);
-    assertThat(b.relay.isOpen()).isTrue();
-  }
-
-  @Test
   void theHighWaterMarkOutlivesTheLeaderThatSetIt() throws Exception {
     a.gateway.isWorth("1000.50");
     await("a keeps the mark")

@@ -28,8 +28,8 @@ final class SessionRules {
   private static final int HANGS_MAX = 5;
 
   /**
-   * IBKR lists the accounts once in five seconds, and refuses all requests of an address that asks
-   * sooner. The pause grows by this with each failed comparison in a row.
+   * IBKR lists the accounts once in five seconds, and trading programs need that page too. The
+   * pause grows by this with each failed comparison in a row.
    */
   private static final Duration COMPARE_AGAIN = Duration.ofSeconds(6);
 

@@ -53,7 +53,7 @@ public record GatewayStatus(
 
   /** The brokerage session, by the action table of the gateway's reference. */
   public enum SessionState {
-    /** Timeout, 5xx, 429: transient. Never a reason for a login; 429 also sets shutOutUntil. */
+    /** Timeout, 5xx, 429: transient. Never a reason for a login; repeated 429 set shutOutUntil. */
     UNKNOWN,
     /** No single sign-on: logged out. */
     LOGGED_OUT,

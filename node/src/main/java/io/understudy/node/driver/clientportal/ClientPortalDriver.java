@@ -27,6 +27,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LoginConversation;
+import io.understudy.settings.gateway.CountOrders;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -92,7 +93,11 @@ public final class ClientPortalDriver implements GatewayDriver {
         new RestSession(
             new RestSession.Timings(timings.call(), timings.reopen(), timings.tickleEvery()),
             new Accounts.Settings(
-                settings.mode(), settings.countOrders(), timings.call(), timings.ordersPause()),
+                settings.gateway(),
+                settings.mode(),
+                settings.countOrders(),
+                timings.call(),
+                timings.ordersPause()),
             clock,
             limits,
             endpoint.sessions(),
@@ -307,15 +312,10 @@ public final class ClientPortalDriver implements GatewayDriver {
     return session.openOrders(demandRunning().calls(), cuts.begin(), mayGoOn);
   }
 
-  /** IBKR would shut out the address if a trading program asked within the same five seconds. */
+  /** Not behind a shut gate, which would wait five to ten seconds for a new session's list. */
   @Override
   public boolean listsOrders() {
-    return false;
-  }
-
-  @Override
-  public void leaveRoom(BooleanSupplier mayGoOn) {
-    session.accounts().leaveRoom(cuts.begin(), mayGoOn);
+    return settings.countOrders() != CountOrders.FALSE && endpoint.isServing();
   }
 
   @Override
@@ -335,10 +335,6 @@ public final class ClientPortalDriver implements GatewayDriver {
     host.running().ifPresent(gateway -> gateway.calls().close());
     logins.close();
     endpoint.close();
-  }
-
-  boolean mayCountOrders() {
-    return session.accounts().mayCountOrders();
   }
 
   private GatewayStatus askSession(Running gateway) {

@@ -149,6 +149,11 @@ public final class Endpoint implements AutoCloseable {
     }
   }
 
+  /** Whether the gate is open. */
+  public boolean isServing() {
+    return gate.opening() != 0;
+  }
+
   /** Whether trading programs have sent requests to IBKR within the last minute. */
   public boolean isInUse() {
     return forwarder.usedWithin(Duration.ofMinutes(1));

@@ -4,15 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Turn;
+import io.understudy.node.driver.rest.WaitingRoom;
+import java.time.Duration;
 
 /** Keeps the requests of trading programs within IBKR's limits. */
 final class Pacing implements Stage {
   private final GatewayId gateway;
   private final IbkrLimits limits;
   private final Stage next;
+  private final WaitingRoom room;
   private final SharedReads reads;
 
-  Pacing(GatewayId gateway, IbkrLimits limits, Stage next) {
+  /**
+   * @param connections how many the relay takes
+   */
+  Pacing(GatewayId gateway, int connections, IbkrLimits limits, Stage next) {
+    this.room = new WaitingRoom(connections);
     this.gateway = gateway;
     this.limits = limits;
     this.next = next;
@@ -25,6 +32,17 @@ final class Pacing implements Stage {
       // The gateway program's own pages do not reach IBKR.
       return next.send(request, caller);
     }
+    return room.serve(
+        request.method(),
+        request.page(),
+        () -> sendOrShare(request, caller),
+        wait -> {
+          limits.countRefused(gateway, request.method(), request.page());
+          return refusal("too many requests already wait for IBKR's limits", wait);
+        });
+  }
+
+  private Response sendOrShare(Request request, Caller caller) {
     return IbkrLimits.isShareable(request.method(), request.page())
         ? reads.send(request, caller)
         : sendInTurn(request, caller, () -> {});
@@ -34,9 +52,7 @@ final class Pacing implements Stage {
     Turn turn = limits.await(gateway, request.method(), request.page(), () -> !caller.isWanted());
     return switch (turn) {
       case Turn.Refused _ when !caller.isAdmitted() -> Response.notServing();
-      case Turn.Refused refused ->
-          Response.problem(503, "Not passed on: " + refused.failure().sentence() + ".")
-              .withRetryAfter(refused.retryAfter());
+      case Turn.Refused refused -> refusal(refused.failure().sentence(), refused.retryAfter());
       case Turn.Granted granted -> {
         try (granted) {
           beforeSending.run();
@@ -48,6 +64,10 @@ final class Pacing implements Stage {
         }
       }
     };
+  }
+
+  private static Response refusal(String reason, Duration wait) {
+    return Response.problem(503, "Not passed on: " + reason + ".").withRetryAfter(wait);
   }
 
   private static boolean isQuestion(Response response) {

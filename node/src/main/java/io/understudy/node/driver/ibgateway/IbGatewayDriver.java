@@ -595,10 +595,6 @@ public final class IbGatewayDriver implements GatewayDriver {
     return !settings.readOnly();
   }
 
-  /** The program answers each client by itself, and has no limit that all of them share. */
-  @Override
-  public void leaveRoom(BooleanSupplier mayGoOn) {}
-
   @Override
   public AccountReading account(BooleanSupplier mayGoOn) throws DriverException {
     if (!mayGoOn.getAsBoolean()) {

@@ -3,9 +3,9 @@ package io.understudy.node.driver.rest;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountReading;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
-import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.CountOrders;
@@ -14,24 +14,23 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the accounts of a login hold and are worth, and what became of their orders. Apart from
- * {@link #mayCountOrders}, for one thread.
+ * What the accounts of a login hold and are worth, and what became of their orders. For one thread.
  */
 public final class Accounts {
-  private static final Duration LOOK = Duration.ofMillis(50);
-
-  /** How long a call for positions or orders may wait for its turn behind other gateways. */
+  /** How long a call for positions or orders may wait for its turn behind trading programs. */
   private static final Duration BULK_WAIT_MAX = Duration.ofMinutes(1);
 
   /** For one call about an account's value: later calls on the same lane wait for it. */
   private static final Duration ACCOUNT_CALL_MAX = Duration.ofMillis(1500);
+
+  /** For its turn, which the list of orders has once in five seconds. The wait can be cut short. */
+  private static final Duration ACCOUNT_WAIT_MAX = Duration.ofSeconds(9);
 
   /** An empty list of orders is believed after this many pauses between two calls. */
   private static final int ORDER_PAUSES = 6;
 
   private final Settings settings;
   private final IbkrLimits limits;
-  private final BooleanSupplier tradersCall;
   private final OrderLists orderLists;
   private final AccountPages values;
 
@@ -47,7 +46,11 @@ public final class Accounts {
    * @param ordersPause an empty list of orders counts after six of these
    */
   public record Settings(
-      Mode mode, CountOrders countOrders, Duration callMax, Duration ordersPause) {}
+      GatewayId gateway,
+      Mode mode,
+      CountOrders countOrders,
+      Duration callMax,
+      Duration ordersPause) {}
 
   /** Sends requests that are not urgent. */
   @FunctionalInterface
@@ -64,13 +67,11 @@ public final class Accounts {
 
   /**
    * @param limits shared by all gateways of this node
-   * @param tradersCall whether trading programs may be calling IBKR through this gateway, too
    */
   public Accounts(
-      Settings settings, IbkrLimits limits, BooleanSupplier tradersCall, Sessions sessions) {
+      Settings settings, IbkrLimits limits, Sessions sessions) {
     this.settings = settings;
     this.limits = limits;
-    this.tradersCall = tradersCall;
     this.orderLists =
         new OrderLists(settings.ordersPause().multipliedBy(ORDER_PAUSES), sessions::listed);
     this.values = new AccountPages(orderLists, sessions.tally(), this::mayCountOrders);
@@ -86,11 +87,8 @@ public final class Accounts {
   /** The positions of all accounts, fresh from IBKR. */
   public ImmutableList<Position> positions(Calls calls, Cuts.Work work) throws DriverException {
     Pages pages = pages(calls, work::isCut);
-    if (known.isEmpty() || !tradersCall.getAsBoolean()) {
-      // IBKR answers this once in five seconds, and a trading program that connects asks as well.
-      known = new AccountList(pages).read(settings.mode());
-      values.know(known);
-    }
+    known = new AccountList(pages).read(settings.mode());
+    values.know(known);
     return new Portfolio(pages).positions(known);
   }
 
@@ -104,32 +102,22 @@ public final class Accounts {
     return orderLists.open(pages(calls, () -> work.isCut() || !mayGoOn.getAsBoolean()), known);
   }
 
-  /** Makes no calls until IBKR would answer those of a trading program. */
-  public void leaveRoom(Cuts.Work work, BooleanSupplier mayGoOn) {
-    Countdown left = Countdown.of(limits.untilFree());
-    while (!left.isOver() && !work.isCut() && mayGoOn.getAsBoolean() && left.pause(LOOK)) {
-      // Makes no calls meanwhile.
-    }
-  }
-
   /** What they are worth, and what became of their orders. */
   public AccountReading value(Calls calls, BooleanSupplier isWanted) throws DriverException {
     return values.read(
         new Pages((method, path) ->
             calls.ask(
-                method, path, ACCOUNT_CALL_MAX, ACCOUNT_CALL_MAX, () -> !isWanted.getAsBoolean())),
+                method, path, ACCOUNT_CALL_MAX, ACCOUNT_WAIT_MAX, () -> !isWanted.getAsBoolean())),
         isWanted);
   }
 
-  /** Whether a look at their value may read the list of orders now. */
-  public boolean mayCountOrders() {
-    boolean isWanted =
-        switch (settings.countOrders()) {
-          case AUTO -> !tradersCall.getAsBoolean();
-          case TRUE -> true;
-          case FALSE -> false;
-        };
-    return isWanted;
+  /** Metrics are no reason to make a trading program wait, unless the operator says so. */
+  private boolean mayCountOrders() {
+    return switch (settings.countOrders()) {
+      case AUTO -> !limits.programsListOrders(settings.gateway());
+      case TRUE -> true;
+      case FALSE -> false;
+    };
   }
 
   private Pages pages(Calls calls, BooleanSupplier isCut) {

@@ -93,7 +93,7 @@ public final class IbkrLimits {
    * Waits until a request of a trading program may be sent.
    *
    * @param path in its normal form
-   * @param isCut asked repeatedly by the calling thread; ends the wait
+   * @param isCut asked repeatedly by the calling thread; ends the wait. The sender checks the gate
    */
   public Turn await(GatewayId gateway, String method, String path, BooleanSupplier isCut) {
     IbkrPage page = IbkrPage.of(path);
@@ -110,6 +110,11 @@ public final class IbkrLimits {
   /** Counts a read that got the answer to an identical one. */
   public void countShared(GatewayId gateway) {
     tally.add(gateway, RequestKind.READ, Outcome.SHARED, Duration.ZERO);
+  }
+
+  /** Counts a request of a trading program that found no room to wait. */
+  public void countRefused(GatewayId gateway, String method, String path) {
+    tally.add(gateway, RequestKind.of(method, IbkrPage.of(path)), Outcome.REFUSED, Duration.ZERO);
   }
 
   /** The login page and the gateway program send their own requests now: the daemon waits. */
@@ -160,33 +165,6 @@ public final class IbkrLimits {
     }
   }
 
-  /** How long a trading program whose requests bypass the budget must wait for the accounts. */
-  public Duration untilFree() {
-    return budgets.values().stream()
-        .map(budget -> {
-          synchronized (budget) {
-            long now = nanoTime.getAsLong();
-            Ticket ticket =
-                budget.enter(RequestKind.READ, IbkrPage.of("/portfolio/subaccounts"), now);
-            Duration wait = budget.expectedWait(ticket, now);
-            budget.withdraw(ticket);
-            return wait;
-          }
-        })
-        .max(Duration::compareTo)
-        .orElse(Duration.ZERO);
-  }
-
-  /** Whether IBKR has a limit for this page. */
-  public static boolean isShared(String page) {
-    return IbkrPage.of(page).limit().isPresent();
-  }
-
-  /** As {@link #loginGoesOn}. */
-  public void countOfProgram(Request request) {
-    loginGoesOn(request.gateway());
-  }
-
   public RequestCounts counts() {
     return tally;
   }
@@ -200,7 +178,11 @@ public final class IbkrLimits {
     }
     try {
       Optional<Turn> turn = Optional.empty();
-      for (boolean isNew = true; turn.isEmpty() && !isCut.getAsBoolean(); isNew = false) {
+      for (boolean isNew = true; turn.isEmpty(); isNew = false) {
+        // A program may send an order and close its connection at once. That is no withdrawal.
+        if (!(isNew && kind.isTrading()) && isCut.getAsBoolean()) {
+          return abandoned(gateway, ticket, "it was cut short before it was asked");
+        }
         synchronized (budget) {
           turn = decide(gateway, budget, ticket, waitMax, isNew);
           if (turn.isEmpty()) {
@@ -208,8 +190,7 @@ public final class IbkrLimits {
           }
         }
       }
-      return turn.orElseGet(
-          () -> abandoned(gateway, ticket, "it was cut short before it was asked"));
+      return turn.get();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return abandoned(gateway, ticket, "interrupted");

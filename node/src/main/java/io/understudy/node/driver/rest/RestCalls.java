@@ -99,13 +99,18 @@ public final class RestCalls implements AutoCloseable {
   }
 
   /**
-   * Waits until another client, such as a browser, may ask IBKR for a page.
+   * Waits until the browser may ask IBKR for a page of the login, or a trading program may open a
+   * WebSocket.
    *
    * @param isCut asked while it waits; ends the wait
    * @return empty when it may, and then it must at once; otherwise the reason
    */
   public Optional<Reply.Failed> awaitTurn(String path, BooleanSupplier isCut) {
-    return switch (awaitTurn(path, Urgency.URGENT, URGENT_WAIT_MAX, isCut)) {
+    Turn turn =
+        path.startsWith("/sso/")
+            ? awaitTurn(path, Urgency.URGENT, URGENT_WAIT_MAX, isCut)
+            : limits.await(gateway, "GET", path, isCut);
+    return switch (turn) {
       case Turn.Refused refused -> Optional.of(refused.failure());
       case Turn.Granted granted -> {
         granted.handOver();

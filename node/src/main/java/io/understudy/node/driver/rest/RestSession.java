@@ -79,7 +79,7 @@ public final class RestSession {
     this.timings = timings;
     this.clock = clock;
     this.limits = limits;
-    this.accounts = new Accounts(accounts, limits, programsCall, sessions);
+    this.accounts = new Accounts(accounts, limits, sessions);
     this.sessions = sessions;
     this.programsCall = programsCall;
     this.brokerClock = new BrokerClock(clock);
@@ -97,10 +97,6 @@ public final class RestSession {
 
   public BrokerClock brokerClock() {
     return brokerClock;
-  }
-
-  public Accounts accounts() {
-    return accounts;
   }
 
   /** The result of a login that cannot begin, because IBKR refuses this machine's address. */

@@ -114,7 +114,11 @@ public final class WebApiDriver implements GatewayDriver {
         new RestSession(
             new RestSession.Timings(timings.call(), timings.reopen(), TICKLE_EVERY),
             new Accounts.Settings(
-                settings.mode(), settings.countOrders(), timings.call(), timings.ordersPause()),
+                settings.gateway(),
+                settings.mode(),
+                settings.countOrders(),
+                timings.call(),
+                timings.ordersPause()),
             clock,
             limits,
             endpoint.sessions(),
@@ -362,10 +366,6 @@ public final class WebApiDriver implements GatewayDriver {
   public boolean listsOrders() {
     return settings.countOrders() != CountOrders.FALSE;
   }
-
-  /** The endpoint holds back the single requests that IBKR would refuse. */
-  @Override
-  public void leaveRoom(BooleanSupplier mayGoOn) {}
 
   @Override
   public AccountReading account(BooleanSupplier mayGoOn) throws DriverException {

@@ -72,6 +72,9 @@ final class PlayedIbkr implements AutoCloseable {
           + SECRET_TEXT
           + "\", \"tolerance\": 1}}";
 
+  /** How much faster than real time IBKR's limits run, for the simulator and for the drivers. */
+  private static final int SPEED = 4;
+
   private static final ObjectMapper JSON = JsonMapper.builder().build();
 
   private final Broker broker;
@@ -93,7 +96,7 @@ final class PlayedIbkr implements AutoCloseable {
     this.gatewayPort = gatewayPort;
     this.limits =
         new IbkrLimits(
-            stateDirectory(), Clock.systemUTC(), () -> System.nanoTime() + ahead.toNanos());
+            stateDirectory(), Clock.systemUTC(), () -> SPEED * System.nanoTime() + ahead.toNanos());
     this.endpoints = new Endpoints(limits);
   }
 
@@ -118,7 +121,15 @@ final class PlayedIbkr implements AutoCloseable {
                 100,
                 Clock.systemUTC()));
     InstallGateway.install(folder.resolve("program"), List.of(gatewayOptions));
-    return new PlayedIbkr(broker, folder, FreePorts.next());
+    PlayedIbkr ibkr = new PlayedIbkr(broker, folder, FreePorts.next());
+    try {
+      ibkr.control("POST", "limits", "{\"speed\": " + SPEED + "}");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      ibkr.close();
+      throw new IOException(e);
+    }
+    return ibkr;
   }
 
   /** What all drivers have in common, as on a node. */

@@ -109,36 +109,26 @@ final class SessionTest {
   }
 
   @IndependentTest
-  void tooManyRequestsAreFollowedBySilenceUntilIbkrListensAgain() throws Exception {
+  void aBanOutlastsTheSessionAndEndsWhenIbkrAnswersAgain() throws Exception {
     logIn();
     ibkr.fault("{\"kind\": \"status\", \"status\": 429}");
-    Instant before = Instant.now();
-    GatewayStatus refused = driver.probe();
-    assertThat(refused.session()).isEqualTo(SessionState.UNKNOWN);
-    assertThat(refused.shutOutUntil().orElseThrow())
-        .isBetween(before.plusSeconds(599), Instant.now().plusSeconds(600));
-    assertThat(refused.detail()).contains("too many (429)").contains("trading programs");
-
-    ibkr.noFaults();
-    assertThat(driver.probe().session()).as("IBKR is not asked").isEqualTo(SessionState.UNKNOWN);
+    GatewayStatus first = driver.probe();
+    assertThat(first.session()).isEqualTo(SessionState.UNKNOWN);
+    assertThat(first.shutOutUntil()).as("one refusal is no ban").isEmpty();
+    await().until(() -> driver.probe().shutOutUntil().isPresent());
+    assertThat(driver.probe().detail()).contains("too many (429)");
     assertThatThrownBy(driver::positions).hasMessageContaining("IBKR refuses every request");
-
-    driver.logout(END);
-    assertThat(ibkr.report().path("logouts").asInt()).as("a logout is sent").isEqualTo(1);
-    GatewayStatus stopped = driver.start();
-    assertThat(stopped.harmless()).isTrue();
-    assertThat(stopped.shutOutUntil()).isEqualTo(refused.shutOutUntil());
-    assertThat(submit().kind()).isEqualTo(Kind.SHUT_OUT);
-  }
-
-  @IndependentTest
-  void logoutThatIbkrRefusesIsNotDone() throws Exception {
-    logIn();
-    ibkr.fault("{\"kind\": \"status\", \"status\": 429}");
 
     assertThatThrownBy(() -> driver.logout(END))
         .hasMessageContaining("did not confirm the logout (status 429)");
-    assertThat(driver.probe().shutOutUntil()).isPresent();
+    GatewayStatus stopped = driver.start();
+    assertThat(stopped.harmless()).isTrue();
+    assertThat(stopped.shutOutUntil()).isPresent();
+    assertThat(submit().kind()).isEqualTo(Kind.SHUT_OUT);
+
+    ibkr.noFaults();
+    ibkr.passForLimits(Duration.ofSeconds(30));
+    assertThat(driver.probe().shutOutUntil()).isEmpty();
   }
 
   @IndependentTest
@@ -168,7 +158,7 @@ final class SessionTest {
     IbkrLimits.Request validation =
         new IbkrLimits.Request(
             ibkr.settings().gateway(), "/v1/api/sso/validate", IbkrLimits.Urgency.URGENT);
-    assertThat(ibkr.limits().await(validation, Duration.ofSeconds(20), () -> false))
+    assertThat(ibkr.limits().await(validation, Duration.ofSeconds(3), () -> false))
         .as("IBKR allows it once a minute")
         .isInstanceOf(Turn.Refused.class);
   }
@@ -322,6 +312,9 @@ final class SessionTest {
     var _ = driver.positions();
 
     assertThat(driver.openOrders(() -> true)).hasSize(1);
+    assertThat(driver.listsOrders()).isTrue();
+    ibkr.gate.shut();
+    assertThat(driver.listsOrders()).as("a shut gate does not wait for the list").isFalse();
   }
 
   @IndependentTest

@@ -89,7 +89,8 @@ public final class PlayedEndpoint implements AutoCloseable {
     session =
         new RestSession(
             new RestSession.Timings(call, call, Duration.ofSeconds(30)),
-            new Accounts.Settings(Mode.LIVE, CountOrders.AUTO, call, Duration.ofSeconds(1)),
+            new Accounts.Settings(
+                GATEWAY, Mode.LIVE, CountOrders.AUTO, call, Duration.ofSeconds(1)),
             Clock.systemUTC(),
             limits,
             endpoint.sessions(),

@@ -54,6 +54,9 @@ final class PlayedWebApi implements AutoCloseable {
   /** Too short for a second request for a session. */
   private static final Duration LOGIN = Duration.ofMillis(500);
 
+  /** How much faster than real time IBKR's limits run, for the simulator and for the drivers. */
+  private static final int SPEED = 4;
+
   private final Path folder;
   private final Broker broker;
   private final int port;
@@ -77,7 +80,8 @@ final class PlayedWebApi implements AutoCloseable {
     this.broker = broker;
     this.port = port;
     this.tls = tls;
-    this.limits = new IbkrLimits(folder.resolve("state"), Clock.systemUTC());
+    this.limits =
+        new IbkrLimits(folder.resolve("state"), Clock.systemUTC(), () -> SPEED * System.nanoTime());
     this.endpoints = new Endpoints(limits);
   }
 
@@ -99,11 +103,14 @@ final class PlayedWebApi implements AutoCloseable {
                 Duration.ofSeconds(2),
                 100,
                 Clock.systemUTC()));
-    return new PlayedWebApi(
-        folder,
-        broker,
-        FreePorts.next(),
-        new TestAuthority(folder, "authority").issue("node", "node").material());
+    PlayedWebApi ibkr =
+        new PlayedWebApi(
+            folder,
+            broker,
+            FreePorts.next(),
+            new TestAuthority(folder, "authority").issue("node", "node").material());
+    ibkr.control("limits", "{\"speed\": " + SPEED + "}");
+    return ibkr;
   }
 
   int port() {
