@@ -74,7 +74,7 @@ final class NodeAttention {
                     node.getKey(),
                     "IBKR refuses everything from there until "
                         + node.getValue().truncatedTo(ChronoUnit.SECONDS)
-                        + ", because too many requests came: slow the trading programs down")
+                        + ", because too many requests came: look for programs that bypass the relay")
                 .named("GatewayShutOut"));
   }
 

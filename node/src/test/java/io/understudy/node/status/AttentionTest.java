@@ -97,7 +97,7 @@ class AttentionTest {
             "WARNING gateway live: no login from b is recorded for the last 100 days, and IBKR may"
                 + " refuse one: find out with `understudy drill run --kind switchover`",
             "WARNING node b: IBKR refuses everything from there until 2026-11-20T12:09:00Z, because"
-                + " too many requests came: slow the trading programs down");
+                + " too many requests came: look for programs that bypass the relay");
   }
 
   @Test

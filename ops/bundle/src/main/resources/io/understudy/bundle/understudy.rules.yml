@@ -329,11 +329,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            IBKR refuses all requests from node {{ $labels.node }} of cluster {{ $labels.cluster }} for another
+            IBKR refuses all requests from node {{ $labels.node }} of cluster {{ $labels.cluster }} for up to
             {{ $value | humanizeDuration }}
           description: >-
-            Its address sent more requests than IBKR allows. The node sends none until then. A ready standby with another public address
-            takes over.
+            Its address sent more requests than IBKR allows. The node sends only cancellations and probes until IBKR answers again.
+            A ready standby with another public address takes over.
           now: *now
           runbook_url: runbooks/alerts/GatewayShutOut.md
       - alert: OperatorNeeded

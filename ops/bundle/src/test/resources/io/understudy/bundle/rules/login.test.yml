@@ -253,8 +253,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, node: beta, severity: warning}
             exp_annotations:
-              summary: "IBKR refuses all requests from node beta of cluster main for another 9m 0s"
-              description: "Its address sent more requests than IBKR allows. The node sends none until then. A ready standby with another public address takes over."
+              summary: "IBKR refuses all requests from node beta of cluster main for up to 9m 0s"
+              description: "Its address sent more requests than IBKR allows. The node sends only cancellations and probes until IBKR answers again. A ready standby with another public address takes over."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/GatewayShutOut.md"
       - alertname: GatewayShutOut

@@ -220,8 +220,7 @@ public final class GatewayKeys {
           .byDefault(ofSeconds(5));
   public static final Key<Duration> PORTAL_UPSTREAM_TIMEOUT = upstreamTimeout("client-portal");
   public static final Key<Duration> PORTAL_ORDERS_PAUSE = ordersPause("client-portal");
-  public static final Key<CountOrders> PORTAL_COUNT_ORDERS =
-      countOrders("client-portal", "Use true only if no trading program reads the list of orders.");
+  public static final Key<CountOrders> PORTAL_COUNT_ORDERS = countOrders("client-portal");
 
   static {
     section(
@@ -339,10 +338,7 @@ public final class GatewayKeys {
           .forEachNode();
   public static final Key<Duration> WEB_UPSTREAM_TIMEOUT = upstreamTimeout("web-api");
   public static final Key<Duration> WEB_ORDERS_PAUSE = ordersPause("web-api");
-  public static final Key<CountOrders> WEB_COUNT_ORDERS =
-      countOrders(
-          "web-api",
-          "With true, trading programs that read the list of orders may have to wait for their turn. With false, a takeover does not read orders either.");
+  public static final Key<CountOrders> WEB_COUNT_ORDERS = countOrders("web-api");
 
   static {
     section("relay", "Where trading programs connect.");
@@ -712,7 +708,7 @@ public final class GatewayKeys {
         .derivedFrom(wanted);
   }
 
-  private static Key<CountOrders> countOrders(String driver, String advice) {
+  private static Key<CountOrders> countOrders(String driver) {
     Format<CountOrders> words = Format.oneOf(CountOrders.class);
     // YAML also writes True and FALSE.
     Format<CountOrders> anyCase =
@@ -726,8 +722,7 @@ public final class GatewayKeys {
     return key(
             driver + ".count-orders",
             new Type.Single<>(anyCase, schema),
-            "Whether orders are read for metrics; with auto, only while no trading program is connected. "
-                + advice)
+            "Whether the daemon reads the list of orders for metrics and status; with auto, metrics yield to programs that read it.")
         .byDefault(CountOrders.AUTO);
   }
 
