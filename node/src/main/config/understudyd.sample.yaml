@@ -159,8 +159,8 @@ gateways:
       # An empty list of open orders is trusted only after six times this duration, because IBKR may
       # still be loading it. Values: 0s to 10s.
       orders-pause: 5s
-      # Whether orders are read for metrics; with auto, only while no trading program is connected.
-      # Use true only if no trading program reads the list of orders. Values: auto, true, false.
+      # Whether the daemon reads the list of orders for metrics and status; with auto, metrics yield
+      # to programs that read it. Values: auto, true, false.
       count-orders: auto
       # Where things are on the login page. The CSS selectors are tried in order, and only visible
       # elements count.
@@ -282,9 +282,8 @@ gateways:
     #   # An empty list of open orders is trusted only after six times this duration, because IBKR
     #   # may still be loading it. Values: 0s to 10s.
     #   orders-pause: 5s
-    #   # Whether orders are read for metrics; with auto, only while no trading program is
-    #   # connected. With true, trading programs that read the list of orders may have to wait for
-    #   # their turn. With false, a takeover does not read orders either. Values: auto, true, false.
+    #   # Whether the daemon reads the list of orders for metrics and status; with auto, metrics
+    #   # yield to programs that read it. Values: auto, true, false.
     #   count-orders: auto
 
     # Where trading programs connect.

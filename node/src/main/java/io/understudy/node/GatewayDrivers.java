@@ -1,6 +1,8 @@
 package io.understudy.node;
 
+import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.ClientPortalDriver;
 import io.understudy.node.driver.clientportal.ClientPortalSettings;
@@ -20,7 +22,6 @@ import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.RelayTap;
-import io.understudy.node.spi.RequestCounts;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
 import io.understudy.settings.gateway.Driver;
@@ -88,7 +89,7 @@ final class GatewayDrivers implements AutoCloseable {
     };
   }
 
-  RequestCounts requests() {
+  ImmutableList<RequestCount> requests() {
     return limits.counts();
   }
 

@@ -314,7 +314,7 @@ final class Wiring {
             certificateEnds(),
             config.stateDirectory(),
             InstantSource.system());
-    metrics.watch(gatewayDrivers.requests());
+    metrics.watch(gatewayDrivers::requests);
     return HttpEndpoints.start(
         config.http().listen().stream()
             .map(Wiring::address)

@@ -12,10 +12,10 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.StandbyObstacle;
+import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
-import io.understudy.node.spi.RequestCounts;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   /** Adds the meters of the requests for IBKR's Web API. */
-  public void watch(RequestCounts requests) {
+  public void watch(Supplier<ImmutableList<RequestCount>> requests) {
     RequestMeters.register(meters, requests);
   }
 

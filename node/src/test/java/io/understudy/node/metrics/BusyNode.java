@@ -12,11 +12,11 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.gateway.RequestCount;
+import io.understudy.node.core.gateway.RequestCount.Outcome;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
-import io.understudy.node.spi.RequestCounts.Count;
-import io.understudy.node.spi.RequestCounts.Outcome;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
@@ -41,7 +41,8 @@ final class BusyNode implements AutoCloseable {
 
   BusyNode() {
     metrics.watch(() ->
-        ImmutableList.of(new Count(LIVE, "read", Outcome.TOO_MANY, 2, Duration.ofMillis(1500))));
+        ImmutableList.of(
+            new RequestCount(LIVE, "read", Outcome.TOO_MANY, 2, Duration.ofMillis(1500))));
   }
 
   String scrape(ScrapeFormat format) {

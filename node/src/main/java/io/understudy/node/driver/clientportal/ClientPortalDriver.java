@@ -45,7 +45,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientPortalDriver implements GatewayDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPortalDriver.class);
-  private static final String VALIDATE = "/v1/api/sso/validate";
   private static final Duration CLEAR_MAX = Duration.ofMillis(500);
 
   private final ClientPortalSettings settings;
@@ -344,10 +343,10 @@ public final class ClientPortalDriver implements GatewayDriver {
       unanswered = false;
       if (!endpoint.isInUse() && validations.isDue()) {
         // Keeps the single sign-on alive. IBKR allows it once a minute, and programs go first.
-        var _ = gateway.calls().get(VALIDATE, timings.call());
+        endpoint.validated(gateway.calls().get(RestSession.VALIDATE, timings.call()));
       }
     } else if (reading.mayBeLoggedOut() && wasEstablished) {
-      reading = reading.with(gateway.calls().get(VALIDATE, timings.call()));
+      reading = reading.with(gateway.calls().get(RestSession.VALIDATE, timings.call()));
     }
     return session.status(reading);
   }

@@ -14,6 +14,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.understudy.node.config.ProgramCertificate;
+import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.Sessions;
 import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.DriverException;
@@ -54,6 +55,7 @@ public final class Endpoint implements AutoCloseable {
   private final Sessions sessions = new Sessions();
   private final ChannelGroup channels;
   private final Connections connections;
+  private final LastValidation validation;
   private final Forwarder forwarder;
 
   private volatile Supplier<Optional<ProgramCertificate.Pair>> certificate = Optional::empty;
@@ -73,7 +75,8 @@ public final class Endpoint implements AutoCloseable {
     Stage exchange = new GuardedExchange(this::upstream, shared.answers);
     Stages stages = new Stages(exchange, settings, gate, choices, sessions, shared);
     sessions.watch(stages);
-    this.forwarder = new Forwarder(settings, this::upstream, stages, sessions);
+    this.validation = new LastValidation(stages, shared.nanoTime);
+    this.forwarder = new Forwarder(settings, this::upstream, validation, sessions);
   }
 
   /**
@@ -146,6 +149,13 @@ public final class Endpoint implements AutoCloseable {
       if (channel.pipeline().get(StreamBridge.class) != null) {
         var _ = channel.close();
       }
+    }
+  }
+
+  /** The daemon has used the turn of {@code /sso/validate}, so programs get its answer. */
+  public void validated(Reply reply) {
+    if (reply instanceof Reply.Answered answered) {
+      validation.note(answered.status(), answered.text());
     }
   }
 

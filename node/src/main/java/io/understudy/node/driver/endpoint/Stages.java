@@ -45,7 +45,9 @@ final class Stages implements Stage, Sessions.Watcher {
         settings.ordersOnce()
             ? Optional.of(new OrderBook(clock, InstantSource.system()))
             : Optional.empty();
-    Stage paced = new AccountsFirst(new Pacing(settings.gateway(), settings.places(), shared.limits, exchange));
+    Stage paced =
+        new AccountsFirst(
+            new Pacing(settings.gateway(), settings.places(), shared.limits, exchange));
     Stage counted = new CountedOrders(paced, sessions.tally(), this::listed);
     repeated =
         book.map(each ->

@@ -68,8 +68,7 @@ public final class Accounts {
   /**
    * @param limits shared by all gateways of this node
    */
-  public Accounts(
-      Settings settings, IbkrLimits limits, Sessions sessions) {
+  public Accounts(Settings settings, IbkrLimits limits, Sessions sessions) {
     this.settings = settings;
     this.limits = limits;
     this.orderLists =

@@ -1,9 +1,10 @@
 package io.understudy.node.driver.rest;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.gateway.RequestCount;
+import io.understudy.node.core.gateway.RequestCount.Outcome;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.program.Countdown;
-import io.understudy.node.spi.RequestCounts;
-import io.understudy.node.spi.RequestCounts.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -165,8 +166,8 @@ public final class IbkrLimits {
     }
   }
 
-  public RequestCounts counts() {
-    return tally;
+  public ImmutableList<RequestCount> counts() {
+    return tally.counts();
   }
 
   private Turn await(

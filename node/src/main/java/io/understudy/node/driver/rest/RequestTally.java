@@ -1,17 +1,18 @@
 package io.understudy.node.driver.rest;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.gateway.RequestCount;
+import io.understudy.node.core.gateway.RequestCount.Outcome;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.spi.RequestCounts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Counts requests for the metrics. Any thread. */
-final class RequestTally implements RequestCounts {
+final class RequestTally {
   private record Key(GatewayId gateway, String kind, Outcome outcome) {}
 
-  private final Map<Key, Count> counts = new LinkedHashMap<>();
+  private final Map<Key, RequestCount> counts = new LinkedHashMap<>();
 
   synchronized void add(GatewayId gateway, RequestKind kind, Outcome outcome, Duration waited) {
     Key key = new Key(gateway, kind.label(), outcome);
@@ -21,11 +22,11 @@ final class RequestTally implements RequestCounts {
     counts.computeIfPresent(
         key,
         (_, sum) ->
-            new Count(gateway, sum.kind(), outcome, sum.requests() + 1, sum.waited().plus(waited)));
+            new RequestCount(
+                gateway, sum.kind(), outcome, sum.requests() + 1, sum.waited().plus(waited)));
   }
 
-  @Override
-  public synchronized ImmutableList<Count> counts() {
+  synchronized ImmutableList<RequestCount> counts() {
     return ImmutableList.copyOf(counts.values());
   }
 
@@ -35,7 +36,7 @@ final class RequestTally implements RequestCounts {
       for (Outcome outcome : Outcome.values()) {
         counts.put(
             new Key(gateway, kind.label(), outcome),
-            new Count(gateway, kind.label(), outcome, 0, Duration.ZERO));
+            new RequestCount(gateway, kind.label(), outcome, 0, Duration.ZERO));
       }
     }
   }

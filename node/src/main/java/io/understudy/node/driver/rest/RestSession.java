@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 public final class RestSession {
   public static final String INIT = "/v1/api/iserver/auth/ssodh/init";
   public static final String TICKLE = "/v1/api/tickle";
+  public static final String VALIDATE = "/v1/api/sso/validate";
   private static final String STATUS = "/v1/api/iserver/auth/status";
   private static final Duration ADDRESS_PROBE_MAX = Duration.ofSeconds(2);
 

@@ -194,6 +194,21 @@ final class PacingTest {
   }
 
   @Test
+  void aValidationThatGetsNoTurnGetsTheLastGoodAnswer() {
+    LastValidation stage = new LastValidation(pacing, nanoTime::get);
+    Request validate = Request.of("GET", "/v1/portal/sso/validate");
+    Caller caller = new Caller(() -> true, () -> true);
+
+    assertThat(stage.send(validate, caller).text()).isEqualTo("1");
+    passSeconds(30);
+    assertThat(stage.send(validate, caller).text()).isEqualTo("1");
+    passSeconds(31);
+    assertThat(stage.send(validate, caller).text()).isEqualTo("2");
+    stage.note(401, "");
+    assertThat(stage.send(validate, caller).status()).isEqualTo(503);
+  }
+
+  @Test
   void theGatewayProgramsOwnPagesAreNotCounted() {
     for (int request = 0; request < 20; request++) {
       assertThat(send(Request.of("GET", "/demo/")).status()).isEqualTo(200);

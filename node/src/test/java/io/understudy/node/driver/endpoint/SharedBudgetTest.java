@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.RequestCount;
+import io.understudy.node.core.gateway.RequestCount.Outcome;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
-import io.understudy.node.spi.RequestCounts.Count;
-import io.understudy.node.spi.RequestCounts.Outcome;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
@@ -28,8 +28,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Trading programs and the daemon before a broker that enforces IBKR's limits. */
 @Timeout(180)
@@ -45,8 +43,7 @@ final class SharedBudgetTest {
       """;
 
   @SystemTier
-  @ParameterizedTest
-  @EnumSource(names = {"CLIENT_PORTAL", "WEB_API"})
+  @BothDrivers
   void refusedSnapshotsAreNoBanAndABanHoldsNoCancellationBack(Driver driver) throws Exception {
     try (PlayedEndpoint played = open(driver)) {
       played.control("limits", "{\"on\": false}");
@@ -76,8 +73,7 @@ final class SharedBudgetTest {
   }
 
   @SystemTier
-  @ParameterizedTest
-  @EnumSource(names = {"CLIENT_PORTAL", "WEB_API"})
+  @BothDrivers
   void readersOfTheOrdersShareATurnAndOneThatGaveUpUsesNone(Driver driver) throws Exception {
     try (PlayedEndpoint played = open(driver)) {
       var _ = played.session().positions(played.calls(), new Cuts().begin());
@@ -97,8 +93,7 @@ final class SharedBudgetTest {
   }
 
   @SystemTier
-  @ParameterizedTest
-  @EnumSource(names = {"CLIENT_PORTAL", "WEB_API"})
+  @BothDrivers
   void theDaemonsStatusCallWaitsForTheReplyToAQuestion(Driver driver) throws Exception {
     try (PlayedEndpoint played = open(driver)) {
       played.control("faults", "{\"kind\": \"order-question\"}");
@@ -116,8 +111,7 @@ final class SharedBudgetTest {
   }
 
   @LongTier
-  @ParameterizedTest
-  @EnumSource(names = {"CLIENT_PORTAL", "WEB_API"})
+  @BothDrivers
   void fiftyRequestsASecondForAMinuteCauseNoBanAndHoldNoCancellationBack(Driver driver)
       throws Exception {
     try (PlayedEndpoint played = open(driver)) {
@@ -190,8 +184,8 @@ final class SharedBudgetTest {
     return of(played, kind, outcome).requests();
   }
 
-  private static Count of(PlayedEndpoint played, String kind, Outcome outcome) {
-    return played.limits().counts().counts().stream()
+  private static RequestCount of(PlayedEndpoint played, String kind, Outcome outcome) {
+    return played.limits().counts().stream()
         .filter(count -> count.kind().equals(kind) && count.outcome() == outcome)
         .findAny()
         .orElseThrow();

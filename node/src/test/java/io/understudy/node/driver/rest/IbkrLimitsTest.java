@@ -3,11 +3,11 @@ package io.understudy.node.driver.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.understudy.node.core.gateway.RequestCount;
+import io.understudy.node.core.gateway.RequestCount.Outcome;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits.Request;
 import io.understudy.node.driver.rest.IbkrLimits.Urgency;
-import io.understudy.node.spi.RequestCounts.Count;
-import io.understudy.node.spi.RequestCounts.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,9 +122,9 @@ final class IbkrLimitsTest {
     var _ = refused(limits.await(LIVE, "GET", LIST, () -> looks.incrementAndGet() > 1));
     var _ = refused(daemon(LIST));
 
-    assertThat(limits.counts().counts())
+    assertThat(limits.counts())
         .filteredOn(count -> count.requests() > 0)
-        .extracting(Count::kind, Count::outcome, Count::requests)
+        .extracting(RequestCount::kind, RequestCount::outcome, RequestCount::requests)
         .containsExactlyInAnyOrder(
             tuple("read", Outcome.TOO_MANY, 1L),
             tuple("cancellation", Outcome.SENT, 1L),
