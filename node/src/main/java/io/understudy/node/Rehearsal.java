@@ -4,6 +4,7 @@ import io.understudy.node.config.GatewayPrograms;
 import io.understudy.node.config.TlsFiles;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.BrowserRehearsal;
+import io.understudy.node.driver.clientportal.RelayRehearsal;
 import io.understudy.node.driver.zookeeper.RehearsalServers;
 import io.understudy.node.program.PrivateFiles;
 import java.io.IOException;
@@ -32,17 +33,19 @@ final class Rehearsal {
 
   private final Path folder;
   private final int http;
+  private final int relay;
 
-  private Rehearsal(Path folder, int http) {
+  private Rehearsal(Path folder, int http, int relay) {
     this.folder = folder;
     this.http = http;
+    this.relay = relay;
   }
 
   /** Expects a private folder with the key store {@code rehearsal.p12}, and writes files there. */
   public static void main(String[] arguments) throws Exception {
     int status = 1;
     try {
-      new Rehearsal(Path.of(arguments[0]), freePort()).run();
+      new Rehearsal(Path.of(arguments[0]), freePort(), freePort()).run();
       loadRest();
       status = 0;
     } catch (IOException e) {
@@ -68,8 +71,10 @@ final class Rehearsal {
             .daemon()
             .name(NAME)
             .start(() -> Main.main(new String[] {"--config", config.toString()}));
-    awaitStart(folder.resolve("state/client-portal/" + NAME + "/gateway.pid"), RUN_MAX);
+    Path driver = folder.resolve("state/client-portal/" + NAME);
+    awaitStart(driver.resolve("gateway.pid"), RUN_MAX);
     scrape();
+    RelayRehearsal.run(driver.resolve("certificate"), relay);
     BrowserRehearsal.run();
   }
 
@@ -158,7 +163,7 @@ final class Rehearsal {
             freePort(),
             http,
             freePort(),
-            freePort(),
+            relay,
             program,
             freePort(),
             PrivateFiles.write(folder.resolve("word"), "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"));

@@ -122,15 +122,20 @@ final class Forwarder {
     if (refusal.isPresent()) {
       return refusal;
     }
-    // A WebSocket is opened past the token of a probe, and past the stages.
+    // The opening passes no stage, so it must not reach any other page.
     if (!request.page().equals(Targets.API + "ws")) {
       return Optional.of(Response.problem(404, "IBKR's WebSocket is at " + Targets.API + "ws."));
     }
     Optional<Upstream> present = upstream.get();
     Optional<Upstream.Stream> stream =
         present.flatMap(way -> way.stream(withoutToken(request), stages, caller));
-    if (stream.isEmpty() || !caller.isWanted()) {
+    if (present.isEmpty() || !caller.isWanted()) {
       return Optional.of(Response.notServing());
+    }
+    if (stream.isEmpty()) {
+      return Optional.of(
+          Response.problem(
+              503, "Not passed on: IBKR's limits or its session allow no WebSocket now."));
     }
     WebSocket.Builder builder =
         present.orElseThrow().client().newWebSocketBuilder().connectTimeout(STREAM_OPENING_MAX);

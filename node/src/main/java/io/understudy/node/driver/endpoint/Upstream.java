@@ -22,7 +22,8 @@ public interface Upstream {
   boolean authorise(Request request, HttpRequest.Builder builder);
 
   /**
-   * Where a program's WebSocket leads; empty if there is no session. May block.
+   * Where a program's WebSocket leads; empty if there is no session, or IBKR's limits forbid it
+   * now. May block.
    *
    * @param stages for a call that the driver needs first
    */

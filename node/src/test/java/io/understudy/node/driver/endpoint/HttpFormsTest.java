@@ -258,6 +258,23 @@ final class HttpFormsTest {
     assertThat(seen).hasSize(1);
   }
 
+  @Test
+  void aConnectionThatTheRelayHasTurnedAwayIsNeverAdmitted() throws Exception {
+    PlayedEndpoint played = open(Driver.CLIENT_PORTAL, PlayedEndpoint.SETTINGS);
+    Socket marked = new Socket(InetAddress.getLoopbackAddress(), played.port());
+    toClose.add(marked);
+    marked.getOutputStream().write("\r\n\r\n\0\r\nQUIT\n!\0\0\0".getBytes(ISO_8859_1));
+    RawProgram program =
+        new RawProgram(
+            played
+                .trust()
+                .getSocketFactory()
+                .createSocket(marked, "127.0.0.1", played.port(), true));
+
+    assertRefused(program.ask(GET), 503, PlayedGate.REASON);
+    assertThat(seen).isEmpty();
+  }
+
   private static void assertRefused(Read answer, int status, String words) {
     assertThat(answer.body()).startsWith("{\"error\":").contains(words);
     assertThat(answer.status()).isEqualTo(status);
