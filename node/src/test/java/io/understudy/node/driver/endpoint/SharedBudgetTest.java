@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -136,8 +137,13 @@ final class SharedBudgetTest {
 
   private static void flood(PlayedEndpoint played, Countdown time) {
     List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
+    // On a slow machine, the client would otherwise open more connections than the endpoint takes.
+    Semaphore connections = new Semaphore(48);
     while (!time.isOver() && time.pause(Duration.ofMillis(20))) {
-      answers.add(read(played, SNAPSHOT + (1000 + answers.size())));
+      connections.acquireUninterruptibly();
+      answers.add(
+          read(played, SNAPSHOT + (1000 + answers.size()))
+              .whenComplete((_, _) -> connections.release()));
     }
     assertThat(answers).extracting(answer -> answer.join().statusCode()).containsOnly(200, 503);
   }
