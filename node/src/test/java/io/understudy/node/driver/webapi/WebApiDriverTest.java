@@ -77,6 +77,19 @@ final class WebApiDriverTest {
   }
 
   @Test
+  void aNodeWithoutASessionFindsOutWhenABanBeginsAndWhenItEnds() throws Exception {
+    // The request for a token, and then two probes.
+    ibkr.control("faults", "{\"kind\": \"status\", \"status\": 429, \"count\": 3}");
+    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.PAGE_NOT_LOADED);
+
+    await("the ban is believed").until(() -> driver.probe().shutOutUntil().isPresent());
+    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SHUT_OUT);
+
+    await("the ban has ended").until(() -> driver.probe().shutOutUntil().isEmpty());
+    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
+  }
+
+  @Test
   void nothingPassesWhileTheGateIsShut() throws Exception {
     var _ = logIn();
     await("the session is established").until(() -> driver.probe().usable());
