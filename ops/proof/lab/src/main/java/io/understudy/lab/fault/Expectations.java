@@ -22,10 +22,7 @@ import java.util.Random;
  * broker's records and the command line. A disappointed expectation is a {@link LabException}.
  */
 final class Expectations {
-  /**
-   * How long a node that serves may be slow to answer. A relay that was shut stays shut for longer,
-   * because the node has to ask IBKR first, and may ask only so often.
-   */
+  /** How long a node that serves may be slow to answer. */
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
   private static final Duration QUIET = Duration.ofSeconds(1);

@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * What an algorithm does all day, seen from outside: keeps one connection through the relay of one
- * node, sends requests, and takes the time of every answer. When the relay is shut it tries again
- * at once. Owns one thread; closing ends it.
+ * node, sends requests, and takes the time of every answer. When the relay is shut or answers 503,
+ * it tries again at once. Owns one thread; closing ends it.
  *
  * <p>IBKR takes ten calls a second from a gateway. So this sends two, and in between, as long as
  * IBKR answers them, asks for something that the gateway program has itself: that shows to within

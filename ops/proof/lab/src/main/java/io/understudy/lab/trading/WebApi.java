@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
@@ -13,15 +14,17 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * The Web API of the Client Portal Gateway, over TLS. Sends requests of the size of an order, and
- * in between asks for a page that the gateway program has itself.
+ * IBKR's Web API, over TLS. Sends requests of the size of an order, and in between asks for a page
+ * that the gateway program or the daemon has itself.
  *
- * <p>A connection begins with the question for the accounts, which IBKR wants answered before any
- * other about positions, and which it allows once in five seconds.
+ * <p>As soon as it is served, it also asks for the accounts, as programs do when they start. IBKR
+ * allows that once in five seconds, and the daemon has just asked. So the request waits for its
+ * turn, on a connection of its own, and must not delay the orders or bring a ban.
  */
 final class WebApi implements TradingApi {
   private static final Duration ACCOUNTS_PAUSE = Duration.ofSeconds(6);
   private static final Duration NEVER = Duration.ofDays(365);
+  private static final int ACCOUNTS_WAIT_MILLIS = 15_000;
   private static final int BODY_BYTES_MAX = 1 << 20;
 
   private final SSLSocketFactory tls;
@@ -64,10 +67,22 @@ final class WebApi implements TradingApi {
     return Duration.ZERO;
   }
 
+  private void askForAccounts(SocketAddress relay) {
+    try (Socket plain = new Socket()) {
+      plain.connect(relay, ACCOUNTS_WAIT_MILLIS);
+      plain.setSoTimeout(ACCOUNTS_WAIT_MILLIS);
+      try (Connection connection = new Connection(plain)) {
+        var _ = connection.ask(accounts);
+      }
+    } catch (IOException | NumberFormatException _) {
+      // The gate was shut meanwhile. The broker judges what has reached it.
+    }
+  }
+
   private final class Connection implements Talk {
     private final SSLSocket socket;
     private final InputStream in;
-    private boolean begins = accountsFrom - System.nanoTime() <= 0;
+    private boolean served;
 
     Connection(Socket plain) throws IOException {
       socket = (SSLSocket) tls.createSocket(plain, "localhost", plain.getPort(), true);
@@ -78,12 +93,14 @@ final class WebApi implements TradingApi {
 
     @Override
     public boolean order() throws IOException {
-      if (begins) {
-        begins = false;
+      boolean answered = ask(order);
+      if (answered && !served && accountsFrom - System.nanoTime() <= 0) {
         accountsFrom = System.nanoTime() + ACCOUNTS_PAUSE.toNanos();
-        return ask(accounts);
+        SocketAddress relay = socket.getRemoteSocketAddress();
+        var _ = Thread.ofVirtual().name("accounts").start(() -> askForAccounts(relay));
       }
-      return ask(order);
+      served |= answered;
+      return answered;
     }
 
     @Override
