@@ -193,6 +193,13 @@ final class Story implements AutoCloseable {
             "--yes");
     var _ = clients.awaitFirst(leader, accepted);
     narrator.say("The gate is open again.");
+    // An acceptance ends with the leadership. Later failovers of a kept cluster should pass.
+    cluster
+        .broker()
+        .setPositions(
+            LabCluster.USER,
+            LabCluster.ACCOUNT,
+            LabPositions.atBroker(LabPositions.expectedShares()).toString());
   }
 
   private Figures judge(TakeoverFigures crash, TakeoverFigures switchover) {
@@ -210,6 +217,10 @@ final class Story implements AutoCloseable {
     if (violations != 0) {
       throw new LabException(
           "The broker counted " + violations + " violations: " + report.path("violationList"));
+    }
+    if (report.path("bans").asInt() > 0) {
+      throw new LabException(
+          "The broker shut an address out: " + report.path("pacingAnswersByCaller"));
     }
     return new Figures(crash, switchover, logins, violations, cluster.differences());
   }
