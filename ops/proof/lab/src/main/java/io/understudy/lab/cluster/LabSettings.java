@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param reach which ZooKeeper servers a daemon knows
  * @param drivers of the gateways that each node runs, each with a username of its own; the first is
  *     the one that the stories are about
+ * @param switchedOn boolean keys of the Client Portal Gateway's section that are set to true
  * @param daemonOptions further options of the JVM of a node's daemon, by node
  */
 public record LabSettings(
@@ -34,6 +35,7 @@ public record LabSettings(
     ImmutableList<Driver> drivers,
     DrillMeans drillMeans,
     Shortcuts shortcuts,
+    ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
   /** Long enough to keep the lead on a busy machine. */
   private static final Optional<Duration> PATIENT = Optional.of(Duration.ofSeconds(20));
@@ -161,6 +163,7 @@ public record LabSettings(
         drivers,
         DrillMeans.OWN,
         shortcuts,
+        ImmutableList.of(),
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));
   }
 }

@@ -43,6 +43,9 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
       if (driver == Driver.CLIENT_PORTAL && !hasChromium) {
         gateway.set("client-portal.browser.engine", "htmlunit");
       }
+      if (driver == Driver.CLIENT_PORTAL) {
+        settings.switchedOn().forEach(key -> gateway.set("client-portal." + key, true));
+      }
       if (driver != Driver.WEB_API && settings.secondFactor() == LabSettings.SecondFactor.NONE) {
         gateway.set("second-factor.kind", "none");
         gateway.remove("second-factor.secret-file");

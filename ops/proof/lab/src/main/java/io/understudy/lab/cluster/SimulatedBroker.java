@@ -137,6 +137,11 @@ public final class SimulatedBroker {
     var _ = call("POST", "faults", fault);
   }
 
+  /** Whether a fault of that kind is in force, and not used up. */
+  public boolean hasFault(String kind) {
+    return call("GET", "faults", "").findValuesAsText("kind").contains(kind);
+  }
+
   public void removeFaults() {
     var _ = call("DELETE", "faults", "");
   }

@@ -69,6 +69,10 @@ final class YamlTree {
     set(key, value.toString());
   }
 
+  void set(String key, boolean value) {
+    put(key, root.booleanNode(value));
+  }
+
   void set(String key, int value) {
     put(key, root.numberNode(value));
   }

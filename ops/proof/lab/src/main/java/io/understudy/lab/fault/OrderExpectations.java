@@ -3,14 +3,18 @@ package io.understudy.lab.fault;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
+import io.understudy.lab.trading.RestProgram;
 import io.understudy.lab.trading.RetryingClient;
 import java.util.Optional;
 
 /** Orders of a program that sends each until it is answered, and what IBKR has of them. */
 final class OrderExpectations {
+  private static final String WITHHELD = "answer-withheld";
+
   private final ScenarioWorld world;
   private Optional<RetryingClient> client = Optional.empty();
   private int repeatedBefore;
@@ -25,6 +29,17 @@ final class OrderExpectations {
     client = Optional.of(started);
     started.await(count / 2);
     repeatedBefore = started.repeated();
+  }
+
+  /** Returns when IBKR has placed one more order, whose answer the program will never get. */
+  void withholdAnswer() {
+    SimulatedBroker ibkr = world.cluster().broker();
+    ibkr.addFault(
+        "{\"kind\": \"%s\", \"path\": \"%s\", \"count\": 1}"
+            .formatted(WITHHELD, RestProgram.ORDERS));
+    if (!Waiting.until(Waiting.PATIENCE, () -> !ibkr.hasFault(WITHHELD))) {
+      throw new LabException("No further order reached IBKR");
+    }
   }
 
   /** The node's last comparison lists open orders, under the numbers that they have at IBKR. */
@@ -52,7 +67,7 @@ final class OrderExpectations {
       if (placing.repeated() == repeatedBefore) {
         throw new LabException("The fault disturbed no order: it came too late");
       }
-      // The fault itself seldom comes between an order and its answer.
+      // An order that the former leader had answered.
       placing.repeat(count / 2 - 1);
       ImmutableListMultimap<String, String> known =
           world.cluster().broker().orders(LabCluster.USER);

@@ -44,7 +44,13 @@ record ScenarioResult(
             scenario.name(),
             took.toMillis() / 1000.0,
             failure.orElseGet(() ->
-                "takeover " + takeoverCell() + ", " + loginsCell() + " logins" + lateWords()));
+                "takeover "
+                    + takeoverCell()
+                    + ", "
+                    + loginsCell()
+                    + " logins"
+                    + lateWords()
+                    + noteWords()));
   }
 
   /** The table of docs/fault-lab.md. Who led in the end, and each phase, are in {@link #json}. */
@@ -69,14 +75,17 @@ record ScenarioResult(
     return list.toPrettyString() + "\n";
   }
 
+  private String noteWords() {
+    return String.join("", notes.stream().map(note -> "; " + note).toList());
+  }
+
   private String row() {
     return "| %s | %s | %s | %s | %s | %s | %s | %s |%n"
         .formatted(
             scenario.name(),
             scenario.fault(),
             scenario.expectation(),
-            failure.map(sentence -> "FAILED: " + oneLine(sentence)).orElse("passed")
-                + String.join("", notes.stream().map(note -> "; " + note).toList()),
+            failure.map(sentence -> "FAILED: " + oneLine(sentence)).orElse("passed") + noteWords(),
             takeoverCell(),
             verdict.flatMap(Verdict::margin).map(Narrator::seconds).orElse(NOTHING),
             loginsCell(),

@@ -38,6 +38,7 @@ final class ScenarioSteps {
           .addAll(expected())
           .addAll(drills())
           .addAll(programs())
+          .addAll(requests())
           .addAll(positions())
           .build();
 
@@ -46,6 +47,7 @@ final class ScenarioSteps {
   private final Drilling drilling;
   private final GatewayExpectations gateways;
   private final OrderExpectations orders;
+  private final ChoiceExpectations choices;
   private final LargeAccount account;
   private final Halting halting;
   private Optional<ForeignClient> foreigner = Optional.empty();
@@ -58,6 +60,7 @@ final class ScenarioSteps {
     this.drilling = new Drilling(world, expectations);
     this.gateways = new GatewayExpectations(world);
     this.orders = new OrderExpectations(world);
+    this.choices = new ChoiceExpectations(world);
     this.account = new LargeAccount(world, expectations);
     this.halting = new Halting(world);
   }
@@ -137,6 +140,7 @@ final class ScenarioSteps {
   private static ImmutableList<Step> broker() {
     return ImmutableList.of(
         fault("IBKR: (.+)", (lab, m) -> lab.ibkr().addFault(m.group(1))),
+        step("IBKR from now on: (.+)", (lab, m) -> lab.ibkr().addFault(m.group(1))),
         step("IBKR is well again", (lab, _) -> lab.ibkr().removeFaults()),
         fault("the gateway of HOST hangs", (lab, m) -> lab.ibkr().tellGateway(m.group(1), "hang")),
         fault("a person logs in elsewhere", (lab, _) -> lab.ibkr().logInElsewhere(USER)),
@@ -210,6 +214,15 @@ final class ScenarioSteps {
         step(
             "expect every gateway to trade through HOST",
             (lab, m) -> lab.gateways.allTrade(m.group(1))),
+        step("start a foreign client", (lab, _) -> lab.startForeigner()),
+        step(
+            "expect the foreign client to trade through HOST",
+            (lab, m) -> lab.foreignerTrades(m.group(1))));
+  }
+
+  /** Programs that use the Web API. */
+  private static ImmutableList<Step> requests() {
+    return ImmutableList.of(
         step(
             "start to place N orders, and go on when half are placed",
             (lab, m) -> lab.orders.begin(Integer.parseInt(m.group(1)))),
@@ -218,10 +231,24 @@ final class ScenarioSteps {
             (lab, m) ->
                 lab.expectations.note(lab.orders.expectEachOnce(Integer.parseInt(m.group(1))))),
         step("expect HOST to list open orders", (lab, m) -> lab.orders.expectListed(m.group(1))),
-        step("start a foreign client", (lab, _) -> lab.startForeigner()),
         step(
-            "expect the foreign client to trade through HOST",
-            (lab, m) -> lab.foreignerTrades(m.group(1))));
+            "IBKR places the next order and withholds its answer",
+            (lab, _) -> lab.orders.withholdAnswer()),
+        step(
+            "a program suppresses question (o[0-9]+) through HOST",
+            (lab, m) -> lab.choices.suppress(m.group(1), m.group(2))),
+        step(
+            "expect an order through HOST to be (questioned|placed without a question)",
+            (lab, m) -> lab.choices.expectOrder(m.group(1), m.group(2).equals("questioned"))),
+        step(
+            "a program selects another account through HOST",
+            (lab, m) -> lab.choices.selectAnotherAccount(m.group(1))),
+        step(
+            "expect that account to be selected through HOST",
+            (lab, m) -> lab.choices.expectOtherAccount(m.group(1))),
+        step(
+            "a program sends N requests a second through HOST for N s, and cancels orders",
+            ScenarioSteps::flood));
   }
 
   private static ImmutableList<Step> positions() {
@@ -236,6 +263,15 @@ final class ScenarioSteps {
         step(
             "expect HOST to list N differences, and to have asked for an operator once",
             (lab, m) -> lab.account.expectListed(m.group(1), Integer.parseInt(m.group(2)))));
+  }
+
+  private void flood(MatchResult match) {
+    expectations.note(
+        Flooding.run(
+            world.cluster(),
+            world.node(match.group(2)),
+            Integer.parseInt(match.group(1)),
+            seconds(match.group(3))));
   }
 
   private void startForeigner() {

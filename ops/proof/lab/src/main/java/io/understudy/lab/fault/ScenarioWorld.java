@@ -103,6 +103,7 @@ final class ScenarioWorld implements AutoCloseable {
         scenario.drivers(),
         LabSettings.DrillMeans.ALL,
         LabSettings.Shortcuts.ALL,
+        scenario.switchedOn(),
         scenario.stepsClocks() ? clocks(directory) : ImmutableMap.of());
   }
 

@@ -49,6 +49,10 @@ record Verdict(
         broken.add(violation.path("promise").asText() + ": " + violation.path("what").asText());
       }
     }
+    // The broker blames the daemon only for its own calls, but it must pace those of programs too.
+    if (report.path("bans").asInt() > 0) {
+      broken.add("WithinLimits: IBKR shut an address out; see \"ban\" in the broker's events");
+    }
     if (logins > scenario.loginsMax()) {
       broken.add(logins + " logins, expected at most " + scenario.loginsMax());
     }

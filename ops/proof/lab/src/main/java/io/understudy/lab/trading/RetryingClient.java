@@ -3,40 +3,27 @@ package io.understudy.lab.trading;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Waiting;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A trading program that places a number of orders by the Web API, one after the other, each with
  * an id of its own. It sends one again, through the next relay, until IBKR's answer names the
- * order's number. Owns one thread; closing ends it.
+ * order's number. It leaves IBKR's limits to the cluster. Owns one thread; closing ends it.
  */
 public final class RetryingClient implements AutoCloseable {
-  private static final Pattern NUMBER = Pattern.compile("\"order_id\":\"([0-9]+)\"");
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(45);
   private static final Duration PAUSE = Duration.ofMillis(25);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
-  private final ImmutableList<URI> relays;
+  private final ImmutableList<LabNode> relays;
   private final int orders;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .sslContext(AnyCertificate.context())
-          .connectTimeout(Duration.ofSeconds(2))
-          .build();
+  private final RestProgram program = new RestProgram();
 
   /** The numbers that IBKR gave the orders, by their ids. */
   private final Map<String, String> placed = new ConcurrentHashMap<>();
@@ -47,7 +34,7 @@ public final class RetryingClient implements AutoCloseable {
   private volatile String lastAnswer = "none";
   private volatile boolean closed;
 
-  private RetryingClient(ImmutableList<URI> relays, int orders) {
+  private RetryingClient(ImmutableList<LabNode> relays, int orders) {
     this.relays = relays;
     this.orders = orders;
     this.thread = Thread.ofPlatform().daemon().name("retrying-client").unstarted(this::run);
@@ -55,12 +42,7 @@ public final class RetryingClient implements AutoCloseable {
 
   /** Begins with the relay of the first node. */
   public static RetryingClient start(LabCluster cluster, int orders) {
-    RetryingClient client =
-        new RetryingClient(
-            cluster.nodes().stream()
-                .map(node -> URI.create("https://" + node.endpoints().relayAddress()))
-                .collect(ImmutableList.toImmutableList()),
-            orders);
+    RetryingClient client = new RetryingClient(cluster.nodes(), orders);
     client.thread.start();
     return client;
   }
@@ -114,37 +96,11 @@ public final class RetryingClient implements AutoCloseable {
     }
   }
 
-  private boolean place(URI relay, String id) {
-    String order =
-        """
-        {"orders": [{"conid": 265598, "cOID": "%s", "orderType": "LMT", "side": "BUY", "tif": "DAY",
-        "quantity": 1, "price": 1.5}]}
-        """
-            .formatted(id);
-    try {
-      HttpResponse<String> answer =
-          http.send(
-              HttpRequest.newBuilder(
-                      relay.resolve("/v1/api/iserver/account/" + LabCluster.ACCOUNT + "/orders"))
-                  .timeout(ANSWER_MAX)
-                  .header("Content-Type", "application/json")
-                  .POST(HttpRequest.BodyPublishers.ofString(order))
-                  .build(),
-              HttpResponse.BodyHandlers.ofString());
-      lastAnswer = answer.statusCode() + " " + answer.body();
-      Matcher number = NUMBER.matcher(answer.body());
-      boolean known = answer.statusCode() == 200 && number.find();
-      if (known) {
-        placed.put(id, number.group(1));
-      }
-      return known;
-    } catch (IOException e) {
-      lastAnswer = e.toString();
-      return false;
-    } catch (InterruptedException _) {
-      closed = true;
-      return false;
-    }
+  private boolean place(LabNode through, String id) {
+    RestProgram.Answer answer = program.place(through, id);
+    lastAnswer = answer.toString();
+    answer.orderNumber().ifPresent(number -> placed.put(id, number));
+    return answer.orderNumber().isPresent();
   }
 
   private void rest(Duration time) {
@@ -159,6 +115,6 @@ public final class RetryingClient implements AutoCloseable {
   public void close() {
     closed = true;
     thread.interrupt();
-    http.shutdownNow();
+    program.close();
   }
 }
