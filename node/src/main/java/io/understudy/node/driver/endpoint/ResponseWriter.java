@@ -1,12 +1,14 @@
 package io.understudy.node.driver.endpoint;
 
 import com.google.common.base.Ascii;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -50,16 +52,33 @@ final class ResponseWriter implements Caller.Outlet {
     if (streamed) {
       return channel.newSucceededFuture();
     }
-    HttpResponse whole =
-        new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1,
-            HttpResponseStatus.valueOf(response.status()),
-            Unpooled.wrappedBuffer(response.body()));
-    addHeaders(response, whole);
+    HttpResponse start = startOf(response);
     if (!(request.method().equals(HttpMethod.HEAD) && response.isFromIbkr())) {
-      whole.headers().set("Content-Length", response.body().length);
+      start.headers().set("Content-Length", response.body().length);
     }
-    return channel.writeAndFlush(whole);
+    var _ = channel.write(start);
+    ChannelPromise done = channel.newPromise();
+    writeFrom(response.body(), 0, done);
+    return done;
+  }
+
+  /** Each part when the one before has left: TLS copies it, and many programs may share a body. */
+  private void writeFrom(byte[] body, int from, ChannelPromise done) {
+    int to = Math.min(body.length, from + PART_BYTES);
+    ByteBuf part = Unpooled.wrappedBuffer(body, from, to - from);
+    if (to == body.length) {
+      var _ = channel.writeAndFlush(new DefaultLastHttpContent(part), done);
+      return;
+    }
+    channel
+        .writeAndFlush(new DefaultHttpContent(part))
+        .addListener(written -> {
+          if (written.isSuccess()) {
+            channel.eventLoop().execute(() -> writeFrom(body, to, done));
+          } else {
+            var _ = done.setFailure(written.cause());
+          }
+        });
   }
 
   /** Not on the event loop: waits for each part, so a slow program slows down the sender. */
@@ -71,9 +90,7 @@ final class ResponseWriter implements Caller.Outlet {
       chunked = false;
       makeLast();
     }
-    HttpResponse start =
-        new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(head.status()));
-    addHeaders(head, start);
+    HttpResponse start = startOf(head);
     HttpUtil.setTransferEncodingChunked(start, chunked);
     try {
       send(start);
@@ -99,11 +116,14 @@ final class ResponseWriter implements Caller.Outlet {
     }
   }
 
-  private void addHeaders(Response from, HttpResponse to) {
+  private HttpResponse startOf(Response from) {
+    HttpResponse to =
+        new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(from.status()));
     from.headers().map().forEach((name, values) -> to.headers().add(capitalised(name), values));
     if (!staysOpen || !request.protocolVersion().isKeepAliveDefault()) {
       to.headers().set(HttpHeaderNames.CONNECTION, staysOpen ? "keep-alive" : "close");
     }
+    return to;
   }
 
   /** The JDK's client turns names into lower case, and some programs compare them exactly. */
