@@ -6,9 +6,13 @@ import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Turn;
 import io.understudy.node.driver.rest.WaitingRoom;
 import java.time.Duration;
+import java.util.regex.Pattern;
 
 /** Keeps the requests of trading programs within IBKR's limits. */
 final class Pacing implements Stage {
+  /** The gateway program answers these itself. It passes on much more than the pages of the API. */
+  private static final Pattern PROGRAMS_OWN = Pattern.compile("/|/status|/demo(/.*)?");
+
   private final GatewayId gateway;
   private final IbkrLimits limits;
   private final Stage next;
@@ -28,8 +32,7 @@ final class Pacing implements Stage {
 
   @Override
   public Response send(Request request, Caller caller) {
-    if (!request.page().startsWith(Targets.API) && !request.page().startsWith("/sso/")) {
-      // The gateway program's own pages do not reach IBKR.
+    if (PROGRAMS_OWN.matcher(request.page()).matches()) {
       return next.send(request, caller);
     }
     return room.serve(

@@ -208,10 +208,26 @@ final class PacingTest {
     assertThat(stage.send(validate, caller).status()).isEqualTo(503);
   }
 
-  @Test
-  void theGatewayProgramsOwnPagesAreNotCounted() {
+  @ParameterizedTest
+  @CsvSource({"/", "/status", "/demo/", "/demo/index.html"})
+  void theGatewayProgramsOwnPagesAreNotCounted(String target) {
     for (int request = 0; request < 20; request++) {
-      assertThat(send(Request.of("GET", "/demo/")).status()).isEqualTo(200);
+      assertThat(send(Request.of("GET", target)).status()).isEqualTo(200);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/css/a", "/qa/api/a", "/portal.proxy/v1/gstat/bulletins", "/sso/Login"})
+  void allThatTheGatewayProgramPassesOnIsCounted(String target) {
+    // Whoever would have to wait gives up.
+    AtomicLong looks = new AtomicLong();
+    Caller impatient = new Caller(() -> true, () -> looks.incrementAndGet() < 2);
+
+    for (int request = 0; request < 11; request++) {
+      looks.set(0);
+      var _ = pacing.send(Request.of("PUT", target), impatient);
+    }
+
+    assertThat(sent).hasSizeBetween(1, 10);
   }
 }
