@@ -183,7 +183,8 @@ public final class Endpoint implements AutoCloseable {
     ConnectionHandler handler = new ConnectionHandler(channel, forwarder, gate, shared);
     channel
         .pipeline()
-        .addLast(new FirstBytes(handler::turnAway, handler::isAdmitted))
+        .addLast(
+            new FirstBytes(handler::turnAway, () -> handler.isAdmitted() && upstream().isPresent()))
         .addLast(context.get().newHandler(channel.alloc()))
         .addLast(
             new HttpServerCodec(

@@ -24,12 +24,12 @@ final class FirstBytes extends ByteToMessageDecoder {
       "{\"error\":\"This port speaks HTTPS: use https:// or wss:// in the address.\"}";
 
   private final Runnable onMark;
-  private final BooleanSupplier admitted;
+  private final BooleanSupplier serving;
   private boolean answered;
 
-  FirstBytes(Runnable onMark, BooleanSupplier admitted) {
+  FirstBytes(Runnable onMark, BooleanSupplier serving) {
     this.onMark = onMark;
-    this.admitted = admitted;
+    this.serving = serving;
   }
 
   @Override
@@ -52,7 +52,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
     answered = true;
     // A drill takes every status below 500 for a node that serves.
-    String status = admitted.getAsBoolean() ? "400 Bad Request" : "503 Service Unavailable";
+    String status = serving.getAsBoolean() ? "400 Bad Request" : "503 Service Unavailable";
     String text =
         String.join(
             "\r\n",

@@ -255,6 +255,10 @@ final class HttpFormsTest {
     played.gate().open();
     played.endLogin();
     assertRefused(connect(played).ask(GET), 503, "Not passed on");
+    try (RawProgram drill =
+        new RawProgram(new Socket(InetAddress.getLoopbackAddress(), played.port()))) {
+      assertRefused(drill.ask(get("/", "")), 503, "https://");
+    }
     assertThat(seen).hasSize(1);
   }
 
