@@ -158,6 +158,18 @@ final class HttpFormsTest {
     assertThatIOException().isThrownBy(() -> program.ask(get(API + "large-broken", "")));
   }
 
+  /** The JDK's client sends a read again in this situation. */
+  @Test
+  void anOrderIsNotSentAgainWhenAKeptConnectionBreaks() throws Exception {
+    RawProgram program = connect(open(Driver.CLIENT_PORTAL, PlayedEndpoint.SETTINGS));
+    assertThat(program.ask(GET).status()).isEqualTo(200);
+
+    Read answer = program.ask(sized(ORDER, "").replace("U1", "dropped"));
+
+    assertRefused(answer, 502, "whether IBKR has the request is not known");
+    assertThat(seen).extracting(Seen::body).containsOnlyOnce(ORDER);
+  }
+
   @Test
   void theGatewayProgramGetsEveryPathAndMethod() throws Exception {
     RawProgram program = connect(open(Driver.CLIENT_PORTAL, PlayedEndpoint.SETTINGS));
@@ -331,6 +343,7 @@ final class HttpFormsTest {
         var _ = released.join();
         body = "{}";
       }
+      case "account/dropped/orders" -> throw new IOException("closes the connection");
       case "moved" -> {
         exchange.getResponseHeaders().add("Location", "/there");
         exchange.getResponseHeaders().put("Set-Cookie", List.of("a=1", "b=2"));
