@@ -3,6 +3,8 @@ package io.understudy.node.driver.endpoint;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.cache.CacheBuilder;
 import io.understudy.node.driver.rest.OrderList;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableSet;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +28,11 @@ final class OrderBook {
   /** An empty list that IBKR does not mark as loaded counts this long after the first one. */
   private static final Duration LOADING = Duration.ofSeconds(20);
 
+  /** An older status is not told to a program, unless it is final. */
+  static final Duration STATUS_LIFETIME = Duration.ofSeconds(30);
+
+  private static final ImmutableSet<String> FINAL = ImmutableSet.of("Filled", "Cancelled");
+
   private static final int ORDERS_MAX = 10_000;
   private static final int ACCOUNTS_MAX = 256;
 
@@ -39,7 +46,7 @@ final class OrderBook {
    * IBKR has it.
    *
    * @param number empty while it is not known
-   * @param status the last one seen; empty while it is not known
+   * @param status empty while it is not known, or may be out of date
    * @param executed the quantity in the list of executions
    */
   record Placed(String number, String status, BigDecimal executed) implements Fate {
@@ -49,7 +56,7 @@ final class OrderBook {
   /** It was sent at that mark, and no answer says whether IBKR has it. */
   record Unanswered(long mark) implements Fate {}
 
-  private record Entry(Fate fate, Instant since) {}
+  private record Entry(Fate fate, Instant since, Instant statusSince) {}
 
   private final InstantSource clock;
   private final InstantSource wallClock;
@@ -102,7 +109,13 @@ final class OrderBook {
   }
 
   synchronized Optional<Fate> fate(Id id) {
-    return entry(id).map(Entry::fate);
+    return entry(id)
+        .map(entry ->
+            entry.fate() instanceof Placed(String number, String status, BigDecimal executed)
+                    && !FINAL.contains(status)
+                    && isPast(entry.statusSince(), STATUS_LIFETIME)
+                ? new Placed(number, "", executed)
+                : entry.fate());
   }
 
   /** Whether the lists of an account were read after a mark. */
@@ -133,9 +146,17 @@ final class OrderBook {
 
   /** Notes what is not known yet; an order that IBKR has stays so, with its first number. */
   synchronized void note(Id id, Fate fate) {
+    note(id, fate, Duration.ZERO);
+  }
+
+  /**
+   * @param age of the order, at least
+   */
+  private void note(Id id, Fate fate, Duration age) {
+    Instant now = clock.instant();
     Optional<Entry> before = entry(id);
     if (!(before.map(Entry::fate).orElse(null) instanceof Placed known)) {
-      orders.put(id, new Entry(fate, clock.instant()));
+      orders.put(id, new Entry(fate, now.minus(age), now));
     } else if (fate instanceof Placed(String number, String status, BigDecimal executed)
         && (known.number().isEmpty() || number.isEmpty() || known.number().equals(number))) {
       Placed merged =
@@ -143,18 +164,22 @@ final class OrderBook {
               known.number().isEmpty() ? number : known.number(),
               status.isEmpty() ? known.status() : status,
               executed.max(known.executed()));
-      orders.put(id, new Entry(merged, before.orElseThrow().since()));
+      Entry entry = before.orElseThrow();
+      orders.put(
+          id, new Entry(merged, entry.since(), status.isEmpty() ? entry.statusSince() : now));
     }
   }
 
   synchronized void add(OrderList list) {
     for (JsonNode row : list.rows()) {
       String name = row.path("order_ref").asText("");
-      if (!name.isEmpty() && !isOld(row.path("lastExecutionTime_r"))) {
+      Duration age = age(row.path("lastExecutionTime_r"));
+      if (!name.isEmpty() && age.compareTo(ID_LIFETIME) < 0) {
         note(
             new Id(list.accountOf(row), name),
             new Placed(
-                number(row.path("orderId")), row.path("status").asText(""), BigDecimal.ZERO));
+                number(row.path("orderId")), row.path("status").asText(""), BigDecimal.ZERO),
+            age);
       }
     }
     boolean loaded = list.isLoaded() || firstList.filter(at -> isPast(at, LOADING)).isPresent();
@@ -167,21 +192,26 @@ final class OrderBook {
   /**
    * Adds the executions of the last day. The first answer of a session may be empty in error.
    *
-   * @param account for rows that name none
+   * @param account for rows that name none; empty if it is not known
    */
   synchronized void addExecutions(String account, JsonNode rows) {
     Map<Id, Placed> sums = new HashMap<>();
+    Map<Id, Duration> ages = new HashMap<>();
     for (JsonNode row : rows) {
       String name = row.path("order_ref").asText("");
-      if (!name.isEmpty() && !isOld(row.path("trade_time_r"))) {
+      Duration age = age(row.path("trade_time_r"));
+      if (!name.isEmpty() && age.compareTo(ID_LIFETIME) < 0) {
+        Id id = new Id(row.path("account").asText(account), name);
+        ages.merge(id, age, Comparators::max);
         sums.merge(
-            new Id(row.path("account").asText(account), name),
+            id,
             new Placed(number(row.path("order_id")), "", row.path("size").decimalValue()),
             (one, other) -> new Placed(one.number(), "", one.executed().add(other.executed())));
       }
     }
-    sums.forEach(this::note);
-    if ((executionsAsked || !rows.isEmpty()) && isPast(sessionSince, SETTLING)) {
+    sums.forEach((id, sum) -> note(id, sum, ages.getOrDefault(id, Duration.ZERO)));
+    boolean assigned = sums.keySet().stream().noneMatch(id -> id.account().isEmpty());
+    if (assigned && (executionsAsked || !rows.isEmpty()) && isPast(sessionSince, SETTLING)) {
       executionsListed = mark();
     }
     executionsAsked = true;
@@ -195,9 +225,11 @@ final class OrderBook {
     return Optional.ofNullable(orders.get(id)).filter(entry -> !isPast(entry.since(), ID_LIFETIME));
   }
 
-  private boolean isOld(JsonNode millis) {
-    return millis.isNumber()
-        && Instant.ofEpochMilli(millis.asLong()).isBefore(wallClock.instant().minus(ID_LIFETIME));
+  /** Zero for a time that is missing or lies ahead. */
+  private Duration age(JsonNode millis) {
+    Instant now = wallClock.instant();
+    Instant then = millis.isNumber() ? Instant.ofEpochMilli(millis.asLong()) : now;
+    return then.isBefore(now) ? Duration.between(then, now) : Duration.ZERO;
   }
 
   private boolean isPast(Instant since, Duration length) {

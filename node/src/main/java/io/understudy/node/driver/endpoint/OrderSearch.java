@@ -13,8 +13,11 @@ import java.util.function.BooleanSupplier;
  * reading serves all orders of an account, and outlasts the request that began it. Any thread.
  */
 final class OrderSearch {
-  /** After this, orders no longer wait for the lists. */
+  /** After this, the lists are tried only now and then, with the same time between two tries. */
   static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** How long orders wait for such a try: the lists may be back, after an outage or a ban. */
+  private static final Duration RETRY_PATIENCE = Duration.ofSeconds(3);
 
   /** IBKR's default, the current day, would miss an execution just before midnight. */
   private static final String EXECUTIONS = OrderPages.TRADES + "?days=2";
@@ -42,6 +45,9 @@ final class OrderSearch {
   private final OrderBook book;
   private final InstantSource clock;
   private final Map<String, Reading> readings = OrderBook.bounded(ACCOUNTS_MAX);
+
+  /** One list at a time: a parsed one takes megabytes. */
+  private final Object parsing = new Object();
 
   /**
    * @param next adds the lists of orders that pass it to the book
@@ -86,7 +92,17 @@ final class OrderSearch {
       reading.thread =
           Thread.ofVirtual().name("order-search").start(() -> read(account, started, caller));
     }
-    return hopeful;
+    return hopeful
+        || (reading.thread.isAlive()
+            && clock.instant().isBefore(reading.lastStart.plus(RETRY_PATIENCE)));
+  }
+
+  /** IBKR takes no orders either, so the lists may return with them: the next order tries them. */
+  synchronized void retrySoon(String account) {
+    Reading reading = readings.get(account);
+    if (reading != null) {
+      reading.lastStart = reading.begun;
+    }
   }
 
   private void read(String account, Reading reading, Caller caller) {
@@ -117,9 +133,11 @@ final class OrderSearch {
 
   private void readExecutions(String account, Caller caller) {
     Response response = next.send(Request.of("GET", EXECUTIONS), caller);
-    JsonNode rows = response.json();
-    if (response.ok() && rows.isArray()) {
-      book.addExecutions(account, rows);
+    synchronized (parsing) {
+      JsonNode rows = response.json();
+      if (response.ok() && rows.isArray()) {
+        book.addExecutions(account, rows);
+      }
     }
   }
 

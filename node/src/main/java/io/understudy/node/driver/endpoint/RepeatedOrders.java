@@ -196,7 +196,11 @@ final class RepeatedOrders implements Stage {
             + " gateway={} id={}",
         gateway,
         name(placement));
-    return forward(placement, request, caller).withHeader(UNCHECKED, "true");
+    Response response = forward(placement, request, caller);
+    if (!response.ok()) {
+      search.retrySoon(placement.account());
+    }
+    return response.withHeader(UNCHECKED, "true");
   }
 
   private Response reply(String question, Placement placement, Request request, Caller caller) {
@@ -252,7 +256,7 @@ final class RepeatedOrders implements Stage {
         BigDecimal.ZERO);
   }
 
-  /** The answer to an order that IBKR has; IBKR's own refusal where its number is not known. */
+  /** The answer to an order that IBKR has; IBKR's own refusal where its state is not known. */
   private Response firstResult(Placement placement, Caller caller, Countdown deadline) {
     LOG.info("Recognised a repeated order gateway={} id={}", gateway, name(placement));
     return lookedUp(placement, caller, deadline)

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.understudy.node.driver.rest.OrderTally;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -103,6 +104,65 @@ final class RepeatedOrdersTest {
     pass(Duration.ofHours(24));
     var _ = send(order("one"));
     assertThat(ibkr.bodies(PLACE)).hasSize(2);
+  }
+
+  @Test
+  void anOldStatusIsLookedUpAgainUnlessItIsFinal() {
+    var _ = send(order("one"));
+    pass(OrderBook.STATUS_LIFETIME);
+    assertThat(send(order("one")).text()).contains("Local order ID=one is already registered");
+
+    ibkr.answers(LIST, LISTED.replace("PreSubmitted", "Filled"));
+    assertThat(send(order("one")).text()).contains("Filled");
+
+    ibkr.answers(LIST, () -> answer(500, ""));
+    pass(OrderBook.STATUS_LIFETIME);
+    assertThat(impatiently(order("one")).text()).contains("Filled");
+    assertThat(ibkr.bodies(PLACE)).hasSize(1);
+  }
+
+  @Test
+  void anIdFromTheListsIsFreeADayAfterTheTimeThatTheyGive() {
+    long then = now.minus(Duration.ofHours(23)).toEpochMilli();
+    ibkr.answers(LIST, LISTED.replace("'status'", "'lastExecutionTime_r': " + then + ", 'status'"));
+    ibkr.answers(TRADES, "[{'order_ref': 'two', 'size': 3, 'trade_time_r': " + then + "}]");
+    var _ = send(order("two"));
+    var _ = send(order("one"));
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+
+    pass(Duration.ofHours(1));
+    var _ = send(order("one"));
+    var _ = send(order("two"));
+    assertThat(ibkr.bodies(PLACE)).hasSize(2);
+  }
+
+  @Test
+  void anExecutionOfAnUnknownAccountClearsNoOrder() {
+    ibkr.answers(TRADES, "[{'order_ref': 'one', 'order_id': 7, 'size': 3}]");
+    orders.warmUp(program);
+
+    assertThat(send(order("one")).text()).contains("Filled");
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
+  void theFirstOrderAfterAnOutageIsLookedFor() {
+    Response banned = Response.problem(503, "Not passed on.");
+    ibkr.answers(LIST, () -> banned);
+    ibkr.answers(PLACE, () -> banned);
+    var _ = impatiently(order("one"));
+    pass(OrderSearch.PATIENCE);
+    await("the lists have failed again").until(() -> {
+      var _ = ibkr.takePages();
+      assertThat(send(order("one")).status()).isEqualTo(503);
+      assertThat(send(order("one")).status()).isEqualTo(503);
+      return ibkr.takePages().equals(List.of(LIST, PLACE, LIST, PLACE));
+    });
+
+    ibkr.answers(LIST, LISTED);
+    ibkr.answers(PLACE, ACCEPTED);
+    assertThat(send(order("one")).text()).contains("PreSubmitted");
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
   }
 
   @Test
