@@ -13,6 +13,7 @@ import io.understudy.testing.SystemTier;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,6 +62,11 @@ final class OrdersAcrossFailoverTest {
       await("the broker has the order").until(() -> atBroker(first).size() == 3);
 
       try (PlayedEndpoint second = first.failOver(driver, ORDERS_ONCE)) {
+        // Skips most of the 5 s between two readings of a list; the broker demands what is left.
+        second.control("limits", "{\"speed\": 5}");
+        var _ = second.ask("GET", "/", "");
+        second.passForLimits(Duration.ofMillis(3_800));
+
         List<String> names = List.of("answered", "filled", "in-flight", "new");
         for (String name : names) {
           String number = placed(second, keyed(second, name));
