@@ -46,7 +46,10 @@ final class CountedOrders implements Stage {
   private void count(OrderAnswer answer) {
     switch (answer) {
       case OrderAnswer.Accepted(var rows) ->
-          rows.forEach(row -> tally.accepted(OrderBook.number(row.path("order_id"))));
+          rows.stream()
+              .map(row -> OrderBook.number(row.path("order_id")))
+              .filter(number -> !number.isEmpty())
+              .forEach(tally::accepted);
       case OrderAnswer.Question(String id, _) -> questions.add(id);
       case OrderAnswer.Other.REJECTED -> tally.refused();
       case OrderAnswer.Other.REGISTERED,

@@ -217,8 +217,10 @@ final class OrderBook {
     executionsAsked = true;
   }
 
+  /** Empty for the -1 that stands in the place of a number. */
   static String number(JsonNode value) {
-    return value.isNumber() ? Long.toString(value.asLong()) : value.asText("");
+    String number = value.isNumber() ? Long.toString(value.asLong()) : value.asText("");
+    return number.startsWith("-") ? "" : number;
   }
 
   private Optional<Entry> entry(Id id) {

@@ -231,7 +231,7 @@ final class RepeatedOrders implements Stage {
                       order.id(),
                       placement
                           .rowOf(order, rows)
-                          .map(RepeatedOrders::placed)
+                          .map(row -> fate(row, sent))
                           .orElse(Placed.SOMEHOW)));
       case OrderAnswer.Question(String id, _) -> asked.add(id, placement, response);
       case OrderAnswer.Other.UNKNOWN ->
@@ -249,11 +249,12 @@ final class RepeatedOrders implements Stage {
     return response;
   }
 
-  private static Placed placed(JsonNode row) {
-    return new Placed(
-        OrderBook.number(row.path("order_id")),
-        row.path("order_status").asText(""),
-        BigDecimal.ZERO);
+  /** A row without a number does not show that IBKR has the order. */
+  private static OrderBook.Fate fate(JsonNode row, long sent) {
+    String number = OrderBook.number(row.path("order_id"));
+    return number.isEmpty()
+        ? new OrderBook.Unanswered(sent)
+        : new Placed(number, row.path("order_status").asText(""), BigDecimal.ZERO);
   }
 
   /** The answer to an order that IBKR has; IBKR's own refusal where its state is not known. */

@@ -339,6 +339,15 @@ final class RepeatedOrdersTest {
     assertThat(send(order("one")).text()).contains("\"7\"");
   }
 
+  @Test
+  void anOrderThatGotNoNumberIsLeftToIbkr() {
+    ibkr.answers(PLACE, "[{'order_id': '-1', 'order_status': 'Inactive'}]");
+    var _ = send(order("one"));
+    ibkr.answers(PLACE, ACCEPTED);
+
+    assertThat(send(order("one")).text()).contains("\"7\"");
+  }
+
   private static Request order(String id) {
     return post(PLACE, "{'orders': [{'cOID': '" + id + "', 'quantity': 3}]}");
   }
