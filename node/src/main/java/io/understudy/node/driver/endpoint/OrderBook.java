@@ -2,9 +2,9 @@ package io.understudy.node.driver.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.cache.CacheBuilder;
-import io.understudy.node.driver.rest.OrderList;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.driver.rest.OrderList;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -177,8 +177,7 @@ final class OrderBook {
       if (!name.isEmpty() && age.compareTo(ID_LIFETIME) < 0) {
         note(
             new Id(list.accountOf(row), name),
-            new Placed(
-                number(row.path("orderId")), row.path("status").asText(""), BigDecimal.ZERO),
+            new Placed(number(row.path("orderId")), row.path("status").asText(""), BigDecimal.ZERO),
             age);
       }
     }

@@ -152,12 +152,13 @@ final class RepeatedOrdersTest {
     ibkr.answers(PLACE, () -> banned);
     var _ = impatiently(order("one"));
     pass(OrderSearch.PATIENCE);
-    await("the lists have failed again").until(() -> {
-      var _ = ibkr.takePages();
-      assertThat(send(order("one")).status()).isEqualTo(503);
-      assertThat(send(order("one")).status()).isEqualTo(503);
-      return ibkr.takePages().equals(List.of(LIST, PLACE, LIST, PLACE));
-    });
+    await("the lists have failed again")
+        .until(() -> {
+          var _ = ibkr.takePages();
+          assertThat(send(order("one")).status()).isEqualTo(503);
+          assertThat(send(order("one")).status()).isEqualTo(503);
+          return ibkr.takePages().equals(List.of(LIST, PLACE, LIST, PLACE));
+        });
 
     ibkr.answers(LIST, LISTED);
     ibkr.answers(PLACE, ACCEPTED);
