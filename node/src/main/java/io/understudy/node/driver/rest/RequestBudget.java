@@ -65,6 +65,12 @@ final class RequestBudget {
   /** How long a read waits for that: it may come from the program that was asked. */
   private static final long READ_HOLD_MAX = Duration.ofSeconds(3).toNanos();
 
+  /** The order of departure while no kind is starved. */
+  private static final Comparator<Ticket> BY_RANK =
+      Comparator.<Ticket, RequestKind>comparing(
+              one -> one.kind.isRead() ? RequestKind.READ : one.kind)
+          .thenComparingLong(one -> one.round);
+
   /** What IBKR's answer means for later requests. */
   enum Result {
     /** It has asked a question about an order. */
@@ -117,7 +123,9 @@ final class RequestBudget {
     if (ticket.kind == RequestKind.LOGOUT) {
       return true;
     }
-    return isFree(ticket, now) && ahead(ticket, now).stream().noneMatch(one -> isFree(one, now));
+    Comparator<Ticket> order =
+        Comparator.<Ticket, Boolean>comparing(one -> !isStarved(one, now)).thenComparing(BY_RANK);
+    return isFree(ticket, now) && ahead(ticket, order).stream().noneMatch(one -> isFree(one, now));
   }
 
   /** The request is sent now. */
@@ -168,7 +176,8 @@ final class RequestBudget {
 
   /** How long a waiting request will wait if all those before it are sent. */
   Duration expectedWait(Ticket ticket, long now) {
-    List<Ticket> ahead = ahead(ticket, now);
+    // Starved requests do not count: only one of each kind gets ahead.
+    List<Ticket> ahead = ahead(ticket, BY_RANK);
     int onPage = (int) ahead.stream().filter(ticket::sharesPageWith).count();
     int places = ticket.kind.isTrading() ? PLACES_WITHOUT_CANCELLATIONS : PLACES_WITHOUT_TRADING;
     long forPlace = (ahead.size() / places + (hasPlace(ticket.kind, now) ? 0 : 1)) * SECOND;
@@ -197,11 +206,7 @@ final class RequestBudget {
 
   // ---- the order of departure
 
-  private List<Ticket> ahead(Ticket ticket, long now) {
-    Comparator<Ticket> order =
-        Comparator.<Ticket, Boolean>comparing(one -> !isStarved(one, now))
-            .thenComparing(one -> one.kind.isRead() ? RequestKind.READ : one.kind)
-            .thenComparingLong(one -> one.round);
+  private List<Ticket> ahead(Ticket ticket, Comparator<Ticket> order) {
     List<Ticket> ahead = new ArrayList<>();
     boolean cameEarlier = true;
     for (Ticket other : waiting) {

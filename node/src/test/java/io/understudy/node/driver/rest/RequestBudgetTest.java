@@ -111,6 +111,20 @@ final class RequestBudgetTest {
   }
 
   @Test
+  void readsThatHaveWaitedLongDoNotCountTowardsTheWaitOfOrdersAndCancellations() {
+    traffic.program("POST", PLACE).result = Result.QUESTION;
+    traffic.pass(100);
+    List<Call> reads = many(40, "GET", SNAPSHOT);
+    traffic.pass(2100);
+    assertThat(reads).noneMatch(Call::hasLeft);
+
+    Call order = many(9, "POST", PLACE).getLast();
+    assertThat(traffic.expectedWait(order).toSeconds()).isEqualTo(1);
+    Call cancellation = many(30, "DELETE", ORDER).getLast();
+    assertThat(traffic.expectedWait(cancellation).toSeconds()).isEqualTo(3);
+  }
+
+  @Test
   void aFloodOfOnePageDoesNotKeepAnotherPageWaiting() {
     for (int contract = 0; contract < 50; contract++) {
       var _ = traffic.program("GET", "iserver/contract/" + contract + "/info");
