@@ -40,6 +40,9 @@ public final class RestCalls implements AutoCloseable {
   /** How long status and login wait for their turn: longer than an order question holds them. */
   private static final Duration URGENT_WAIT_MAX = Duration.ofSeconds(15);
 
+  /** The status waits for a validation, whose page has one turn in a minute. */
+  private static final Duration VALIDATION_WAIT_MAX = Duration.ofSeconds(2);
+
   private final GatewayId gateway;
   private final HttpClient client;
   private final IbkrLimits limits;
@@ -78,7 +81,12 @@ public final class RestCalls implements AutoCloseable {
    */
   public Reply urgent(
       String path, Supplier<HttpRequest> request, Duration timeout, BooleanSupplier isCut) {
-    Duration waitMax = path.equals(IbkrLimits.LOGOUT) ? timeout : URGENT_WAIT_MAX;
+    Duration waitMax =
+        switch (path) {
+          case IbkrLimits.LOGOUT -> timeout;
+          case RestSession.VALIDATE -> VALIDATION_WAIT_MAX;
+          default -> URGENT_WAIT_MAX;
+        };
     return sendInTurn(awaitTurn(path, Urgency.URGENT, waitMax, isCut), request, timeout, isCut);
   }
 

@@ -72,7 +72,7 @@ public final class ShutOut {
 
   /** Whether a ban is believed or suspected, and it is time to ask IBKR. */
   synchronized boolean wantsProbe() {
-    return refusals > 0 && (current().isEmpty() || untilProbe().isZero());
+    return recentRefusals() > 0 && (current().isEmpty() || untilProbe().isZero());
   }
 
   synchronized Duration untilProbe() {
@@ -88,8 +88,8 @@ public final class ShutOut {
 
   /** IBKR answered one of the daemon's status or login calls with 429. */
   synchronized void refused() {
+    refusals = Math.min(recentRefusals() + 1, REFUSALS_FOR_BAN);
     lastRefusal = nanoTime.getAsLong();
-    refusals = Math.min(refusals + 1, REFUSALS_FOR_BAN);
     if (refusals == REFUSALS_FOR_BAN && current().isEmpty()) {
       begin();
     }
@@ -115,6 +115,11 @@ public final class ShutOut {
     } catch (IOException e) {
       LOG.warn("Could not delete a file directory={} reason=\"{}\"", directory, e.getMessage());
     }
+  }
+
+  /** A ban that goes on refuses the probes, so older refusals are no evidence of one. */
+  private int recentRefusals() {
+    return nanoTime.getAsLong() - lastRefusal <= LENGTH.toNanos() ? refusals : 0;
   }
 
   private void begin() {

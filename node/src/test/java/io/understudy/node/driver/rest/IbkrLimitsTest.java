@@ -1,6 +1,7 @@
 package io.understudy.node.driver.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.understudy.node.core.gateway.RequestCount;
@@ -9,6 +10,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits.Request;
 import io.understudy.node.driver.rest.IbkrLimits.Urgency;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -219,6 +221,44 @@ final class IbkrLimitsTest {
 
     refuseStatus(2);
     assertThat(limits.shutOut()).isPresent();
+  }
+
+  @Test
+  void refusalsThatNoAnswerConfirmsAreForgotten() {
+    refuseStatus(3);
+    passSeconds(590);
+    answer(daemon(STATUS), 403);
+    passSeconds(20);
+
+    assertThat(limits.wantsProbe()).isFalse();
+    refuseStatus(1);
+    assertThat(limits.shutOut()).isEmpty();
+  }
+
+  @Test
+  void theDaemonsStatusIsNotHeldUpByAValidationThatHasNoTurn() {
+    answer(program("GET", RestSession.VALIDATE), 200);
+    passSeconds(50);
+    AtomicInteger looks = new AtomicInteger();
+
+    try (RestCalls calls =
+        new RestCalls(
+            LIVE,
+            HttpClient.newHttpClient(),
+            limits,
+            _ -> new Reply.Failed(Reply.Failure.BROKEN, "broken"))) {
+      Reply reply =
+          calls.urgent(
+              RestSession.VALIDATE,
+              () -> fail("It has no turn"),
+              Duration.ofSeconds(5),
+              () -> looks.incrementAndGet() > 1);
+
+      assertThat(reply)
+          .isInstanceOfSatisfying(
+              Reply.Failed.class,
+              failed -> assertThat(failed.kind()).isEqualTo(Reply.Failure.TIMEOUT));
+    }
   }
 
   @Test
