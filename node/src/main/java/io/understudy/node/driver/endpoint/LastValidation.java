@@ -13,7 +13,9 @@ final class LastValidation implements Stage {
   /** A little longer than the page has no turn. */
   private static final Duration KEPT = Duration.ofSeconds(65);
 
-  private record Kept(String json, long at) {}
+  private static final int UNAUTHORIZED = 401;
+
+  private record Kept(Response answer, long at) {}
 
   private final Stage next;
   private final LongSupplier nanoTime;
@@ -24,14 +26,23 @@ final class LastValidation implements Stage {
     this.nanoTime = nanoTime;
   }
 
-  /** IBKR has answered a program or the daemon. */
+  /** IBKR has answered a program or the daemon. A 429 or an error says nothing about the login. */
   void note(int status, String json) {
-    last = status == 200 ? Optional.of(new Kept(json, nanoTime.getAsLong())) : Optional.empty();
+    Response answer = Response.of(status, Response.JSON, json);
+    if (answer.ok() && answer.json().path("RESULT").asBoolean(true)) {
+      last = Optional.of(new Kept(answer, nanoTime.getAsLong()));
+    } else if (answer.ok() || status == UNAUTHORIZED) {
+      last = Optional.empty();
+    }
   }
 
   @Override
   public Response send(Request request, Caller caller) {
     Response response = next.send(request, caller);
+    if (response.isFromIbkr() && response.status() == UNAUTHORIZED) {
+      // On any page: a program that validates now wants to know whether the login is over.
+      last = Optional.empty();
+    }
     if (!request.page().equals(RestSession.VALIDATE)) {
       return response;
     }
@@ -40,7 +51,7 @@ final class LastValidation implements Stage {
     }
     boolean hadNoTurn = response.source() == Response.Source.ENDPOINT && response.status() == 503;
     return last.filter(kept -> hadNoTurn && nanoTime.getAsLong() - kept.at() < KEPT.toNanos())
-        .map(kept -> Response.of(200, Response.JSON, kept.json()))
+        .map(Kept::answer)
         .orElse(response);
   }
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -206,6 +207,29 @@ final class PacingTest {
     assertThat(stage.send(validate, caller).text()).isEqualTo("2");
     stage.note(401, "");
     assertThat(stage.send(validate, caller).status()).isEqualTo(503);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sso/validate, 429, {}, 200",
+    "sso/validate, 502, {}, 200",
+    "sso/validate, 200, '{\"RESULT\":false}', 503",
+    "portfolio/U1/summary, 401, {}, 503",
+  })
+  void theLastValidationIsKeptUntilIbkrSaysThatTheLoginIsOver(
+      String page, int status, String body, int expected) {
+    Response ibkrs =
+        new Response(
+            status, Headers.NONE, body.getBytes(StandardCharsets.UTF_8), Response.Source.IBKR);
+    Iterator<Response> script = List.of(ibkrs, Response.problem(503, "No turn.")).iterator();
+    LastValidation stage = new LastValidation((_, _) -> script.next(), nanoTime::get);
+    Caller caller = new Caller(() -> true, () -> true);
+    stage.note(200, "{\"RESULT\":true}");
+
+    assertThat(stage.send(Request.of("GET", "/v1/api/" + page), caller)).isSameAs(ibkrs);
+
+    assertThat(stage.send(Request.of("GET", "/v1/api/sso/validate"), caller).status())
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest
