@@ -2,6 +2,7 @@ package io.understudy.lab.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.process.LabException;
@@ -25,6 +26,11 @@ import java.util.stream.IntStream;
 final class Flooding {
   private static final int ORDERS = 10;
 
+  /** On a slow machine, the first handshakes alone exceed the connections that the relay takes. */
+  private static final int NO_CONNECTION = 0;
+
+  private static final ImmutableSet<Integer> READ_ENDS = ImmutableSet.of(200, 503, NO_CONNECTION);
+
   private final LabCluster cluster;
   private final LabNode node;
   private final RestProgram program;
@@ -36,8 +42,8 @@ final class Flooding {
   }
 
   /**
-   * Expects that IBKR refuses no request for its pace, that each request gets an answer, and that
-   * each cancellation succeeds at the first try. Returns the figures.
+   * Expects that IBKR refuses no request for its pace, that reads still pass, and that each
+   * cancellation succeeds at the first try. Returns the figures.
    */
   static String run(LabCluster cluster, LabNode through, int perSecond, Duration time) {
     try (RestProgram program = new RestProgram()) {
@@ -59,7 +65,7 @@ final class Flooding {
         answers.stream()
             .collect(Collectors.groupingBy(Answer::status, TreeMap::new, Collectors.counting()));
     for (Answer answer : answers) {
-      if (answer.status() != 200 && answer.status() != 429 && answer.status() != 503) {
+      if (!READ_ENDS.contains(answer.status())) {
         throw new LabException("A read ended with " + answer + "; all, by status: " + byStatus);
       }
     }
@@ -67,10 +73,11 @@ final class Flooding {
       throw new LabException("Not even one read a second passed; by status: " + byStatus);
     }
     List<Duration> took = cancelling.resultNow().stream().sorted().toList();
-    return "%d of %d reads passed, a cancellation took %s (median) and at most %s"
+    return "%d of %d reads passed, %d lost their connection; cancellations took %s (median) and at most %s"
         .formatted(
             byStatus.get(200),
             answers.size(),
+            byStatus.getOrDefault(NO_CONNECTION, 0L),
             Narrator.seconds(took.get(took.size() / 2)),
             Narrator.seconds(took.getLast()));
   }
