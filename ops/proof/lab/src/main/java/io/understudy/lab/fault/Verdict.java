@@ -84,12 +84,12 @@ record Verdict(
 
   /**
    * Whether a displaced node used the session by a request that its relay had passed before the
-   * freeze: its trading client has sent none since, so no later one exists.
+   * freeze: the node has turned away all that its trading client has sent since.
    */
   private static boolean passedBeforeFreeze(JsonNode violation, ScenarioWorld world) {
     String node = violation.path("source").asText();
     Optional<Long> frozen = world.frozenAt(node);
-    Optional<Long> sent = world.clients().at(world.node(node)).lastSent();
+    Optional<Long> sent = world.clients().at(world.node(node)).lastOrder();
     return violation.path("promise").asText().equals("SingleSession")
         && violation.path("what").asText().contains(" called ")
         && frozen.isPresent()

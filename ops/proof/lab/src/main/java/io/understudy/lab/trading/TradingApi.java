@@ -35,5 +35,10 @@ interface TradingApi {
 
     /** Asks for something that the program has itself. */
     boolean look() throws IOException;
+
+    /** Whether the node has answered the last request by saying that it did not pass it on. */
+    default boolean wasTurnedAway() {
+      return false;
+    }
   }
 }

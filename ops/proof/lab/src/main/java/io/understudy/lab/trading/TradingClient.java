@@ -36,7 +36,7 @@ public final class TradingClient implements AutoCloseable {
   private final BooleanSupplier marks;
   private final Thread thread;
   private final List<Answer> answers = new ArrayList<>();
-  private volatile Optional<Long> lastSent = Optional.empty();
+  private volatile Optional<Long> lastOrder = Optional.empty();
   private volatile boolean closed;
 
   /** When IBKR may be asked again, by {@link System#nanoTime}. */
@@ -108,9 +108,12 @@ public final class TradingClient implements AutoCloseable {
     }
   }
 
-  /** When the last request was sent, answered or not, by {@link System#nanoTime}. */
-  public Optional<Long> lastSent() {
-    return lastSent;
+  /**
+   * When the last request was sent that may have reached IBKR, answered or not, by {@link
+   * System#nanoTime}.
+   */
+  public Optional<Long> lastOrder() {
+    return lastOrder;
   }
 
   public int requestBytes() {
@@ -138,8 +141,7 @@ public final class TradingClient implements AutoCloseable {
             awaitTurn();
           }
           long sent = System.nanoTime();
-          lastSent = Optional.of(sent);
-          boolean answered = orders ? talk.order() : talk.look();
+          boolean answered = ask(talk, orders, sent);
           declined = !taken && !answered;
           taken = orders ? answered : taken;
           if (answered && taken) {
@@ -153,6 +155,19 @@ public final class TradingClient implements AutoCloseable {
       } catch (IOException | NumberFormatException _) {
         // The relay is shut, or was just shut: the next try is the point of this program.
         rest(pause);
+      }
+    }
+  }
+
+  private boolean ask(TradingApi.Talk talk, boolean orders, long sent) throws IOException {
+    boolean turnedAway = false;
+    try {
+      boolean answered = orders ? talk.order() : talk.look();
+      turnedAway = talk.wasTurnedAway();
+      return answered;
+    } finally {
+      if (orders && !turnedAway) {
+        lastOrder = Optional.of(sent);
       }
     }
   }

@@ -83,6 +83,7 @@ final class WebApi implements TradingApi {
     private final SSLSocket socket;
     private final InputStream in;
     private boolean served;
+    private int lastStatus;
 
     Connection(Socket plain) throws IOException {
       socket = (SSLSocket) tls.createSocket(plain, "localhost", plain.getPort(), true);
@@ -110,7 +111,13 @@ final class WebApi implements TradingApi {
 
     private boolean ask(byte[] request) throws IOException {
       socket.getOutputStream().write(request);
-      return readAnswer(in) == 200;
+      lastStatus = readAnswer(in);
+      return lastStatus == 200;
+    }
+
+    @Override
+    public boolean wasTurnedAway() {
+      return lastStatus == 503;
     }
 
     @Override
