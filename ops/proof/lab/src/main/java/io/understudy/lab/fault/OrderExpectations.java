@@ -2,6 +2,7 @@ package io.understudy.lab.fault;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
+import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.process.LabException;
@@ -44,6 +45,13 @@ final class OrderExpectations {
 
   /** The node's last comparison lists open orders, under the numbers that they have at IBKR. */
   void expectListed(String host) {
+    if (world.cluster().settings().drivers().getFirst() == Driver.CLIENT_PORTAL) {
+      // This driver does not delay a takeover for the list, so an operator asks for it.
+      var _ =
+          world
+              .operator()
+              .types(0, Waiting.PATIENCE, "reconcile", "--reason", "fault lab", "--yes");
+    }
     ImmutableList<String> listed =
         world
             .operator()
