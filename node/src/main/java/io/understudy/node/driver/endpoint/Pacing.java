@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Turn;
-import io.understudy.node.driver.rest.WaitingRoom;
+import io.understudy.node.driver.rest.WaitingRequests;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
@@ -16,14 +16,14 @@ final class Pacing implements Stage {
   private final GatewayId gateway;
   private final IbkrLimits limits;
   private final Stage next;
-  private final WaitingRoom room;
+  private final WaitingRequests waiting;
   private final SharedReads reads;
 
   /**
    * @param connections how many the relay takes
    */
   Pacing(GatewayId gateway, int connections, IbkrLimits limits, Stage next) {
-    this.room = new WaitingRoom(connections);
+    this.waiting = new WaitingRequests(connections);
     this.gateway = gateway;
     this.limits = limits;
     this.next = next;
@@ -35,7 +35,7 @@ final class Pacing implements Stage {
     if (PROGRAMS_OWN.matcher(request.page()).matches()) {
       return next.send(request, caller);
     }
-    return room.serve(
+    return waiting.serve(
         request.method(),
         request.page(),
         () -> sendOrShare(request, caller),

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Limits how many requests of trading programs wait or are under way. Each holds one of the relay's
  * connections, and an order or a cancellation must always find one that is free. Any thread.
  */
-public final class WaitingRoom {
+public final class WaitingRequests {
   /** So many are under way at once without any flood. */
   private static final int ALWAYS = 8;
 
@@ -29,7 +29,7 @@ public final class WaitingRoom {
   /**
    * @param connections how many the relay takes
    */
-  public WaitingRoom(int connections) {
+  public WaitingRequests(int connections) {
     this.readsOfPageMax = Math.max(ALWAYS, connections / 2);
     this.readsMax = Math.max(ALWAYS, connections * 5 / 8);
     this.readsAndOrdersMax = Math.max(2 * ALWAYS, connections * 3 / 4);
