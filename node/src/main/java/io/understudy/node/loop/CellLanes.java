@@ -20,8 +20,8 @@ import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +38,9 @@ final class CellLanes implements AutoCloseable {
 
   /** How long a shut gate waits for a list of orders: enough to ask IBKR's Web API twice. */
   private static final Duration LISTING_MAX = Duration.ofSeconds(10);
+
+  /** How long a gate that must shut waits for that list: orders pass meanwhile. */
+  private static final Duration LISTING_AFTER_DIFFERENCE_MAX = Duration.ofSeconds(1);
 
   private final CellDrivers cell;
   private final Comparer comparer;
@@ -250,9 +253,9 @@ final class CellLanes implements AutoCloseable {
     action.run(() -> {
       Optional<ReconciliationReport> report = Optional.empty();
       String sentence = "";
-      MonotonicTime end = clocks.monotonic().plus(LISTING_MAX);
-      BooleanSupplier mayWait =
-          () -> compare.id().equals(patient) && (relayOpened || clocks.monotonic().isBefore(end));
+      MonotonicTime begun = clocks.monotonic();
+      Predicate<ReconciliationReport> mayWait =
+          found -> compare.id().equals(patient) && mayWaitForOrders(found, begun);
       try {
         report = Optional.of(comparer.report(compare, mayWait));
       } catch (DriverException e) {
@@ -261,6 +264,14 @@ final class CellLanes implements AutoCloseable {
       }
       mailbox.post(new Observation.PositionsCompared(compare.id(), report, sentence));
     });
+  }
+
+  /** The gate opens or shuts only with the report, so a list that is merely shown gets a limit. */
+  private boolean mayWaitForOrders(ReconciliationReport found, MonotonicTime begun) {
+    if (!relayOpened) {
+      return clocks.monotonic().isBefore(begun.plus(LISTING_MAX));
+    }
+    return found.clean() || clocks.monotonic().isBefore(begun.plus(LISTING_AFTER_DIFFERENCE_MAX));
   }
 
   ImmutableList<Discrepancy> discrepancies() {

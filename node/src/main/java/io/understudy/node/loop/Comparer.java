@@ -13,6 +13,7 @@ import io.understudy.node.spi.PositionSource;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Reads what the engine expects and what the broker has, and compares both. On the action lane. */
 final class Comparer {
@@ -33,9 +34,10 @@ final class Comparer {
   /**
    * Reads the expected positions first: without them there is no need to ask IBKR.
    *
-   * @param mayWait whether to go on waiting for orders that are only listed, not compared
+   * @param mayWait whether, with this result, to go on waiting for orders that are only listed
    */
-  ReconciliationReport report(Effect.ComparePositions compare, BooleanSupplier mayWait)
+  ReconciliationReport report(
+      Effect.ComparePositions compare, Predicate<ReconciliationReport> mayWait)
       throws DriverException {
     // Before the next ones are made: together they may need more memory than there is.
     discrepancies = ImmutableList.of();
@@ -44,7 +46,7 @@ final class Comparer {
             ? ReconciliationReport.unchecked(cell.gateway().positions().size())
             : compared(compare, cell.expected().orElseThrow());
     return compare.strict() && report.orders().isEmpty() && cell.gateway().listsOrders()
-        ? report.with(listing(mayWait))
+        ? report.with(listing(() -> mayWait.test(report)))
         : report;
   }
 

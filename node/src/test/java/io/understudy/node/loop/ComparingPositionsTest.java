@@ -8,6 +8,7 @@ import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
@@ -35,6 +36,7 @@ final class ComparingPositionsTest {
   private static final GatewayId LIVE = new GatewayId("live");
 
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
+  private boolean gateIsOpen;
 
   private static ImmutableList<Position> shares(int quantity) {
     return ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.valueOf(quantity)));
@@ -75,6 +77,11 @@ final class ComparingPositionsTest {
             PATIENCE);
     try (CellLanes lanes =
         new CellLanes(cell, new DeafPeers(), (_, _) -> true, clocks, mailbox, _ -> {})) {
+      if (gateIsOpen) {
+        lanes.openRelay(new EffectId(6), new Epoch(1));
+        MonotonicTime asked = clocks.monotonic();
+        assertThat(mailbox.take(asked, asked.plus(PATIENCE))).hasSize(1);
+      }
       lanes.compare(new Effect.ComparePositions(COMPARE, LIVE, strict, ImmutableList.of()));
       MonotonicTime now = clocks.monotonic();
       Observation seen = Iterables.getOnlyElement(mailbox.take(now, now.plus(PATIENCE)));
@@ -121,6 +128,18 @@ final class ComparingPositionsTest {
 
     assertThat(orders.count()).isEqualTo(1000);
     assertThat(orders.first()).extracting(WorkingOrder::id).hasSize(20).startsWith("1000", "999");
+  }
+
+  @Test
+  void anOpenGateDoesNotWaitForTheOrdersOnceADifferenceIsKnown() throws Exception {
+    gateIsOpen = true;
+    gateway.neverLoadsOrders();
+
+    ReconciliationReport report =
+        outcome(Optional.of(engine(12, 12)), /* strict= */ true).report().orElseThrow();
+
+    assertThat(report.differing()).isEqualTo(1);
+    assertThat(report.orders()).contains(OrderListing.failed("IBKR did not list them in time"));
   }
 
   @Test

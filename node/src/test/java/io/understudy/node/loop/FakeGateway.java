@@ -1,5 +1,7 @@
 package io.understudy.node.loop;
 
+import static io.understudy.testing.Waits.await;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
@@ -40,6 +42,7 @@ final class FakeGateway implements GatewayDriver {
   private Duration fenceTimeout = Duration.ZERO;
   private ImmutableList<Position> positions = ImmutableList.of();
   private volatile Optional<ImmutableList<WorkingOrder>> orders = Optional.of(ImmutableList.of());
+  private volatile boolean neverLoadsOrders;
   private AccountReading account = new AccountReading(ImmutableList.of(), OrderCounts.NONE, true);
   private Optional<LoginResult> refusal = Optional.empty();
   private final Semaphore fenced = new Semaphore(0);
@@ -186,7 +189,16 @@ final class FakeGateway implements GatewayDriver {
 
   @Override
   public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
+    if (neverLoadsOrders) {
+      await("the wait for the list ends").until(() -> !mayGoOn.getAsBoolean());
+      throw DriverException.transientError("The wait was cut short");
+    }
     return orders.orElseThrow(() -> DriverException.transientError("The API is read-only"));
+  }
+
+  /** From now on, a call for its open orders lasts until the caller gives up. */
+  void neverLoadsOrders() {
+    neverLoadsOrders = true;
   }
 
   /** Its open orders from now on; empty if it refuses to list them. */

@@ -169,7 +169,7 @@ final class HeavyPositionsTest {
       Effect.ComparePositions compare =
           new Effect.ComparePositions(new EffectId(1), live, false, ImmutableList.of());
       try {
-        return comparer.report(compare, () -> true).differing() + DIFFER;
+        return comparer.report(compare, _ -> true).differing() + DIFFER;
       } catch (DriverException e) {
         return String.valueOf(e.getMessage());
       }
