@@ -7,7 +7,7 @@ import io.understudy.bundle.doctor.HostManifest.CertificateFiles;
 import io.understudy.bundle.doctor.HostManifest.CoordinationServer;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.SystemTier;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -185,7 +185,7 @@ final class SupportBundleTest {
   }
 
   @Test
-  @DefaultTier
+  @SystemTier
   void ofLongLinesFewerAreThereButTheNewestAlways() throws Exception {
     var _ = SupportBundle.of(root, new LongJournal(4000)).write(file);
 
@@ -198,7 +198,7 @@ final class SupportBundleTest {
   }
 
   @Test
-  @DefaultTier
+  @SystemTier
   void aJournalThatCannotBeHadWithItsNewestLinesIsMissing() throws Exception {
     var _ = SupportBundle.of(root, new LongJournal(1_000_000)).write(file);
 
@@ -230,7 +230,7 @@ final class SupportBundleTest {
 
   /** A part of a file has no beginning, and could not be replayed. */
   @Test
-  @DefaultTier
+  @SystemTier
   void whatIsTooMuchOfTheDaemonsJournalAreItsOldestFilesAsAWhole() throws Exception {
     Path folder = root.resolve("var/lib/understudy/journal");
     Files.delete(folder.resolve("journal.1.jsonl"));

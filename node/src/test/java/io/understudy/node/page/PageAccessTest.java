@@ -14,6 +14,7 @@ import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may look, and what a browser is told. */
+@SystemTier
 class PageAccessTest {
   private static final ImmutableList<String> GUARDED =
       ImmutableList.of("/", "/events", "/status.json", "/nothing");

@@ -25,6 +25,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
 import io.understudy.node.testing.TestAuthority.PemFiles;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What viewers are told, and what happens to those who do not listen. */
+@SystemTier
 class PageStreamTest {
   @TempDir private Path folder;
   private final ClusterScript cluster = new ClusterScript();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.driver.journal.FileJournal.Limits;
 import io.understudy.node.spi.DriverException;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ class FileJournalTest {
 
   /** Independent of the number of recorded commands and logins. */
   @Test
-  @DefaultTier
+  @SystemTier
   void aDayOfNormalUseIsKept() throws Exception {
     Duration watched = Duration.ofMinutes(20);
     Limits limits =

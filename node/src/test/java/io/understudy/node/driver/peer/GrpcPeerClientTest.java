@@ -23,6 +23,7 @@ import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node b calls node a over loopback, with the certificates that both would have. */
+@SystemTier
 class GrpcPeerClientTest {
   private static final Epoch EPOCH = new Epoch(8);
   private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.spi.DriverException;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.IndependentTest;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Whatever is wrong with the gateway, the client says so in time and keeps nothing. */
+@SystemTier
 final class BrokenGatewayTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
