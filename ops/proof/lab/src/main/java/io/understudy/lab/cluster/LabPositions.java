@@ -89,12 +89,17 @@ public final class LabPositions {
 
   /** The trading engine's own books. */
   public static String expected() {
+    return expected(EXPECTED_SHARES);
+  }
+
+  /** The same with another number of shares. */
+  public static String expected(int shares) {
     ArrayNode rows = JSON.createArrayNode();
     rows.addObject()
         .put("account", LabCluster.ACCOUNT)
         .put("instrument", Integer.toString(AAPL))
         .put("class", "STK")
-        .put("quantity", Integer.toString(EXPECTED_SHARES));
+        .put("quantity", Integer.toString(shares));
     rows.addObject()
         .put("account", LabCluster.ACCOUNT)
         .put("instrument", Integer.toString(ES))

@@ -9,6 +9,7 @@ import io.understudy.lab.cluster.LabPositions;
 import io.understudy.lab.cluster.Operator;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import io.understudy.lab.trading.Handovers;
 import io.understudy.lab.trading.TakeoverFigures;
@@ -193,13 +194,9 @@ final class Story implements AutoCloseable {
             "--yes");
     var _ = clients.awaitFirst(leader, accepted);
     narrator.say("The gate is open again.");
-    // An acceptance ends with the leadership. Later failovers of a kept cluster should pass.
-    cluster
-        .broker()
-        .setPositions(
-            LabCluster.USER,
-            LabCluster.ACCOUNT,
-            LabPositions.atBroker(LabPositions.expectedShares()).toString());
+    // An acceptance ends with the leadership, so later failovers of a kept cluster need true books.
+    var _ = PrivateFiles.write(cluster.expectedPositions(), LabPositions.expected(shares));
+    narrator.say("The engine books the sale.");
   }
 
   private Figures judge(TakeoverFigures crash, TakeoverFigures switchover) {
