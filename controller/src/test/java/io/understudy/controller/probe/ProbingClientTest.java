@@ -3,6 +3,7 @@ package io.understudy.controller.probe;
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against sockets on loopback. */
+@SystemTier
 final class ProbingClientTest {
   private static final Duration INTERVAL = Duration.ofMillis(10);
   private static final Duration LIMIT = Duration.ofMillis(300);

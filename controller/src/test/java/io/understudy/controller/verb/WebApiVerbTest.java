@@ -9,6 +9,7 @@ import io.understudy.controller.Clusters;
 import io.understudy.controller.Harness;
 import io.understudy.simulator.InstallWebApiKeys;
 import io.understudy.simulator.broker.Broker;
+import io.understudy.testing.SystemTier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The keys of IBKR's Web API, against the simulated broker. */
+@SystemTier
 final class WebApiVerbTest {
   @TempDir private static Path made;
   private static JsonNode registration;

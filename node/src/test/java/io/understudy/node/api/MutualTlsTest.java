@@ -21,6 +21,7 @@ import io.understudy.node.testing.FakeNodeControl;
 import io.understudy.node.testing.GrpcCleanup;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
+import io.understudy.testing.SystemTier;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.Event;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real server on loopback with real certificates. */
+@SystemTier
 class MutualTlsTest {
   private final FakeNodeControl control = new FakeNodeControl(new ClusterScript().status());
   @RegisterExtension private final GrpcCleanup grpc = new GrpcCleanup();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A session with a gateway that answers as real ones did. */
+@SystemTier
 final class TwsClientTest {
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final String ACCOUNT = "DU1234567";

@@ -2,9 +2,11 @@ package io.understudy.node.driver.webapi;
 
 import io.understudy.node.spi.GatewayContract;
 import io.understudy.node.spi.GatewayDriver;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 
 /** The contract on IBKR's Web API, as the simulated broker plays it. */
+@SystemTier
 final class WebApiContractTest extends GatewayContract {
   private final PlayedWebApi ibkr;
 
