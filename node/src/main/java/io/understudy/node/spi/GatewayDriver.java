@@ -5,9 +5,11 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -91,6 +93,18 @@ public interface GatewayDriver extends AutoCloseable {
    * @param mayGoOn asked by the calling thread; ends the wait for that with an error
    */
   ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException;
+
+  /**
+   * The executions of all accounts, whoever placed the orders; after {@link #positions}. May take
+   * as long as {@link #openOrders}.
+   *
+   * @param since how far back the caller needs them. The result may begin earlier, or later where
+   *     the broker keeps no more: see {@link Executions#covers}
+   * @param mayGoOn asked by the calling thread; ends the wait with an error
+   */
+  default Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
+    return Executions.UNKNOWN;
+  }
 
   /** Whether {@link #openOrders} may be called now only to show them. */
   boolean listsOrders();

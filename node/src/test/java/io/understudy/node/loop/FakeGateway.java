@@ -12,6 +12,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.DriverException;
@@ -20,6 +21,7 @@ import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,7 @@ final class FakeGateway implements GatewayDriver {
   private ImmutableList<Position> positions = ImmutableList.of();
   private volatile Optional<ImmutableList<WorkingOrder>> orders = Optional.of(ImmutableList.of());
   private volatile boolean neverLoadsOrders;
+  private volatile Optional<Executions> executions = Optional.of(Executions.UNKNOWN);
   private AccountReading account = new AccountReading(ImmutableList.of(), OrderCounts.NONE, true);
   private Optional<LoginResult> refusal = Optional.empty();
   private final Semaphore fenced = new Semaphore(0);
@@ -204,6 +207,16 @@ final class FakeGateway implements GatewayDriver {
   /** Its open orders from now on; empty if it refuses to list them. */
   void lists(Optional<ImmutableList<WorkingOrder>> open) {
     orders = open;
+  }
+
+  /** Its executions from now on; empty if it fails to list them. */
+  void executed(Optional<Executions> listed) {
+    executions = listed;
+  }
+
+  @Override
+  public Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
+    return executions.orElseThrow(() -> DriverException.transientError("IBKR did not answer"));
   }
 
   @Override

@@ -11,15 +11,24 @@ import java.util.Locale;
  * @param instrument the contract's key: IBKR's conid where known, else the symbol
  * @param instrumentClass STK, OPT, FUT, CASH, CRYPTO, …: selects the tolerance
  * @param quantity signed, exact
+ * @param description the broker's; {@link Instrument#UNKNOWN} for an expected position
  */
 @Immutable
 public record Position(
-    String account, String instrument, String instrumentClass, BigDecimal quantity) {
+    String account,
+    String instrument,
+    String instrumentClass,
+    BigDecimal quantity,
+    Instrument description) {
   public Position {
     if (account.isBlank() || instrument.isBlank()) {
       throw new IllegalArgumentException("position without account or instrument");
     }
     instrumentClass = instrumentClass.toUpperCase(Locale.ROOT);
     quantity = quantity.stripTrailingZeros();
+  }
+
+  public Position(String account, String instrument, String instrumentClass, BigDecimal quantity) {
+    this(account, instrument, instrumentClass, quantity, Instrument.UNKNOWN);
   }
 }

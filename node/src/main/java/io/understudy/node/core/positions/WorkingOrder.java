@@ -19,7 +19,8 @@ public record WorkingOrder(
     String side,
     String quantity,
     String status,
-    String reference) {
+    String reference,
+    Instrument description) {
   private static final int TEXT_MAX = 70;
 
   public WorkingOrder {
@@ -30,5 +31,16 @@ public record WorkingOrder(
     quantity = Sentence.cut(quantity, TEXT_MAX);
     status = Sentence.cut(status, TEXT_MAX);
     reference = Sentence.cut(reference, TEXT_MAX);
+  }
+
+  public WorkingOrder(
+      String id,
+      String account,
+      String instrument,
+      String side,
+      String quantity,
+      String status,
+      String reference) {
+    this(id, account, instrument, side, quantity, status, reference, Instrument.UNKNOWN);
   }
 }
