@@ -2,6 +2,8 @@ package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.positions.Position;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -14,6 +16,17 @@ public interface PositionSource extends AutoCloseable {
   @Override
   default void close() {}
 
-  /** What the engine expects. {@code openOrders} is empty when the source does not say. */
-  record Expected(ImmutableList<Position> positions, OptionalInt openOrders) {}
+  /**
+   * What the engine expects.
+   *
+   * @param positions by conid or by symbol
+   * @param openOrders empty when the source does not say
+   * @param writtenAt when the engine wrote its books, by its clock; empty if the source cannot know
+   */
+  record Expected(
+      ImmutableList<Position> positions, OptionalInt openOrders, Optional<Instant> writtenAt) {
+    public Expected(ImmutableList<Position> positions, OptionalInt openOrders) {
+      this(positions, openOrders, Optional.empty());
+    }
+  }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * Reads expected positions from a file at each call. Its first character distinguishes JSON, XML
@@ -51,17 +52,26 @@ public final class FilePositionSource implements PositionSource {
 
   @Override
   public Expected expected() throws DriverException {
-    PositionsReading reading = read();
-    return new Expected(reading.positions(), reading.openOrders());
+    FileText text = text();
+    PositionsReading reading = read(text);
+    return new Expected(reading.positions(), reading.openOrders(), Optional.of(text.changedAt()));
   }
 
   /** The file's contents with its format. */
   public PositionsReading read() throws DriverException {
+    return read(text());
+  }
+
+  private FileText text() throws DriverException {
     FileText text = FileText.read(file);
     for (int look = 1; look < LOOKS_MAX && !text.ends() && changedJustNow(text); look++) {
       await();
       text = FileText.read(file);
     }
+    return text;
+  }
+
+  private PositionsReading read(FileText text) throws DriverException {
     return switch (text.first()) {
       case '[', '{' -> new JsonPositions(file, text).read();
       case '<' -> new FlexXml(file).read(text);
