@@ -602,9 +602,7 @@ public final class IbGatewayDriver implements GatewayDriver {
     }
     Map<String, AccountValue> worth = new LinkedHashMap<>();
     Map<String, BigDecimal> gross = new LinkedHashMap<>();
-    for (AccountValue value :
-        api.client(settings.timings().call())
-            .accountSummary(ImmutableList.of(NET_LIQUIDATION, GROSS_POSITIONS))) {
+    for (AccountValue value : accountSummary()) {
       if (value.tag().equals(NET_LIQUIDATION) && value.amount().isPresent()) {
         var _ = worth.put(value.account(), value);
       } else if (value.tag().equals(GROSS_POSITIONS)) {
@@ -623,6 +621,17 @@ public final class IbGatewayDriver implements GatewayDriver {
             .collect(ImmutableList.toImmutableList()),
         orders.counts(),
         orders.isComplete());
+  }
+
+  private ImmutableList<AccountValue> accountSummary() throws DriverException {
+    try {
+      return api.client(settings.timings().call())
+          .accountSummary(ImmutableList.of(NET_LIQUIDATION, GROSS_POSITIONS));
+    } catch (DriverException e) {
+      // The connection has ended, which the next look must not take for a program that hangs.
+      api.close();
+      throw e;
+    }
   }
 
   private Running demandRunning() throws DriverException {

@@ -19,7 +19,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +40,11 @@ final class Connection implements AutoCloseable {
     Optional<T> take(Answer answer) throws DriverException;
   }
 
+  /** Takes every message. Called by the reader only; an exception ends the connection. */
+  interface Listener {
+    void accept(Answer answer) throws DriverException;
+  }
+
   private record Waiting<T>(Gatherer<T> gatherer, CompletableFuture<T> result) {
     void take(Answer answer) {
       try {
@@ -53,18 +57,14 @@ final class Connection implements AutoCloseable {
 
   private final int port;
   private final Duration limit;
-  private final Consumer<Answer> listener;
+  private final Listener listener;
   private final SocketChannel channel;
   private final Selector selector;
   private final List<Waiting<?>> waiting = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable DriverException> end = new AtomicReference<>();
 
   private Connection(
-      int port,
-      Duration limit,
-      Consumer<Answer> listener,
-      SocketChannel channel,
-      Selector selector) {
+      int port, Duration limit, Listener listener, SocketChannel channel, Selector selector) {
     this.port = port;
     this.limit = limit;
     this.listener = listener;
@@ -79,8 +79,7 @@ final class Connection implements AutoCloseable {
    * @param listener gets every message, from the reader, before whoever waits for it; never blocks
    */
   @SuppressWarnings("resource") // The reader closes channel and selector.
-  static Connection open(int port, Duration limit, Consumer<Answer> listener)
-      throws DriverException {
+  static Connection open(int port, Duration limit, Listener listener) throws DriverException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     SocketChannel channel = null;
     Selector selector = null;

@@ -27,6 +27,7 @@ public final class TextClient implements TwsClient {
   private final GatewayTime time;
   private final Duration limit;
   private final AtomicLong requests = new AtomicLong();
+  private final AccountSummary summary = new AccountSummary();
 
   /** Positions and orders come without the number of their request: one list at a time. */
   private final Semaphore turn = new Semaphore(1, true);
@@ -168,25 +169,23 @@ public final class TextClient implements TwsClient {
   @Override
   public ImmutableList<AccountValue> accountSummary(ImmutableList<String> tags)
       throws DriverException {
-    long request = requests.incrementAndGet();
-    List<AccountValue> values = new ArrayList<>();
     return inTurn(() -> {
-      ImmutableList<AccountValue> summary =
-          connection.ask(
-              "the account summary",
-              Request.accountSummary(request, tags),
-              answer -> {
-                checkNotRefused(answer, request, "the account summary");
-                if (answer instanceof Answer.Summed(long of, AccountValue value) && of == request) {
-                  values.add(value);
-                  checkSize(values.size(), "values");
-                }
-                return answer instanceof Answer.SummaryEnd(long of) && of == request
-                    ? Optional.of(ImmutableList.copyOf(values))
-                    : Optional.empty();
-              });
-      connection.send(Request.noMoreAccountSummary(request));
-      return summary;
+      Optional<ImmutableList<AccountValue>> kept = summary.kept(tags);
+      if (kept.isPresent()) {
+        return kept.get();
+      }
+      long request = requests.incrementAndGet();
+      Optional<byte[]> cancellation = summary.begin(request, tags);
+      if (cancellation.isPresent()) {
+        connection.send(cancellation.get());
+      }
+      return connection.ask(
+          "the account summary",
+          Request.accountSummary(request, tags),
+          answer -> {
+            checkNotRefused(answer, request, "the account summary");
+            return summary.kept(tags);
+          });
     });
   }
 
@@ -208,7 +207,8 @@ public final class TextClient implements TwsClient {
   }
 
   /** By the reader. */
-  private void note(Answer answer) {
+  private void note(Answer answer) throws DriverException {
+    summary.take(answer);
     switch (answer) {
       case Answer.Accounts(var told) -> accounts = told;
       case Answer.NextOrderId(long id) -> nextOrderId = OptionalLong.of(id);

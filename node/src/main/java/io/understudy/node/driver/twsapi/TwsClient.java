@@ -59,7 +59,8 @@ public interface TwsClient extends AutoCloseable {
   ImmutableList<OpenOrder> openOrders() throws DriverException;
 
   /**
-   * What the accounts are worth.
+   * What the accounts are worth, as the gateway told it last: up to three minutes ago. The first
+   * call subscribes, so ask for the same tags each time.
    *
    * @param tags IBKR's names of the values, e.g. NetLiquidation
    */

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,12 +48,37 @@ final class TwsClientTest {
       assertThat(gateway.requests())
           .filteredOn(request -> !request.equals("49|1|"))
           .containsExactly(
-              "71|2|7||",
-              "61|1|",
-              "64|1|",
-              "16|1|",
-              "62|1|1|All|NetLiquidation,TotalCashValue|",
-              "63|1|1|");
+              "71|2|7||", "61|1|", "64|1|", "16|1|", "62|1|1|All|NetLiquidation,TotalCashValue|");
+    }
+  }
+
+  @Test
+  void subscribesToTheSummaryOnceAndAgainOnlyAfterTheGatewayHasLostItsData() throws Exception {
+    ImmutableList<String> tags = ImmutableList.of("NetLiquidation");
+    AtomicReference<String> pushed = new AtomicReference<>("");
+    PlayedTws.Play play =
+        (request, out) -> {
+          if (request.startsWith("16|")) {
+            out.write(Recording.frame(pushed.get()));
+          }
+          out.write(POSITIONS.answer(request));
+        };
+    try (PlayedTws gateway = new PlayedTws(play);
+        TwsClient client = TextClient.connect(gateway.port(), 7, LIMIT)) {
+      assertThat(client.accountSummary(tags)).isEqualTo(client.accountSummary(tags)).hasSize(3);
+      pushed.set("63|1|1|DU1234567|NetLiquidation|5.00|USD|");
+      var _ = client.openOrders();
+      assertThat(client.accountSummary(tags))
+          .hasSize(3)
+          .contains(new AccountValue(ACCOUNT, "NetLiquidation", "5.00", "USD"));
+
+      pushed.set("4|2|-1|1101|Connectivity has been restored - data lost.||");
+      var _ = client.openOrders();
+      assertThat(client.accountSummary(tags))
+          .contains(new AccountValue(ACCOUNT, "NetLiquidation", "246447.83", "USD"));
+      assertThat(gateway.requests())
+          .filteredOn(request -> request.matches("6[23]\\|.*"))
+          .containsExactly("62|1|1|All|NetLiquidation|", "63|1|1|", "62|1|2|All|NetLiquidation|");
     }
   }
 

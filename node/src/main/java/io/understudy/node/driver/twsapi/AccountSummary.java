@@ -1,0 +1,66 @@
+package io.understudy.node.driver.twsapi;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.spi.DriverException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The account summary of one connection. It is subscribed to once, and the gateway then sends what
+ * has changed every three minutes. Current gateways do not free a cancelled subscription, and
+ * refuse the third of a connection (error 322).
+ */
+final class AccountSummary {
+  private static final int VALUES_MAX = 50_000;
+
+  /** IBKR is back, and the gateway has lost its subscriptions. */
+  private static final int DATA_LOST = 1101;
+
+  private record Key(String account, String tag, String currency) {}
+
+  private final Map<Key, AccountValue> values = new LinkedHashMap<>();
+  private long request = Notice.NO_REQUEST;
+  private ImmutableList<String> tags = ImmutableList.of();
+  private boolean current;
+
+  /** The newest values; empty if these tags must be subscribed to first. */
+  synchronized Optional<ImmutableList<AccountValue>> kept(ImmutableList<String> wanted) {
+    return current && tags.equals(wanted)
+        ? Optional.of(ImmutableList.copyOf(values.values()))
+        : Optional.empty();
+  }
+
+  /**
+   * Forgets the values before a new subscription.
+   *
+   * @return the request that cancels the former subscription, if there was one
+   */
+  synchronized Optional<byte[]> begin(long newRequest, ImmutableList<String> newTags) {
+    long former = request;
+    request = newRequest;
+    tags = newTags;
+    current = false;
+    values.clear();
+    return former == Notice.NO_REQUEST
+        ? Optional.empty()
+        : Optional.of(Request.noMoreAccountSummary(former));
+  }
+
+  /** Takes every message of the connection, from its reader. */
+  synchronized void take(Answer answer) throws DriverException {
+    if (answer instanceof Answer.Summed(long of, AccountValue value) && of == request) {
+      var _ = values.put(new Key(value.account(), value.tag(), value.currency()), value);
+      if (values.size() > VALUES_MAX) {
+        throw DriverException.transientError(
+            "IB Gateway's API sent more than " + VALUES_MAX + " values: restart the gateway");
+      }
+    } else if (answer instanceof Answer.SummaryEnd(long of) && of == request) {
+      current = true;
+    } else if (answer instanceof Answer.Told(Notice notice)
+        && (notice.code() == DATA_LOST
+            || (notice.request() == request && request != Notice.NO_REQUEST))) {
+      current = false;
+    }
+  }
+}
