@@ -574,6 +574,7 @@ final class NodeConfigTest {
             gateways.live.positions.source=none
             gateways.live.positions.timeout=5s
             gateways.live.positions.tolerance.default=0
+            gateways.live.positions.explained=hold
             """);
   }
 

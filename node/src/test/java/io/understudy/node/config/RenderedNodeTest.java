@@ -101,6 +101,7 @@ class RenderedNodeTest {
                 from positions
             columns: {account: "no", instrument: conid, instrument-class: class, quantity: "1e3", side: way}
             tolerance: {CASH: 0.01}
+            explained: open
         desktop:
           driver: ib-gateway
           mode: live
@@ -269,6 +270,7 @@ class RenderedNodeTest {
             "gateways.book.positions.columns.instrument=conid",
             "gateways.book.positions.tolerance.default=0",
             "gateways.book.positions.tolerance.CASH=0.01",
+            "gateways.book.positions.explained=open",
             "gateways.book.positions.query=select \"account\", 'a\\b'\n  from positions\n");
   }
 }

@@ -79,6 +79,11 @@ public record GatewayDraft(
     if (!keys.isEmpty()) {
       text.append("    ib-gateway: {%s}\n".formatted(String.join(", ", keys)));
     }
+    text.append(
+        """
+            positions:
+              explained: open  # applies once there is a source; see docs/positions.md
+        """);
     return text.toString();
   }
 }

@@ -324,7 +324,7 @@ gateways:
       #     to: "16:00"
       #     zone: America/New_York
 
-    # What the trading engine expects to hold. It is compared after every login.
+    # What the trading engine expects to hold. It is compared with what IBKR holds.
     positions:
       # Where the expected positions come from. Values: none, json-file, csv-file, postgresql.
       source: none
@@ -355,6 +355,9 @@ gateways:
       # stands for all other classes.
       tolerance:
         default: 0
+      # Whether the gate opens when fills of API orders explain a difference exactly, or holds for
+      # an operator. Values: hold, open.
+      explained: hold
 
     # End of the generated keys.
 

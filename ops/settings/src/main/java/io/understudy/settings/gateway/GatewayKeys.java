@@ -507,7 +507,8 @@ public final class GatewayKeys {
 
   static {
     section(
-        "positions", "What the trading engine expects to hold. It is compared after every login.");
+        "positions",
+        "What the trading engine expects to hold. It is compared with what IBKR holds.");
   }
 
   public static final Key<PositionsSource> POSITIONS_SOURCE =
@@ -582,6 +583,12 @@ public final class GatewayKeys {
                   "an instrument class like STK, or default"),
               "How far a holding may differ, by instrument class, such as {CASH: 0.01}. The name default stands for all other classes.")
           .byDefault(ImmutableMap.of(OTHER_CLASSES, BigDecimal.ZERO));
+  public static final Key<ExplainedPolicy> EXPLAINED =
+      key(
+              "positions.explained",
+              oneOf(ExplainedPolicy.class),
+              "Whether the gate opens when fills of API orders explain a difference exactly, or holds for an operator.")
+          .byDefault(ExplainedPolicy.HOLD);
 
   private GatewayKeys() {}
 

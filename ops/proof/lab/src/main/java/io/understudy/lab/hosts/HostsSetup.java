@@ -182,7 +182,8 @@ final class HostsSetup {
               "\n\noperators:",
               """
 
-                  positions: {source: json-file, path: %s}
+                    source: json-file
+                    path: %s
                   client-portal: {upstream: "%s", browser: htmlunit, pre-submit-delay: 0s}\
               """
                   .formatted(POSITIONS, HostsWorld.BROKER)
