@@ -22,6 +22,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.CoordinationServers;
@@ -344,6 +345,11 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   /** Takes in what the configuration refers to and this node cannot use. Any thread. */
   public void inputsChecked(ImmutableList<UnusableInput> unusable) {
     mailbox.post(new Observation.InputsChecked(unusable));
+  }
+
+  /** Takes in what a try of the gateway's source of expected positions found. Any thread. */
+  public void booksRead(GatewayId gateway, BooksState books) {
+    mailbox.post(new Observation.BooksRead(gateway, books));
   }
 
   /** Asks the loop to give everything up cleanly and to end. Any thread. */

@@ -17,6 +17,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.positions.BooksState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -117,6 +118,10 @@ class CellFacts {
 
   HeldSecrets secrets() {
     return seen.secrets().getOrDefault(gateway(), HeldSecrets.NONE);
+  }
+
+  BooksState books() {
+    return seen.books().getOrDefault(gateway(), new BooksState.Unread());
   }
 
   GatewayStatus status() {

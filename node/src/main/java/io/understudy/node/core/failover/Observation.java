@@ -14,6 +14,7 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
 import io.understudy.node.core.peers.PeerProbe;
+import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.util.Optional;
 
@@ -120,6 +121,10 @@ public sealed interface Observation {
   /** The files that the configuration refers to were checked; these cannot be used now. */
   @Immutable
   record InputsChecked(ImmutableList<UnusableInput> unusable) implements Observation {}
+
+  /** The source of expected positions was tried, with another result than the last time. */
+  @Immutable
+  record BooksRead(GatewayId gateway, BooksState books) implements Observation {}
 
   /** The secrets of a gateway's logins were read, and differ from the last reading. */
   @Immutable

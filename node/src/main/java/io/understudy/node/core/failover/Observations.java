@@ -14,6 +14,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.positions.BooksState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.function.Predicate;
  * @param gateways the last look at each gateway
  * @param accounts the last look at each account that was answered
  * @param secrets what each gateway's logins would submit
+ * @param books the last try of each gateway's source of expected positions
  * @param refusals per gateway: what its relay has lately refused
  * @param outcomes ends of effects that the core still waits for
  * @param codeRequests per login effect: how many one-time codes its page has asked for
@@ -55,6 +57,7 @@ public record Observations(
     ImmutableMap<GatewayId, Look> gateways,
     ImmutableMap<GatewayId, AccountLook> accounts,
     ImmutableMap<GatewayId, HeldSecrets> secrets,
+    ImmutableMap<GatewayId, BooksState> books,
     ImmutableMap<GatewayId, RelayRecord.Refusals> refusals,
     ImmutableMap<EffectId, Observation> outcomes,
     ImmutableMap<EffectId, Integer> codeRequests,
@@ -87,6 +90,7 @@ public record Observations(
         Optional.empty(),
         start,
         ImmutableSortedMap.of(),
+        ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
@@ -145,6 +149,8 @@ public record Observations(
           edit().operatorCodes(put(operatorCodes, arrived.gateway(), arrived.count())).build();
       case Observation.SecretsRead read ->
           edit().secrets(put(secrets, read.gateway(), read.held())).build();
+      case Observation.BooksRead read ->
+          edit().books(put(books, read.gateway(), read.books())).build();
       case Observation.InputsChecked checked -> edit().unusableInputs(checked.unusable()).build();
       case Observation.CommandReceived received ->
           edit().commands(append(commands, received)).build();
@@ -289,6 +295,7 @@ public record Observations(
     private ImmutableMap<GatewayId, Look> gateways;
     private ImmutableMap<GatewayId, AccountLook> accounts;
     private ImmutableMap<GatewayId, HeldSecrets> secrets;
+    private ImmutableMap<GatewayId, BooksState> books;
     private ImmutableMap<GatewayId, RelayRecord.Refusals> refusals;
     private ImmutableMap<EffectId, Observation> outcomes;
     private ImmutableMap<EffectId, Integer> codeRequests;
@@ -309,6 +316,7 @@ public record Observations(
       gateways = from.gateways;
       accounts = from.accounts;
       secrets = from.secrets;
+      books = from.books;
       refusals = from.refusals;
       outcomes = from.outcomes;
       codeRequests = from.codeRequests;
@@ -409,6 +417,11 @@ public record Observations(
       return this;
     }
 
+    Editor books(ImmutableMap<GatewayId, BooksState> value) {
+      books = value;
+      return this;
+    }
+
     Editor unusableInputs(ImmutableList<UnusableInput> value) {
       unusableInputs = value;
       return this;
@@ -426,6 +439,7 @@ public record Observations(
           gateways,
           accounts,
           secrets,
+          books,
           refusals,
           outcomes,
           codeRequests,

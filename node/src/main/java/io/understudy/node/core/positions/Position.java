@@ -8,7 +8,7 @@ import java.util.Locale;
  * One holding.
  *
  * @param account the full account id (never logged)
- * @param instrument the contract's key: IBKR's conid where known, else the symbol
+ * @param instrument the contract's key: IBKR's conid where known, else an {@link InstrumentName}
  * @param instrumentClass STK, OPT, FUT, CASH, CRYPTO, …: selects the tolerance
  * @param quantity signed, exact
  * @param description the broker's; {@link Instrument#UNKNOWN} for an expected position
