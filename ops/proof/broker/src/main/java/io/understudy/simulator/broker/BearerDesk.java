@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * Guarded by the broker's lock.
  */
 final class BearerDesk {
-  private static final String TOKEN_PATH = "/oauth2/api/v1/token";
+  static final String TOKEN_PATH = "/oauth2/api/v1/token";
   private static final String SESSION_PATH = "/gw/api/v1/sso-sessions";
   private static final String BEARER = "Bearer ";
   private static final int TOKENS_MAX = 100;

@@ -72,6 +72,7 @@ public final class Broker implements AutoCloseable {
   private final Presence presence;
   private final Streams streams;
   private final Connections connections = new Connections();
+  private final LoginServer loginServer;
   private final HttpListener listener;
   private volatile Optional<HttpListener> tlsListener = Optional.empty();
 
@@ -93,7 +94,9 @@ public final class Broker implements AutoCloseable {
         new LoginDesk(clock, users, faults, judge, report, this::isLoggedIn, presence::arrivals);
     sessionApi = new SessionApi(brokerageDesk, faults, judge, report);
     accountApi = new AccountApi(faults);
-    desktopApi = new DesktopApi(clock, faults, judge, report, loginDesk, brokerageDesk);
+    loginServer = new LoginServer(settings.address().getAddress(), this::isAway);
+    desktopApi =
+        new DesktopApi(clock, faults, judge, report, loginDesk, brokerageDesk, loginServer.port());
     streams = new Streams(clock, new StreamSource());
     controlApi =
         new ControlApi(
@@ -107,7 +110,8 @@ public final class Broker implements AutoCloseable {
             brokerageDesk,
             loginDesk,
             presence,
-            oauthDesk);
+            oauthDesk,
+            () -> sessions.values().forEach(SsoSession::end));
     listener = HttpListener.open(settings.address(), Optional.empty(), new Server());
   }
 
@@ -139,6 +143,7 @@ public final class Broker implements AutoCloseable {
   @Override
   public void close() {
     listener.close();
+    loginServer.close();
     tlsListener.ifPresent(HttpListener::close);
   }
 
@@ -150,6 +155,10 @@ public final class Broker implements AutoCloseable {
     brokerageDesk.patch(user, node);
     oauthDesk.patch(user, node);
     bearerDesk.patch(user, node);
+  }
+
+  private synchronized boolean isAway() {
+    return faults.away();
   }
 
   private void limitExceeded(Breach breach) {
@@ -266,6 +275,11 @@ public final class Broker implements AutoCloseable {
 
   private Answer answer(Call call, Optional<SsoSession> session) {
     String path = call.request().path();
+    Optional<Answer> away =
+        faults.find(Fault.Kind.OUTAGE).flatMap(outage -> Outage.answer(outage, call));
+    if (away.isPresent()) {
+      return paced(call, session, away::get);
+    }
     Optional<Fault> fault = faults.takeFor(path, call.path(), call.source());
     if (fault.isEmpty()) {
       return paced(call, session, () -> carryOut(call, session));

@@ -27,6 +27,7 @@ final class ControlApi {
   private final LoginDesk loginDesk;
   private final Presence presence;
   private final OAuthDesk oauthDesk;
+  private final Runnable endLogins;
 
   ControlApi(
       SimulatorClock clock,
@@ -39,7 +40,9 @@ final class ControlApi {
       BrokerageDesk desk,
       LoginDesk loginDesk,
       Presence presence,
-      OAuthDesk oauthDesk) {
+      OAuthDesk oauthDesk,
+      Runnable endLogins) {
+    this.endLogins = endLogins;
     this.clock = clock;
     this.users = users;
     this.faults = faults;
@@ -144,8 +147,11 @@ final class ControlApi {
   private void addFault(ObjectNode body) {
     Fault fault = Fault.parse(body, clock.instant());
     faults.add(fault);
-    if (fault.kind() == Fault.Kind.MAINTENANCE) {
+    if (fault.kind() == Fault.Kind.MAINTENANCE || fault.kind() == Fault.Kind.OUTAGE) {
       users.values().forEach(desk::drop);
+    }
+    if (fault.kind() == Fault.Kind.OUTAGE) {
+      endLogins.run();
     }
   }
 

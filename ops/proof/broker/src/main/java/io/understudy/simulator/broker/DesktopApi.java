@@ -34,6 +34,7 @@ final class DesktopApi {
   private final DesktopSessions sessions;
   private final RestartTokens tokens = new RestartTokens();
   private int lastOrder = 600_000_000;
+  private final int loginPort;
 
   DesktopApi(
       Clock clock,
@@ -41,7 +42,9 @@ final class DesktopApi {
       Judge judge,
       Report report,
       LoginDesk loginDesk,
-      BrokerageDesk desk) {
+      BrokerageDesk desk,
+      int loginPort) {
+    this.loginPort = loginPort;
     this.clock = clock;
     this.faults = faults;
     this.judge = judge;
@@ -76,6 +79,9 @@ final class DesktopApi {
 
   private HttpResponse open(ObjectNode body, String source, String address) {
     Instant now = clock.instant();
+    if (faults.active(Fault.Kind.OUTAGE)) {
+      return problem(503, "servers not ready");
+    }
     String token = body.path("token").asText("");
     Optional<User> user =
         token.isEmpty()
@@ -94,6 +100,7 @@ final class DesktopApi {
         sessions
             .toJson(opened)
             .put("session", opened.id())
+            .put("loginPort", loginPort)
             .put("user", user.get().name())
             .put("paper", user.get().paper()));
   }
@@ -101,7 +108,12 @@ final class DesktopApi {
   private HttpResponse act(String verb, ObjectNode body, DesktopSessions.Desktop desktop) {
     Instant now = clock.instant();
     desktop.session().touch(now);
-    if (!faults.active(Fault.Kind.MAINTENANCE)) {
+    if (faults.active(Fault.Kind.OUTAGE)) {
+      sessions.cutOff(desktop);
+      if (verb.equals("relogin") || verb.equals("continue")) {
+        return problem(503, "servers not ready");
+      }
+    } else if (!faults.away()) {
       sessions.recover(desktop, now);
     }
     if (!verb.equals("sync") && !verb.equals("look")) {
@@ -167,8 +179,7 @@ final class DesktopApi {
 
   /** Whether IBKR can be reached: faults without a path, and reset windows, cut the line. */
   private boolean connected(DesktopSessions.Desktop desktop) {
-    return !faults.active(Fault.Kind.MAINTENANCE)
-        && faults.takeFor(PREFIX, PREFIX, desktop.session().source()).isEmpty();
+    return !faults.away() && faults.takeFor(PREFIX, PREFIX, desktop.session().source()).isEmpty();
   }
 
   private HttpResponse close(ObjectNode body, DesktopSessions.Desktop desktop, Instant now) {

@@ -107,6 +107,13 @@ final class DesktopSessions {
     }
   }
 
+  /** A session that IBKR dropped does not come back: the program asks whether to log in again. */
+  void cutOff(Desktop desktop) {
+    if (desktop.session().brokerage() == SsoSession.Brokerage.NONE) {
+      desktop.session().setBrokerage(SsoSession.Brokerage.KICKED);
+    }
+  }
+
   /** The program says that its login goes on although there is another one. */
   void goOn(Desktop desktop, Instant now) {
     if (desktop.asked) {

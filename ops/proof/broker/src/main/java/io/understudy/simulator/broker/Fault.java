@@ -35,6 +35,8 @@ final class Fault {
     PAGE,
     /** A reset window: brokerage sessions gone, 500 and 503, logins refused. */
     MAINTENANCE,
+    /** A long absence, see {@link Outage}: every login has ended, and no new one comes about. */
+    OUTAGE,
     /** More than {@code perSecond} calls of a source shut its address out. */
     PACING,
     /** The holder that was kicked sees authenticated, connected and competing all true. */
@@ -84,6 +86,7 @@ final class Fault {
   private final Duration delay;
   private final String variant;
   private final int perSecond;
+  private final Instant since;
   private final Instant until;
   private int remaining;
 
@@ -98,6 +101,7 @@ final class Fault {
     variant = node.path("variant").asText("");
     perSecond = node.path("perSecond").asInt(10);
     remaining = node.path("count").asInt(countOf(kind, variant));
+    since = now;
     until = node.has("for") ? now.plus(Json.duration(node.get("for").asText())) : Instant.MAX;
   }
 
@@ -131,6 +135,10 @@ final class Fault {
 
   int perSecond() {
     return perSecond;
+  }
+
+  Instant since() {
+    return since;
   }
 
   boolean spent(Instant now) {

@@ -39,6 +39,11 @@ final class Faults {
     return find(fault -> fault.kind() == kind).isPresent();
   }
 
+  /** Whether IBKR takes no logins, because of a reset or an outage. */
+  boolean away() {
+    return active(Fault.Kind.MAINTENANCE) || active(Fault.Kind.OUTAGE);
+  }
+
   boolean activeFor(Fault.Kind kind, String user) {
     return find(fault -> fault.kind() == kind && fault.concernsUser(user)).isPresent();
   }

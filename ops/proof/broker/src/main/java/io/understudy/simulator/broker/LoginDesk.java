@@ -161,8 +161,12 @@ final class LoginDesk {
       report.login(now, name, source, "hung");
       return new Answer.Hang();
     }
-    if (faults.active(Fault.Kind.MAINTENANCE)) {
+    if (faults.away()) {
       report.count(Report.Counter.LOGINS_INSIDE_WINDOW);
+      if (user != null && faults.active(Fault.Kind.OUTAGE)) {
+        // Whether IBKR counts these towards its lock is not known, so the worse is assumed.
+        user.failed(now);
+      }
       return refuse(name, visitor, "maintenance", LoginTexts.MAINTENANCE, false);
     }
     if (faults.takeVariant(PageVariant.NETWORK_ERROR, source).isPresent()) {

@@ -33,6 +33,8 @@ public final class BrokerLink implements TradingDesk {
   private final HttpCaller caller;
   private final String name;
   private final String address;
+  private final String host;
+  private volatile int loginPort;
   private volatile String session = "";
   private volatile Optional<Book> lastBook = Optional.empty();
 
@@ -44,6 +46,7 @@ public final class BrokerLink implements TradingDesk {
    */
   public BrokerLink(URI broker, String name, String address) {
     this.caller = new HttpCaller(broker, Optional.of(ANSWER_MAX));
+    this.host = broker.getHost();
     this.name = name;
     this.address = address;
   }
@@ -69,7 +72,13 @@ public final class BrokerLink implements TradingDesk {
   public JsonNode open(String field, String value) throws IOException {
     JsonNode opened = call("open", JSON.createObjectNode().put(field, value));
     session = opened.path("session").asText("");
+    loginPort = opened.path("loginPort").asInt();
     return opened;
+  }
+
+  /** Host and port of the broker's login server, once a session has begun. */
+  String loginServer() {
+    return host + ":" + loginPort;
   }
 
   /** Asks during a login whether another one has the session. */

@@ -129,6 +129,7 @@ public final class DesktopProgram {
 
   private void stay(MainWindow main, String user, boolean paper)
       throws IOException, InterruptedException {
+    folder.keepPeer(link.loginServer());
     Progress progress = Progress.open(scenario, "Initializing environment...");
     progress.say("Initializing environment...");
     progress.say("Starting application...");

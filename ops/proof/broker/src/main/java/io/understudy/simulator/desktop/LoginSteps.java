@@ -111,8 +111,12 @@ final class LoginSteps {
       case "cancelled" -> {}
       case "locked" -> dialogs.tooManyAttempts(answer.path("seconds").asLong());
       case "bad-credentials", "spurious" ->
-          dialogs.tell("Login failed", "Invalid username or password.");
-      case "maintenance", "network-error" ->
+          dialogs.gateway(
+              "Connection to server failed: Invalid username or password. Please check the Caps"
+                  + " Lock key; passwords are case sensitive.");
+      case "maintenance" ->
+          dialogs.tell("Login Error", "Login failed - Server disconnected, please try again");
+      case "network-error" ->
           dialogs.gateway("Connection to server failed: Server disconnected, please try again");
       default -> dialogs.tell("Login failed", answer.path("text").asText("The login failed."));
     }

@@ -32,9 +32,6 @@ final class SettingsFolder {
       UseSSL=true
       displayedproxymsg=1
       s3store=true
-
-      [Communication]
-      Peer=ndc1.ibllc.com:4001
       """;
 
   private final Path directory;
@@ -60,6 +57,13 @@ final class SettingsFolder {
       }
     }
     return addresses;
+  }
+
+  /** Names the server of the last login. It is never one of IBKR's, since the daemon probes it. */
+  void keepPeer(String hostAndPort) throws IOException {
+    Path ini = directory.resolve("jts.ini");
+    String rest = Files.readString(ini).replaceAll("\\[Communication\\]\\R|(?m)^Peer=.*\\R?", "");
+    Files.writeString(ini, rest.stripTrailing() + "\n[Communication]\nPeer=" + hostAndPort + "\n");
   }
 
   void writeToken(String user, String token) throws IOException {

@@ -165,10 +165,8 @@ final class DesktopProgramTest {
                   "type 0 ana",
                   "type 1 wrong",
                   "press Log In",
-                  "window Login failed",
-                  "text Invalid username or password.",
+                  "text Connection to server failed: Invalid username or password.",
                   "press OK",
-                  "gone Login failed",
                   "gone Loading...",
                   "text Trading Mode",
                   "close IBKR Gateway"));

@@ -117,6 +117,22 @@ final class FaultsTest {
   }
 
   @Test
+  void anOutageEndsTheLoginAndCountsThePasswordsThatItRefuses() throws Exception {
+    World.Gateway gateway = world.gateway("a");
+    gateway.logIn();
+    fault("{\"kind\": \"outage\"}");
+
+    assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(401);
+    world.control("POST", "clock", "{\"offset\": \"21s\"}");
+    assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(503);
+    assertThat(gateway.submitCredentials(PASSWORD).path("text").asText()).contains("maintenance");
+    world.control("DELETE", "faults/outage", "");
+
+    assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(401);
+    assertThat(world.control("GET", "users", "").at("/0/failures").asInt()).isEqualTo(1);
+  }
+
+  @Test
   void aResetWindowDropsTheSessionAndRefusesLoginsWithoutCountingThem() throws Exception {
     World.Gateway gateway = world.gateway("a");
     gateway.logIn();
