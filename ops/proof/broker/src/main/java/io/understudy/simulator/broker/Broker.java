@@ -111,7 +111,7 @@ public final class Broker implements AutoCloseable {
             loginDesk,
             presence,
             oauthDesk,
-            () -> sessions.values().forEach(SsoSession::end));
+            new Expiries(sessions.values(), desktopApi.tokens()));
     listener = HttpListener.open(settings.address(), Optional.empty(), new Server());
   }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.simulator.http.HttpRequest;
 import io.understudy.simulator.http.HttpResponse;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -27,7 +26,7 @@ final class ControlApi {
   private final LoginDesk loginDesk;
   private final Presence presence;
   private final OAuthDesk oauthDesk;
-  private final Runnable endLogins;
+  private final Expiries expiries;
 
   ControlApi(
       SimulatorClock clock,
@@ -41,8 +40,7 @@ final class ControlApi {
       LoginDesk loginDesk,
       Presence presence,
       OAuthDesk oauthDesk,
-      Runnable endLogins) {
-    this.endLogins = endLogins;
+      Expiries expiries) {
     this.clock = clock;
     this.users = users;
     this.faults = faults;
@@ -54,6 +52,7 @@ final class ControlApi {
     this.loginDesk = loginDesk;
     this.presence = presence;
     this.oauthDesk = oauthDesk;
+    this.expiries = expiries;
   }
 
   HttpResponse answer(HttpRequest request) {
@@ -86,7 +85,13 @@ final class ControlApi {
           done(() ->
               desk.takeByHuman(user(parts, 1), body.path("kind").asText("tws"), clock.instant()));
       case "POST third-party-logout" -> done(() -> desk.drop(user(parts, 1)));
-      case "POST fills" -> done(() -> fill(user(parts, 1), body));
+      case "GET book" -> Optional.of(HttpResponse.json(200, MarketControl.book(holdings(parts))));
+      case "POST fills" -> done(() -> MarketControl.fill(holdings(parts), body, clock.instant()));
+      case "POST manual-trades" ->
+          done(() -> MarketControl.tradeByHand(holdings(parts), body, clock.instant()));
+      case "POST adjustments" -> done(() -> MarketControl.adjust(holdings(parts), body));
+      case "POST end-of-day" -> done(() -> expiries.endDay(user(parts, 1)));
+      case "POST end-of-week" -> done(() -> expiries.endWeek(user(parts, 1)));
       case "POST push" -> Optional.of(approve(user(parts, 1), part(parts, 2)));
       case "POST clock" -> done(() -> clock.setOffset(Json.duration(body.path("offset").asText())));
       case "GET gateways" -> Optional.of(HttpResponse.json(200, gateways()));
@@ -130,20 +135,6 @@ final class ControlApi {
     user.holdings().setPositions(account, body.path("positions"));
   }
 
-  private void fill(User user, ObjectNode body) {
-    int id = body.path("orderId").asInt();
-    ObjectNode order =
-        OrderRows.find(user.holdings().orders(), id)
-            .orElseThrow(
-                () -> new BadInputException("user " + user.name() + " has no order " + id));
-    BigDecimal quantity =
-        PositionRows.decimal(
-            body.has("quantity") ? body : order,
-            body.has("quantity") ? "quantity" : "remainingQuantity");
-    BigDecimal price = PositionRows.decimal(body.has("price") ? body : order, "price");
-    Fills.fill(user.holdings(), order, quantity, price, clock.instant());
-  }
-
   private void addFault(ObjectNode body) {
     Fault fault = Fault.parse(body, clock.instant());
     faults.add(fault);
@@ -151,7 +142,7 @@ final class ControlApi {
       users.values().forEach(desk::drop);
     }
     if (fault.kind() == Fault.Kind.OUTAGE) {
-      endLogins.run();
+      users.values().forEach(expiries::endDay);
     }
   }
 
@@ -183,6 +174,10 @@ final class ControlApi {
     return presence.tell(source, line)
         ? HttpResponse.json(200, Json.object().put("done", true))
         : problem(404, "no gateway is present by the name " + source);
+  }
+
+  private Holdings holdings(List<String> parts) {
+    return user(parts, 1).holdings();
   }
 
   private User user(List<String> parts, int index) {

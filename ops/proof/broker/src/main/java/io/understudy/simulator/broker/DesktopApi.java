@@ -1,6 +1,5 @@
 package io.understudy.simulator.broker;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.simulator.http.HttpRequest;
 import io.understudy.simulator.http.HttpResponse;
@@ -15,7 +14,8 @@ import java.util.Set;
  *
  * <p>{@code POST /simulator/desktop/VERB} with a JSON object that holds the {@code session}; {@code
  * open} gets a {@code loginId} or the {@code token} of a restart instead. Each answer says how the
- * session stands, see {@link DesktopSessions}, and {@code sync} adds what the username owns.
+ * session stands, see {@link DesktopSessions}, and {@code sync} adds what the username owns, unless
+ * the program already has that {@code revision}.
  *
  * <p>Guarded by the broker's lock.
  */
@@ -33,8 +33,8 @@ final class DesktopApi {
   private final LoginDesk loginDesk;
   private final DesktopSessions sessions;
   private final RestartTokens tokens = new RestartTokens();
-  private int lastOrder = 600_000_000;
   private final int loginPort;
+  private final DesktopOrders orders;
 
   DesktopApi(
       Clock clock,
@@ -51,6 +51,11 @@ final class DesktopApi {
     this.report = report;
     this.loginDesk = loginDesk;
     this.sessions = new DesktopSessions(desk, judge);
+    this.orders = new DesktopOrders(judge);
+  }
+
+  RestartTokens tokens() {
+    return tokens;
   }
 
   HttpResponse answer(HttpRequest request) {
@@ -90,7 +95,9 @@ final class DesktopApi {
     if (user.isEmpty()) {
       return problem(403, token.isEmpty() ? "the login is not finished" : "the token has expired");
     }
-    if (!token.isEmpty()) {
+    if (token.isEmpty()) {
+      tokens.loggedIn(user.get());
+    } else {
       report.login(now, user.get().name(), source, "restarted");
     }
     journal("open", user.get().name(), source, now);
@@ -130,7 +137,7 @@ final class DesktopApi {
       case "close" -> {
         return close(body, desktop, now);
       }
-      case "place" -> {
+      case "place", "change" -> {
         return place(body, desktop, now);
       }
       case "cancel" -> {
@@ -153,21 +160,14 @@ final class DesktopApi {
       used(desktop, use, now);
     }
     User user = desktop.session().user();
-    Holdings holdings = user.holdings();
     ObjectNode answer = sessions.toJson(desktop);
     answer.put("connected", connected(desktop));
     answer.put("time", now.toEpochMilli());
     answer.put("user", user.name()).put("paper", user.paper());
-    ArrayNode accounts = answer.putArray("accounts");
-    ObjectNode positions = answer.putObject("positions");
-    ObjectNode cash = answer.putObject("cash");
-    for (String account : holdings.accounts()) {
-      accounts.add(account);
-      positions.set(account, holdings.positions(account).deepCopy());
-      cash.put(account, holdings.cash(account));
+    ObjectNode owned = user.holdings().snapshot();
+    if (!owned.path("revision").equals(body.path("revision"))) {
+      answer.setAll(owned);
     }
-    answer.set("orders", holdings.orders().deepCopy());
-    answer.set("trades", holdings.trades().deepCopy());
     return HttpResponse.json(200, answer);
   }
 
@@ -194,29 +194,24 @@ final class DesktopApi {
 
   private HttpResponse place(ObjectNode body, DesktopSessions.Desktop desktop, Instant now) {
     used(desktop, "placeOrder", now);
-    User user = desktop.session().user();
-    String account = body.path("order").path("account").asText(user.holdings().selectedAtFirst());
-    if (!desktop.holds() || !user.accounts().contains(account)) {
-      return problem(409, desktop.holds() ? "unknown account " + account : "no session");
+    if (!desktop.holds() || !connected(desktop)) {
+      return problem(409, "no session");
     }
-    lastOrder++;
-    ObjectNode order = OrderRows.placed(body.path("order"), account, lastOrder);
-    body.path("order")
-        .path("desktop")
-        .properties()
-        .forEach(field -> order.set(field.getKey(), field.getValue()));
-    user.holdings().orders().add(order);
-    if (order.path("orderType").asText().equals("MKT")) {
-      Fills.atMarket(user.holdings(), order, now);
+    int permId = body.path("orderId").asInt();
+    if (permId == 0) {
+      permId = orders.place(desktop.session(), body.path("order"), now);
+    } else {
+      orders.change(desktop.session(), permId, body.path("order"), now);
     }
-    return HttpResponse.json(200, Json.object().put("orderId", lastOrder));
+    return HttpResponse.json(200, Json.object().put("orderId", permId));
   }
 
   private HttpResponse cancel(ObjectNode body, DesktopSessions.Desktop desktop, Instant now) {
     used(desktop, "cancelOrder", now);
     Optional<ObjectNode> order =
         OrderRows.find(desktop.session().user().holdings().orders(), body.path("orderId").asInt());
-    boolean works = desktop.holds() && order.filter(OrderRows::works).isPresent();
+    boolean works =
+        desktop.holds() && connected(desktop) && order.filter(OrderRows::works).isPresent();
     if (works) {
       OrderRows.cancel(order.orElseThrow());
     }

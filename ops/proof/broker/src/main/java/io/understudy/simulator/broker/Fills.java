@@ -6,21 +6,30 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Optional;
 
-/** Fills orders: changes the order, the trades of the day and the position. */
+/** Fills orders: changes the order, the trades of the day, the position and the cash. */
 final class Fills {
   private static final BigDecimal COMMISSION = BigDecimal.ONE;
+  private static final DateTimeFormatter TRADED =
+      DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private Fills() {}
 
-  /** Fills the whole order at the price that the account's position shows, if there is one. */
-  static void atMarket(Holdings holdings, ObjectNode order, Instant at) {
-    position(holdings, order)
-        .map(row -> PositionRows.decimal(row, "mktPrice"))
-        .filter(price -> price.signum() > 0)
-        .ifPresent(price ->
-            fill(holdings, order, PositionRows.decimal(order, "remainingQuantity"), price, at));
+  /** Fills what remains of a market order, if its contract has a price. */
+  static void ifAtMarket(Holdings holdings, ObjectNode order, Instant at) {
+    BigDecimal price = market(holdings, order);
+    if (order.path("orderType").asText().equals("MKT") && price.signum() > 0) {
+      fill(holdings, order, PositionRows.decimal(order, "remainingQuantity"), price, at);
+    }
+  }
+
+  /** The price of the order's contract; 0 if it has none. */
+  static BigDecimal market(Holdings holdings, ObjectNode order) {
+    return PositionRows.decimal(holdings.contracts().ofOrder(order), "mktPrice");
   }
 
   /** Fills a working order, or a part of it. */
@@ -40,7 +49,10 @@ final class Fills {
       order.put("status", "Filled").put("order_ccp_status", "Filled");
     }
     holdings.trades().add(trade(holdings, order, quantity, price, at));
-    move(holdings, order, quantity, price);
+    String account = order.path("account").asText();
+    BigDecimal change = OrderRows.buys(order) ? quantity : quantity.negate();
+    move(holdings, account, holdings.contracts().ofOrder(order), change, price);
+    holdings.pay(account, change.multiply(price).add(COMMISSION));
   }
 
   private static ObjectNode trade(
@@ -51,10 +63,16 @@ final class Fills {
         "execution_id",
         "%08x.%08x.01.01".formatted(at.getEpochSecond(), holdings.trades().size() + 1));
     trade.put("symbol", order.path("ticker").asText());
-    trade.put("side", buys(order) ? "BOT" : "SLD");
+    trade.put("contract_description_1", order.path("ticker").asText());
+    // As in IBKR's description of the Web API; the one recorded answer says BOT.
+    trade.put("side", OrderRows.buys(order) ? "B" : "S");
+    trade.put("trade_time", TRADED.format(at));
     trade.put("trade_time_r", at.toEpochMilli());
     trade.put("size", quantity).put("price", price.toPlainString());
-    trade.put("order_ref", order.path("order_ref").asText());
+    if (!order.path("order_ref").asText().isEmpty()) {
+      trade.set("order_ref", order.get("order_ref"));
+    }
+    trade.put("submitter", holdings.owner()).put("liquidation_trade", "0");
     trade.put("exchange", "IEX").put("commission", COMMISSION.toPlainString());
     trade.put("net_amount", quantity.multiply(price));
     trade.put("account", account).put("accountCode", account);
@@ -66,45 +84,24 @@ final class Fills {
     return trade;
   }
 
-  private static void move(
-      Holdings holdings, ObjectNode order, BigDecimal quantity, BigDecimal price) {
-    String account = order.path("account").asText();
+  /** Changes the position in a contract, which is described in the form of a position. */
+  static void move(
+      Holdings holdings, String account, ObjectNode contract, BigDecimal change, BigDecimal price) {
     ArrayNode rows = holdings.positions(account).deepCopy();
-    int conid = order.path("conid").asInt();
+    int conid = contract.path("conid").asInt();
     Optional<JsonNode> held =
         rows.valueStream().filter(row -> row.path("conid").asInt() == conid).findFirst();
     ObjectNode row =
-        (ObjectNode)
-            held.orElseGet(() ->
-                rows.addObject()
-                    .put("conid", conid)
-                    .put("ticker", order.path("ticker").asText())
-                    .put("assetClass", order.path("secType").asText("STK"))
-                    .put("currency", order.path("cashCcy").asText("USD"))
-                    .put("mktPrice", price));
+        (ObjectNode) held.orElseGet(() -> rows.addObject().put("mktPrice", price).setAll(contract));
     BigDecimal before = PositionRows.decimal(row, "position");
-    BigDecimal change = buys(order) ? quantity : quantity.negate();
     BigDecimal cost = PositionRows.decimal(row, "avgCost");
     if (before.signum() * change.signum() >= 0) {
-      cost = average(before.abs(), cost, quantity, price);
+      cost = average(before.abs(), cost, change.abs(), price);
     } else if (before.add(change).signum() == change.signum()) {
       cost = price;
     }
     row.put("position", before.add(change)).put("avgCost", cost);
     holdings.setPositions(account, rows);
-  }
-
-  private static Optional<JsonNode> position(Holdings holdings, ObjectNode order) {
-    int conid = order.path("conid").asInt();
-    return holdings
-        .positions(order.path("account").asText())
-        .valueStream()
-        .filter(row -> row.path("conid").asInt() == conid)
-        .findFirst();
-  }
-
-  private static boolean buys(ObjectNode order) {
-    return order.path("side").asText().startsWith("B");
   }
 
   private static BigDecimal average(

@@ -27,6 +27,9 @@ final class Holdings {
   private ArrayNode orders = Json.array();
   private ArrayNode trades = Json.array();
   private int coldOrderLists = 1;
+  private final Contracts contracts = new Contracts();
+  private ObjectNode snapshot = Json.object();
+  private int revision;
 
   Holdings(String owner) {
     this.owner = owner;
@@ -37,6 +40,7 @@ final class Holdings {
     if (node.has("accounts")) {
       accounts = Json.strings(node.get("accounts"));
     }
+    node.path("contracts").forEach(contracts::learn);
     node.path("positions")
         .properties()
         .forEach(entry -> setPositions(entry.getKey(), entry.getValue()));
@@ -63,6 +67,7 @@ final class Holdings {
             "positions of " + account + ": each needs a numeric conid and a position");
       }
     }
+    array.forEach(contracts::learn);
     positions.put(account, array.deepCopy());
   }
 
@@ -89,11 +94,37 @@ final class Holdings {
     orders = complete;
   }
 
-  private void checkAccount(String account) {
+  void checkAccount(String account) {
     if (!accounts.contains(account)) {
       throw new BadInputException(
           "user " + owner + " has no account " + account + " (expected one of: " + accounts + ")");
     }
+  }
+
+  String owner() {
+    return owner;
+  }
+
+  Contracts contracts() {
+    return contracts;
+  }
+
+  /** Everything at once, with a {@code revision} that changes whenever the rest does. */
+  ObjectNode snapshot() {
+    ObjectNode now = Json.object().put("revision", revision);
+    ArrayNode names = now.putArray("accounts");
+    for (String account : accounts) {
+      names.add(account);
+      now.withObjectProperty("positions").set(account, positions(account));
+      now.withObjectProperty("cash").put(account, cash(account));
+    }
+    now.set("contracts", contracts.all());
+    now.set("orders", orders);
+    now.set("trades", trades);
+    if (!now.equals(snapshot)) {
+      snapshot = now.put("revision", ++revision).deepCopy();
+    }
+    return snapshot;
   }
 
   List<String> accounts() {
@@ -129,6 +160,10 @@ final class Holdings {
 
   BigDecimal cash(String account) {
     return cash.getOrDefault(account, BigDecimal.ZERO);
+  }
+
+  void pay(String account, BigDecimal amount) {
+    cash.put(account, cash(account).subtract(amount));
   }
 
   /** The orders of the day, whatever session they were placed in. */

@@ -56,6 +56,8 @@ import java.util.function.Consumer;
  * where one asks for a page right after the other: neither can see what the other asked. Reported
  * once for each time that an address is shut out; what is refused afterwards is only counted.
  *
+ * <p>UniqueOrderIds is broken when a client of the TWS API uses one order id for two orders.
+ *
  * <p>Guarded by the broker's lock.
  */
 final class Judge {
@@ -75,6 +77,11 @@ final class Judge {
     this.activeWindow = activeWindow;
     this.failuresMax = failuresMax;
     this.verdicts = verdicts;
+  }
+
+  void orderIdReused(String user, String source, int clientId, int orderId, Instant at) {
+    String what = "client " + clientId + " used the order id " + orderId + " for a second order";
+    verdicts.accept(new Violation(Violation.Promise.UniqueOrderIds, user, source, "", at, what));
   }
 
   private static final class Tenure {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Placing and cancelling orders. Nothing is ever filled: an order rests until it is cancelled.
+ * Placing, changing and cancelling orders. An order rests until the control API fills it.
  *
  * <p>Guarded by the broker's lock.
  */
@@ -39,6 +39,7 @@ final class OrderApi {
       case "reply" -> Optional.of(reply(call, session, parts.get(2)));
       case "suppress" -> Optional.of(suppress(call, session));
       case "reset" -> Optional.of(resetSuppressed(session));
+      case "change" -> Optional.of(change(call, session, parts.get(2), parts.get(4)));
       case "cancel" -> Optional.of(cancel(session, parts.get(2), parts.get(4)));
       case "status" -> Optional.of(status(session, parts.get(4)));
       default -> Optional.empty();
@@ -62,6 +63,9 @@ final class OrderApi {
     }
     if (parts.size() == 4 && parts.get(3).equals("orders") && call.post()) {
       return "place";
+    }
+    if (parts.size() == 5 && parts.get(3).equals("order") && call.post()) {
+      return "change";
     }
     if (parts.size() == 5 && parts.get(3).equals("order") && method.equals("DELETE")) {
       return "cancel";
@@ -180,16 +184,38 @@ final class OrderApi {
     ArrayNode answers = Json.array();
     for (JsonNode wanted : orders) {
       lastOrderId++;
-      ArrayNode ordered = session.user().holdings().orders();
-      ordered.add(OrderRows.placed(wanted, account, lastOrderId));
+      Holdings holdings = session.user().holdings();
+      ObjectNode order = OrderRows.placed(wanted, account, lastOrderId);
+      holdings.orders().add(holdings.contracts().describe(order));
       session.view().placed(lastOrderId);
-      answers
-          .addObject()
-          .put("order_id", Integer.toString(lastOrderId))
-          .put("order_status", "Submitted")
-          .put("encrypt_message", "1");
+      answers.add(accepted(order));
     }
     return HttpResponse.json(200, answers);
+  }
+
+  private static ObjectNode accepted(JsonNode order) {
+    return Json.object()
+        .put("order_id", order.path("orderId").asText())
+        .put("order_status", order.path("status").asText())
+        .put("encrypt_message", "1");
+  }
+
+  private static HttpResponse change(Call call, SsoSession session, String account, String id) {
+    for (JsonNode order : OrderRows.ofAccount(session.user().holdings().orders(), account)) {
+      if (order.path("orderId").asText().equals(id) && OrderRows.works(order)) {
+        try {
+          OrderRows.change((ObjectNode) order, call.body());
+        } catch (BadInputException | NumberFormatException e) {
+          return error(400, "Bad Request: " + e.getMessage());
+        }
+        return HttpResponse.json(200, Json.array().add(accepted(order)));
+      }
+    }
+    return unknownOrder(id);
+  }
+
+  private static HttpResponse unknownOrder(String id) {
+    return HttpResponse.json(200, Json.object().put("error", "OrderID " + id + " doesn't exist"));
   }
 
   private static HttpResponse suppress(Call call, SsoSession session) {
@@ -221,7 +247,7 @@ final class OrderApi {
       }
     }
     if (cancelled == 0 && !all) {
-      return HttpResponse.json(200, Json.object().put("error", "OrderID " + id + " doesn't exist"));
+      return unknownOrder(id);
     }
     ObjectNode node = Json.object().put("msg", "Request was submitted");
     return HttpResponse.json(

@@ -54,6 +54,26 @@ final class OrderRows {
     return complete(order, account);
   }
 
+  /** Gives a working order the wanted size, price, type and time in force. */
+  static void change(ObjectNode order, JsonNode wanted) {
+    BigDecimal quantity = PositionRows.decimal(wanted, "quantity");
+    BigDecimal remaining = quantity.subtract(PositionRows.decimal(order, "filledQuantity"));
+    if (!works(order)) {
+      throw new BadInputException("the order has ended");
+    }
+    if (remaining.signum() <= 0) {
+      throw new BadInputException("the quantity must be above what was filled");
+    }
+    order.put("totalSize", quantity).put("remainingQuantity", remaining);
+    order.put("price", wanted.path("price").asText(""));
+    order.put("orderType", wanted.path("orderType").asText(order.path("orderType").asText()));
+    order.put("timeInForce", wanted.path("tif").asText(order.path("timeInForce").asText()));
+  }
+
+  static boolean buys(JsonNode order) {
+    return order.path("side").asText().startsWith("B");
+  }
+
   static void cancel(ObjectNode order) {
     order.put("status", "Cancelled").put("order_ccp_status", "Cancelled");
   }

@@ -6,9 +6,11 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAdjusters;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The tokens with which IB Gateway logs in after its daily restart without a second factor. All
@@ -22,6 +24,7 @@ final class RestartTokens {
   private record Token(User user, Instant issued) {}
 
   private final Map<String, Token> tokens = new LinkedHashMap<>();
+  private final Set<User> loginDue = new HashSet<>();
 
   String issue(User user, Instant now) {
     if (tokens.size() >= TOKENS_MAX) {
@@ -32,11 +35,23 @@ final class RestartTokens {
     return token;
   }
 
+  /** No token of the user is good until the next whole login. */
+  void endWeek(User user) {
+    loginDue.add(user);
+  }
+
+  void loggedIn(User user) {
+    if (loginDue.remove(user)) {
+      tokens.values().removeIf(token -> token.user() == user);
+    }
+  }
+
   /** The user of a token that has not expired. */
   Optional<User> redeem(String token, Instant now) {
     return Optional.ofNullable(tokens.get(token))
         .filter(found -> now.isBefore(expiry(found.issued())))
-        .map(Token::user);
+        .map(Token::user)
+        .filter(user -> !loginDue.contains(user));
   }
 
   private static Instant expiry(Instant issued) {

@@ -17,7 +17,8 @@ public record Violation(
     SingleSession,
     OneCodePerStep,
     LoginBudget,
-    WithinLimits
+    WithinLimits,
+    UniqueOrderIds
   }
 
   ObjectNode toJson() {

@@ -7,8 +7,10 @@ import io.understudy.simulator.tws.Book;
 import io.understudy.simulator.tws.Contract;
 import io.understudy.simulator.tws.OrderRequest;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +20,15 @@ import java.util.Map;
 final class BookReader {
   private BookReader() {}
 
-  static Book read(JsonNode synced) {
+  /** What the answer leaves out stays as it was. So does everything while IBKR is out of reach. */
+  static Book read(JsonNode synced, Book before) {
+    String state = synced.path("state").asText();
+    boolean connected =
+        synced.path("connected").asBoolean() && (state.equals("held") || state.equals("asked"));
+    Instant time = Instant.ofEpochMilli(synced.path("time").asLong(before.time().toEpochMilli()));
+    if (!synced.has("revision") || (!connected && !before.accounts().isEmpty())) {
+      return before.at(time, connected);
+    }
     List<String> accounts = new ArrayList<>();
     Map<String, BigDecimal> cash = new LinkedHashMap<>();
     List<Book.Position> positions = new ArrayList<>();
@@ -30,17 +40,22 @@ final class BookReader {
     }
     List<Book.Order> orders = new ArrayList<>();
     synced.path("orders").forEach(row -> orders.add(order(row)));
-    List<Book.Execution> executions = new ArrayList<>();
-    for (JsonNode row : synced.path("trades")) {
-      if (row.has("order_id")) {
-        executions.add(execution(row));
-      }
+    List<Book.Listing> listings = new ArrayList<>();
+    for (JsonNode row : synced.path("contracts")) {
+      Book.Position described = position("", row);
+      String name = row.path("name").asText(described.contract().symbol());
+      listings.add(new Book.Listing(described.contract(), name, described.price()));
     }
-    String state = synced.path("state").asText();
-    boolean connected =
-        synced.path("connected").asBoolean() && (state.equals("held") || state.equals("asked"));
-    Instant time = Instant.ofEpochMilli(synced.path("time").asLong());
-    return new Book(connected, time, accounts, cash, positions, orders, executions);
+    return new Book(
+        connected,
+        time,
+        synced.path("revision").asInt(),
+        accounts,
+        cash,
+        positions,
+        orders,
+        executions(synced.path("trades")),
+        listings);
   }
 
   private static Book.Position position(String account, JsonNode row) {
@@ -65,7 +80,7 @@ final class BookReader {
         row.path("putOrCall").asText(""),
         row.path("multiplier").asText(""),
         exchange,
-        row.path("currency").asText("USD"),
+        row.path("cashCcy").asText(row.path("currency").asText("USD")),
         row.path("localSymbol").asText(ticker),
         row.path("tradingClass").asText(type.equals("STK") ? "NMS" : ticker));
   }
@@ -101,15 +116,32 @@ final class BookReader {
     };
   }
 
-  private static Book.Execution execution(JsonNode row) {
-    return new Book.Execution(
-        row.path("execution_id").asText(),
-        row.path("order_id").asInt(),
-        Instant.ofEpochMilli(row.path("trade_time_r").asLong()),
-        row.path("exchange").asText(),
-        decimal(row, "size"),
-        decimal(row, "price"),
-        decimal(row, "commission"));
+  private static List<Book.Execution> executions(JsonNode trades) {
+    List<Book.Execution> executions = new ArrayList<>();
+    Map<Integer, BigDecimal> quantities = new HashMap<>();
+    Map<Integer, BigDecimal> amounts = new HashMap<>();
+    for (JsonNode row : trades) {
+      int permId = row.path("order_id").asInt();
+      BigDecimal size = decimal(row, "size");
+      BigDecimal price = decimal(row, "price");
+      if (permId == 0 || size.signum() <= 0) {
+        continue;
+      }
+      BigDecimal filled = quantities.merge(permId, size, BigDecimal::add);
+      BigDecimal amount = amounts.merge(permId, size.multiply(price), BigDecimal::add);
+      executions.add(
+          new Book.Execution(
+              row.path("execution_id").asText(),
+              permId,
+              Instant.ofEpochMilli(row.path("trade_time_r").asLong()),
+              row.path("exchange").asText(),
+              size,
+              price,
+              decimal(row, "commission"),
+              filled,
+              amount.divide(filled, MathContext.DECIMAL32)));
+    }
+    return executions;
   }
 
   private static BigDecimal decimal(JsonNode row, String field) {
@@ -131,7 +163,7 @@ final class BookReader {
     ObjectNode own = node.putObject("desktop");
     own.put("apiClient", order.clientId()).put("apiOrder", order.orderId());
     own.put("ticker", contract.symbol()).put("secType", contract.secType());
-    own.put("auxPrice", order.aux().toPlainString()).put("currency", contract.currency());
+    own.put("auxPrice", order.aux().toPlainString()).put("cashCcy", contract.currency());
     own.put("expiry", contract.lastTradeDate()).put("strike", contract.strike());
     own.put("putOrCall", contract.right()).put("multiplier", contract.multiplier());
     own.put("localSymbol", contract.localSymbol());

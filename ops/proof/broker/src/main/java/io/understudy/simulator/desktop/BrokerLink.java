@@ -36,7 +36,7 @@ public final class BrokerLink implements TradingDesk {
   private final String host;
   private volatile int loginPort;
   private volatile String session = "";
-  private volatile Optional<Book> lastBook = Optional.empty();
+  private volatile Book lastBook = Book.EMPTY;
 
   /**
    * Prepares the link.
@@ -73,6 +73,7 @@ public final class BrokerLink implements TradingDesk {
     JsonNode opened = call("open", JSON.createObjectNode().put(field, value));
     session = opened.path("session").asText("");
     loginPort = opened.path("loginPort").asInt();
+    lastBook = Book.EMPTY;
     return opened;
   }
 
@@ -119,12 +120,14 @@ public final class BrokerLink implements TradingDesk {
   /** Without an answer everything stays as it was, but for the connection. */
   @Override
   public Book read(String use) {
+    Book before = lastBook;
     try {
-      Book book = BookReader.read(call("sync", JSON.createObjectNode().put("use", use)));
-      lastBook = Optional.of(book);
+      ObjectNode body = JSON.createObjectNode().put("use", use).put("revision", before.revision());
+      Book book = BookReader.read(call("sync", body), before);
+      lastBook = book;
       return book;
     } catch (IOException e) {
-      return lastBook.map(Book::cutOff).orElse(Book.EMPTY);
+      return before.at(before.time(), false);
     }
   }
 
@@ -133,6 +136,12 @@ public final class BrokerLink implements TradingDesk {
     return call("place", JSON.createObjectNode().set("order", BookReader.write(order)))
         .path("orderId")
         .asInt();
+  }
+
+  @Override
+  public void change(int permId, OrderRequest order) throws IOException {
+    ObjectNode body = JSON.createObjectNode().put("orderId", permId);
+    var _ = call("change", body.set("order", BookReader.write(order)));
   }
 
   @Override

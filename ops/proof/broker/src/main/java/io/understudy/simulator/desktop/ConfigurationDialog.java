@@ -16,8 +16,8 @@ import twslaunch.feature.messages.MessageDialog;
 
 /**
  * The dialog behind <em>Configure, Settings</em>: a tree, and a panel that follows what is chosen
- * in it. Port and read-only mode take effect, the daily restart is only saved, and the other
- * controls only exist.
+ * in it. Port, read-only mode and master client take effect, the daily restart is only saved, and
+ * the other controls only exist.
  */
 final class ConfigurationDialog {
   private static final String[] BYPASSES = {
@@ -33,6 +33,7 @@ final class ConfigurationDialog {
   };
 
   private final JTextField port = new JTextField(6);
+  private final JTextField master = new JTextField(6);
   private final JCheckBox readOnly = new JCheckBox("Read-Only API");
   private final JTextField time = new JTextField(5);
   private final JRadioButton restart = new JRadioButton("Auto restart");
@@ -44,6 +45,7 @@ final class ConfigurationDialog {
   private ConfigurationDialog(Properties configuration) {
     port.setName("Socket port");
     port.setText(configuration.getProperty("port"));
+    master.setText(configuration.getProperty("master-client"));
     readOnly.setSelected(Boolean.parseBoolean(configuration.getProperty("read-only")));
     time.setText(configuration.getProperty("time", "11:45"));
     either(morning, evening, configuration.getProperty("morning", "false"));
@@ -89,6 +91,7 @@ final class ConfigurationDialog {
     Properties chosen = new Properties();
     chosen.putAll(before);
     chosen.setProperty("read-only", Boolean.toString(readOnly.isSelected()));
+    chosen.setProperty("master-client", master.getText().strip());
     chosen.setProperty("time", time.getText());
     chosen.setProperty("morning", Boolean.toString(morning.isSelected()));
     chosen.setProperty("restart", Boolean.toString(restart.isSelected()));
@@ -129,7 +132,7 @@ final class ConfigurationDialog {
                 new JLabel("Socket port"),
                 port,
                 new JLabel("Master API client ID"),
-                new JTextField(6),
+                master,
                 new JCheckBox("Create API message log file"),
                 new JCheckBox("Include market data in API log file")
               };

@@ -57,6 +57,8 @@ final class Scenario {
     READ_ONLY_API("no"),
     /** {@code yes}: a client gets its open orders before the accounts. */
     DOWNLOAD_OPEN_ORDERS("no"),
+    /** The "Master API client ID" until the configuration dialog sets another one. */
+    MASTER_CLIENT(""),
     /** How many API clients may be connected. */
     API_CLIENTS("32");
 

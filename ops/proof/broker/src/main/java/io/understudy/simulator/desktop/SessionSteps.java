@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.simulator.desktop.Scenario.Setting;
 import io.understudy.simulator.tws.ApiFault;
 import io.understudy.simulator.tws.ApiServer;
+import io.understudy.simulator.tws.OrderIds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Properties;
 
 /**
@@ -121,9 +123,18 @@ final class SessionSteps {
                 scenario.is(Setting.DOWNLOAD_OPEN_ORDERS, "yes"),
                 Integer.parseInt(scenario.get(Setting.API_CLIENTS)),
                 trusted::contains),
-            link);
+            link,
+            OrderIds.in(folder.orderIds(user)));
+    opened.setMasterClient(masterClient(saved));
     opened.setFault(fault);
     api = Optional.of(opened);
+  }
+
+  private static OptionalInt masterClient(Properties configuration) {
+    String id = configuration.getProperty("master-client", "");
+    return id.matches("[0-9]{1,10}") && Long.parseLong(id) <= Integer.MAX_VALUE
+        ? OptionalInt.of(Integer.parseInt(id))
+        : OptionalInt.empty();
   }
 
   private void closeApi() {
@@ -137,6 +148,7 @@ final class SessionSteps {
         configuration(paper).getProperty("port", "").equals(configuration.getProperty("port"));
     api.ifPresent(
         open -> open.setReadOnly(Boolean.parseBoolean(configuration.getProperty("read-only"))));
+    api.ifPresent(open -> open.setMasterClient(masterClient(configuration)));
     folder.save(user, configuration);
     if (samePort) {
       return;
@@ -160,6 +172,7 @@ final class SessionSteps {
     saved.putIfAbsent(
         "port", Integer.toString(options.apiPort().orElse(paper ? PAPER_PORT : LIVE_PORT)));
     saved.putIfAbsent("read-only", Boolean.toString(scenario.is(Setting.READ_ONLY_API, "yes")));
+    saved.putIfAbsent("master-client", scenario.get(Setting.MASTER_CLIENT));
     return saved;
   }
 

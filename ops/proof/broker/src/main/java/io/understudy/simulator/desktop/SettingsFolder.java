@@ -18,7 +18,8 @@ import java.util.Properties;
 
 /**
  * The settings directory: {@code jts.ini}, and for each username a folder whose name is forty
- * letters from a to p. The folder holds the token of a restart in the file {@code autorestart}.
+ * letters from a to p. The folder holds the token of a restart in the file {@code autorestart}, and
+ * the next order id of each client.
  */
 final class SettingsFolder {
   private static final String JTS_INI =
@@ -79,6 +80,10 @@ final class SettingsFolder {
     String token = Files.readString(file);
     Files.delete(file);
     return Optional.of(token);
+  }
+
+  Path orderIds(String user) throws IOException {
+    return folder(user).resolve("simulator-order-ids.properties");
   }
 
   /** What the configuration dialog saved for the username. */

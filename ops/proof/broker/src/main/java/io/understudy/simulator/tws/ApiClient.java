@@ -10,7 +10,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -30,7 +29,7 @@ final class ApiClient {
   private volatile Messages messages = new Messages(0);
   private volatile int clientId = -1;
   private int version;
-  private int nextId = 1;
+  private Subscriptions subscriptions = new Subscriptions(messages, this::sendTogether);
   private long timeAgainAt = System.nanoTime();
 
   ApiClient(ApiServer server, Socket socket) {
@@ -78,6 +77,7 @@ final class ApiClient {
     int highest = last == null ? lowest : Integer.parseInt(last);
     version = Math.min(highest, server.settings().version());
     messages = new Messages(version);
+    subscriptions = new Subscriptions(messages, this::sendTogether);
     if (version < lowest) {
       return false;
     }
@@ -99,20 +99,8 @@ final class ApiClient {
       return true;
     }
     try {
-      switch (id) {
-        case "3" -> place(request);
-        case "4" -> cancel(Integer.parseInt(field(request, version < 192 ? 2 : 1)));
-        case "5" -> openOrders(server.read("reqOpenOrders"), false);
-        case "6" -> accountUpdates(field(request, 2), field(request, 3));
-        case "7" -> executions(Integer.parseInt(field(request, 2)));
-        case "8" -> send(messages.nextId(nextId));
-        case "16" -> openOrders(server.read("reqAllOpenOrders"), true);
-        case "17" -> send(messages.accounts(server.read("").accounts()));
-        case "49" -> time();
-        case "58" -> cancelAll();
-        case "61" -> positions();
-        case "62" -> summary(Integer.parseInt(field(request, 2)), field(request, 4));
-        default -> {}
+      synchronized (server) {
+        carryOut(request);
       }
     } catch (IllegalArgumentException e) {
       error(-1, 320, "Error reading request. " + e.getMessage());
@@ -120,7 +108,34 @@ final class ApiClient {
     return true;
   }
 
-  private static String field(List<String> request, int index) {
+  private void carryOut(List<String> request) throws IOException {
+    switch (request.getFirst()) {
+      case "1" -> subscriptions.marketData(request, server.read("reqMktData"));
+      case "3" -> server.orders().place(this, OrderRequest.parse(request, version, clientId));
+      case "4" -> server.orders().cancel(this, number(request, version < 192 ? 2 : 1));
+      case "5" -> openOrders(server.read("reqOpenOrders"), false);
+      case "6" -> subscriptions.accountUpdates(request, server.read("reqAccountUpdates"));
+      case "7" -> executions(number(request, 2), ExecutionFilter.parse(request));
+      case "8" -> send(messages.nextId(server.orders().nextId(clientId)));
+      case "9" -> contractDetails(number(request, 2), Contract.parse(request, 3));
+      case "16" -> openOrders(server.read("reqAllOpenOrders"), true);
+      case "17" -> send(messages.accounts(server.read("").accounts()));
+      case "49" -> time();
+      case "58" -> server.orders().cancelAll();
+      case "61" -> subscriptions.positions(server.read("reqPositions"));
+      case "62" -> subscriptions.summary(request, server.read("reqAccountSummary"));
+      case "76" -> subscriptions.accountValues(request, server.read("reqAccountUpdates"));
+      case "99" -> completedOrders(Texts.isOn(field(request, 1)));
+      case "2", "63", "64", "77" -> subscriptions.cancel(request);
+      default -> {}
+    }
+  }
+
+  static int number(List<String> request, int index) {
+    return Integer.parseInt(field(request, index));
+  }
+
+  static String field(List<String> request, int index) {
     return index < request.size() ? request.get(index) : "";
   }
 
@@ -132,18 +147,11 @@ final class ApiClient {
     }
     clientId = wanted;
     Book book = server.read("");
-    nextId =
-        book.orders().stream()
-                .filter(order -> order.clientId() == wanted)
-                .mapToInt(Book.Order::orderId)
-                .max()
-                .orElse(0)
-            + 1;
     if (server.settings().ordersFirst()) {
       openOrders(book, false);
     }
     send(messages.accounts(book.accounts()));
-    send(messages.nextId(nextId));
+    send(messages.nextId(server.orders().nextId(wanted)));
     error(-1, 2104, "Market data farm connection is OK:usfarm");
     error(-1, 2106, "HMDS data farm connection is OK:ushmds");
     error(-1, 2158, "Sec-def data farm connection is OK:secdefnj");
@@ -161,11 +169,6 @@ final class ApiClient {
     }
   }
 
-  private void positions() throws IOException {
-    server.read("reqPositions").positions().forEach(row -> send(messages.position(row)));
-    send(messages.end(62));
-  }
-
   private void openOrders(Book book, boolean all) {
     for (Book.Order order : book.orders()) {
       if (order.works() && (all || order.clientId() == clientId)) {
@@ -175,71 +178,58 @@ final class ApiClient {
     send(messages.end(53));
   }
 
-  private void summary(int request, String wanted) throws IOException {
-    Book book = server.read("reqAccountSummary");
-    List<String> tags = List.of(wanted.split(",", -1));
-    for (String account : book.accounts()) {
-      for (Map.Entry<String, String> value : Summary.of(book, account).entrySet()) {
-        String tag = value.getKey();
-        if (tags.contains(tag)) {
-          String currency = Summary.WITHOUT_CURRENCY.contains(tag) ? "" : "USD";
-          send(messages.summary(request, account, tag, value.getValue(), currency));
-        }
+  private void completedOrders(boolean apiOnly) throws IOException {
+    Book book = server.read("reqCompletedOrders");
+    for (Book.Order order : book.orders()) {
+      if (!order.works() && (!apiOnly || order.orderId() != 0)) {
+        Instant at =
+            book.executions().reversed().stream()
+                .filter(execution -> execution.permId() == order.permId())
+                .findFirst()
+                .map(Book.Execution::time)
+                .orElse(book.time());
+        send(messages.completedOrder(order, at));
       }
     }
-    send(messages.end(64, request));
+    send(List.of("102"));
   }
 
-  private void accountUpdates(String subscribe, String wanted) throws IOException {
-    if (subscribe.equals("0")) {
-      return;
-    }
-    Book book = server.read("reqAccountUpdates");
-    String account = wanted.isEmpty() ? book.accounts().getFirst() : wanted;
-    sendTogether(messages.accountUpdates(book, account));
-  }
-
-  private void executions(int request) throws IOException {
+  private void executions(int request, ExecutionFilter filter) throws IOException {
     Book book = server.read("reqExecutions");
     for (Book.Execution execution : book.executions()) {
       book.order(execution.permId())
-          .ifPresent(order -> send(messages.execution(request, order, execution)));
+          .filter(order -> server.shows(order, clientId) && filter.admits(order, execution))
+          .ifPresent(order -> {
+            send(messages.execution(request, order, execution));
+            send(messages.commission(execution));
+          });
     }
     send(messages.end(55, request));
   }
 
-  private void place(List<String> request) throws IOException {
-    OrderRequest order = OrderRequest.parse(request, version, clientId);
-    if (order.orderId() < nextId) {
-      error(order.orderId(), 103, "Duplicate order id");
-      return;
-    }
-    nextId = order.orderId() + 1;
-    try {
-      server.place(order);
-    } catch (IOException e) {
-      error(order.orderId(), 201, "Order rejected - reason:" + e.getMessage());
-    }
-  }
-
-  private void cancel(int orderId) throws IOException {
-    Optional<Book.Order> order =
-        server.read("").orders().stream()
-            .filter(found -> found.clientId() == clientId && found.orderId() == orderId)
-            .findFirst();
-    if (order.isPresent() && server.cancel(order.get().permId())) {
-      error(orderId, 202, Notices.CANCELLED);
+  private void contractDetails(int request, Contract wanted) throws IOException {
+    List<Book.Listing> found = server.read("reqContractDetails").find(wanted);
+    found.forEach(listing -> send(messages.contractDetails(request, listing)));
+    if (found.isEmpty()) {
+      error(request, 200, Notices.UNKNOWN_CONTRACT);
     } else {
-      error(orderId, 10147, "OrderId " + orderId + " that needs to be cancelled is not found.");
+      send(messages.end(52, request));
     }
   }
 
-  private void cancelAll() throws IOException {
-    for (Book.Order order : server.read("reqGlobalCancel").orders()) {
-      if (order.works()) {
-        var _ = server.cancel(order.permId());
-      }
+  int clientId() {
+    return clientId;
+  }
+
+  /** Sends what has changed in the client's subscriptions. The caller holds the server's lock. */
+  void update(Book book) {
+    if (server.fault() != ApiFault.HELLO_ONLY && server.fault() != ApiFault.MUTE) {
+      subscriptions.update(book);
     }
+  }
+
+  void preview(Book.Order order, BigDecimal margin, BigDecimal equity) {
+    send(messages.preview(order, margin, equity));
   }
 
   void openOrder(Book.Order order, Optional<BigDecimal> commission) {

@@ -8,14 +8,15 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
  * The port of IB Gateway for API clients. Tells clients of changes that it sees at IBKR, looking
- * for them five times a second. Safe for threads.
+ * for them five times a second. Safe for threads: it answers one request at a time, under this
+ * object's lock.
  */
 public final class ApiServer implements AutoCloseable {
   private static final int BACKLOG = 50;
@@ -46,6 +47,8 @@ public final class ApiServer implements AutoCloseable {
   private final ServerSocket server;
   private final Set<ApiClient> clients = ConcurrentHashMap.newKeySet();
   private final Map<Integer, ApiClient> started = new ConcurrentHashMap<>();
+  private final OrderDesk orders;
+  private volatile OptionalInt masterClient = OptionalInt.empty();
   private volatile boolean readOnly;
   private volatile ApiFault fault = ApiFault.NONE;
   private volatile boolean wedged;
@@ -54,11 +57,12 @@ public final class ApiServer implements AutoCloseable {
   /** What clients were told last. Guarded by this object's lock. */
   private Book told;
 
-  private ApiServer(Settings settings, TradingDesk desk) throws IOException {
+  private ApiServer(Settings settings, TradingDesk desk, OrderIds ids) throws IOException {
     this.settings = settings;
     this.readOnly = settings.readOnly();
     this.desk = desk;
     told = desk.read("");
+    orders = new OrderDesk(this, desk, ids, told);
     server = new ServerSocket();
     server.setReuseAddress(true);
     try {
@@ -70,8 +74,9 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Opens the port. */
-  public static ApiServer open(Settings settings, TradingDesk desk) throws IOException {
-    ApiServer opened = new ApiServer(settings, desk);
+  public static ApiServer open(Settings settings, TradingDesk desk, OrderIds ids)
+      throws IOException {
+    ApiServer opened = new ApiServer(settings, desk, ids);
     var _ = Thread.ofVirtual().name("api-accept").start(opened::accept);
     var _ = Thread.ofVirtual().name("api-changes").start(opened::watch);
     return opened;
@@ -105,6 +110,28 @@ public final class ApiServer implements AutoCloseable {
     readOnly = wanted;
   }
 
+  /** Sets the client that learns of the orders and executions of all others. */
+  public void setMasterClient(OptionalInt clientId) {
+    masterClient = clientId;
+  }
+
+  /** Orders that no API client placed count as those of client 0. */
+  boolean shows(Book.Order order, int clientId) {
+    return order.clientId() == clientId || masterClient.equals(OptionalInt.of(clientId));
+  }
+
+  /** The connected clients that learn what happens to the order. */
+  List<ApiClient> audience(Book.Order order) {
+    return started.entrySet().stream()
+        .filter(entry -> shows(order, entry.getKey()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  OrderDesk orders() {
+    return orders;
+  }
+
   boolean isReadOnly() {
     return readOnly;
   }
@@ -129,21 +156,6 @@ public final class ApiServer implements AutoCloseable {
     return now;
   }
 
-  /** Places an order and reports it to its client: first as accepted, then in its current state. */
-  synchronized void place(OrderRequest order) throws IOException {
-    int permId = desk.place(order);
-    Book now = desk.read("");
-    Optional<Book.Order> placed = now.order(permId);
-    placed.map(Book.Order::fresh).ifPresent(this::tellOrder);
-    tell(now);
-  }
-
-  synchronized boolean cancel(int permId) throws IOException {
-    boolean cancelled = desk.cancel(permId);
-    tell(desk.read(""));
-    return cancelled;
-  }
-
   private void tell(Book now) {
     if (now.connected() != told.connected()) {
       if (now.connected()) {
@@ -152,42 +164,16 @@ public final class ApiServer implements AutoCloseable {
         noticeLost();
       }
     }
-    List<String> known = told.executions().stream().map(Book.Execution::id).toList();
-    for (Book.Order order : now.orders()) {
-      Optional<Book.Order> before = told.order(order.permId());
-      List<Book.Execution> news =
-          now.executions().stream()
-              .filter(found -> found.permId() == order.permId() && !known.contains(found.id()))
-              .toList();
-      news.forEach(found -> owner(order).ifPresent(client -> client.execution(order, found)));
-      if (!before.equals(Optional.of(order)) && !order.status().equals("PreSubmitted")) {
-        tellOrder(order);
-      }
-      news.forEach(found -> owner(order).ifPresent(client -> client.commission(order, found)));
+    if (now.revision() != told.revision()) {
+      orders.tell(told, now);
     }
+    started.values().forEach(client -> client.update(now));
     told = now;
   }
 
   private void noticeLost() {
     lostSaid = System.nanoTime();
     notice(1100, Notices.LOST);
-  }
-
-  private void tellOrder(Book.Order order) {
-    owner(order)
-        .ifPresent(client -> {
-          if (order.status().equals("Cancelled")) {
-            client.orderStatus(order);
-          } else {
-            client.openOrder(order, Optional.empty());
-          }
-        });
-  }
-
-  private Optional<ApiClient> owner(Book.Order order) {
-    return order.orderId() == 0
-        ? Optional.empty()
-        : Optional.ofNullable(started.get(order.clientId()));
   }
 
   private void accept() {

@@ -10,20 +10,27 @@ import java.util.Optional;
  * What IBKR knows of a username at one moment.
  *
  * @param connected whether the gateway reaches IBKR and has the username's session
+ * @param revision changes whenever one of the following does
  * @param cash by account
  */
 public record Book(
     boolean connected,
     Instant time,
+    int revision,
     List<String> accounts,
     Map<String, BigDecimal> cash,
     List<Position> positions,
     List<Order> orders,
-    List<Execution> executions) {
+    List<Execution> executions,
+    List<Listing> listings) {
 
   /** Before anything was read. */
   public static final Book EMPTY =
-      new Book(false, Instant.EPOCH, List.of(), Map.of(), List.of(), List.of(), List.of());
+      new Book(
+          false, Instant.EPOCH, 0, List.of(), Map.of(), List.of(), List.of(), List.of(), List.of());
+
+  /** A contract that IBKR knows; the price is 0 where it has none. */
+  public record Listing(Contract contract, String name, BigDecimal price) {}
 
   public record Position(
       String account, Contract contract, BigDecimal quantity, BigDecimal cost, BigDecimal price) {
@@ -84,6 +91,12 @@ public record Book(
     }
   }
 
+  /**
+   * One fill.
+   *
+   * @param filled the order's filled quantity with this fill
+   * @param average the order's average price with this fill
+   */
   public record Execution(
       String id,
       int permId,
@@ -91,11 +104,18 @@ public record Book(
       String exchange,
       BigDecimal quantity,
       BigDecimal price,
-      BigDecimal commission) {}
+      BigDecimal commission,
+      BigDecimal filled,
+      BigDecimal average) {}
 
-  /** The same while the gateway cannot reach IBKR. */
-  public Book cutOff() {
-    return new Book(false, time, accounts, cash, positions, orders, executions);
+  /** The same contents at another moment. */
+  public Book at(Instant moment, boolean reached) {
+    return new Book(
+        reached, moment, revision, accounts, cash, positions, orders, executions, listings);
+  }
+
+  List<Listing> find(Contract wanted) {
+    return listings.stream().filter(listing -> wanted.describes(listing.contract())).toList();
   }
 
   Optional<Order> order(int permId) {

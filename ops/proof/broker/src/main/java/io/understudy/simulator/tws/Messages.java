@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -91,6 +92,65 @@ final class Messages {
     return OpenOrder.of(order, commission, version);
   }
 
+  List<String> preview(Book.Order order, BigDecimal margin, BigDecimal equity) {
+    return OpenOrder.preview(order, margin, equity, version);
+  }
+
+  List<String> completedOrder(Book.Order order, Instant at) {
+    return OpenOrder.completed(order, EXECUTED.format(at), version);
+  }
+
+  /** Everything beyond the contract and its name is the same for all; there are no hours. */
+  List<String> contractDetails(int request, Book.Listing listing) {
+    Contract contract = listing.contract();
+    List<String> fields = new ArrayList<>(List.of("10"));
+    if (version < 164) {
+      fields.add("8");
+    }
+    fields.addAll(List.of(Integer.toString(request), contract.symbol(), contract.secType()));
+    fields.addAll(Collections.nCopies(version < 182 ? 1 : 2, contract.lastTradeDate()));
+    fields.addAll(List.of(Texts.plain(contract.strike()), contract.right(), "SMART"));
+    fields.addAll(List.of(contract.currency(), contract.localSymbol(), contract.tradingClass()));
+    fields.addAll(List.of(contract.tradingClass(), Integer.toString(contract.conId()), "0.01"));
+    addBetween(fields, 110, 164, "1");
+    fields.addAll(List.of(contract.multiplier(), "DAY,GTC,LMT,MKT,STP,WHATIF", "SMART", "1", "0"));
+    fields.addAll(List.of(listing.name(), contract.exchange(), "", "", "", "", "US/Eastern"));
+    fields.addAll(List.of("", "", "", "", "0"));
+    addSince(fields, 121, "1");
+    addSince(fields, 122, "", "");
+    addSince(fields, 126, "26");
+    addSince(fields, 134, contract.lastTradeDate());
+    addSince(fields, 152, contract.stock() ? "COMMON" : "");
+    addBetween(fields, 163, 164, "1");
+    addSince(fields, 164, "1", "1", "1");
+    addSince(fields, 186, "0");
+    return fields;
+  }
+
+  private void addSince(List<String> fields, int first, String... values) {
+    addBetween(fields, first, Integer.MAX_VALUE, values);
+  }
+
+  private void addBetween(List<String> fields, int first, int end, String... values) {
+    if (version >= first && version < end) {
+      fields.addAll(List.of(values));
+    }
+  }
+
+  /** Bid, ask and last price. They move by a few cents five times a second. */
+  List<List<String>> ticks(int request, BigDecimal price, Instant now) {
+    BigDecimal last = price.add(BigDecimal.valueOf(now.toEpochMilli() / 200 % 7 - 3, 2));
+    BigDecimal cent = BigDecimal.valueOf(1, 2);
+    return List.of(
+        tick(request, "1", last.subtract(cent)),
+        tick(request, "2", last.add(cent)),
+        tick(request, "4", last));
+  }
+
+  private static List<String> tick(int request, String type, BigDecimal price) {
+    return List.of("1", "6", Integer.toString(request), type, Texts.price(price), "100", "0");
+  }
+
   List<String> orderStatus(Book.Order order) {
     String average = Texts.plain(order.average());
     return List.of(
@@ -127,8 +187,8 @@ final class Messages {
             Integer.toString(order.permId()),
             Integer.toString(order.clientId()),
             "0",
-            Texts.plain(order.filled()),
-            Texts.plain(order.average()),
+            Texts.plain(execution.filled()),
+            Texts.plain(execution.average()),
             order.reference(),
             "",
             "",
@@ -153,17 +213,26 @@ final class Messages {
     List<List<String>> all = new ArrayList<>();
     all.add(List.of("6", "2", "AccountCode", account, "", account));
     Summary.of(book, account)
-        .forEach((tag, value) -> {
-          String currency = Summary.WITHOUT_CURRENCY.contains(tag) ? "" : "USD";
-          all.add(List.of("6", "2", tag, value, currency, account));
-        });
+        .forEach(
+            (tag, value) -> all.add(List.of("6", "2", tag, value, Summary.currency(tag), account)));
     for (Book.Position position : book.positions()) {
       if (position.account().equals(account)) {
         all.add(portfolio(position));
       }
     }
     all.add(List.of("8", "1", UPDATED.format(book.time())));
-    all.add(List.of("54", "1", account));
+    return all;
+  }
+
+  /** The values of one account, or of all, for {@code reqAccountUpdatesMulti}. */
+  List<List<String>> accountValues(int request, Book book, String wanted) {
+    String id = Integer.toString(request);
+    List<List<String>> all = new ArrayList<>();
+    for (String account : book.accounts().contains(wanted) ? List.of(wanted) : book.accounts()) {
+      Summary.of(book, account)
+          .forEach((tag, value) ->
+              all.add(List.of("73", "1", id, account, "", tag, value, Summary.currency(tag))));
+    }
     return all;
   }
 
@@ -193,8 +262,18 @@ final class Messages {
         position.account());
   }
 
-  List<String> summary(int request, String account, String tag, String value, String currency) {
-    return List.of("63", "1", Integer.toString(request), account, tag, value, currency);
+  List<List<String>> summary(int request, Book book, List<String> tags) {
+    String id = Integer.toString(request);
+    List<List<String>> all = new ArrayList<>();
+    for (String account : book.accounts()) {
+      Summary.of(book, account)
+          .forEach((tag, value) -> {
+            if (tags.contains(tag)) {
+              all.add(List.of("63", "1", id, account, tag, value, Summary.currency(tag)));
+            }
+          });
+    }
+    return all;
   }
 
   /** Closes a list: positions, orders, executions, the summary. */

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The message {@code openOrder}, for orders without the blocks that only some order types have.
- * Fields that an order leaves at their defaults are those of the recordings, odd as some are: an
- * order without delta-neutral part says {@code None} there, and eight fields more follow.
+ * The messages {@code openOrder} and {@code completedOrder}, for orders without the blocks that
+ * only some order types have. Fields that an order leaves at their defaults are those of the
+ * recordings, odd as some are: an order without delta-neutral part says {@code None} there, and
+ * eight fields more follow.
  */
 final class OpenOrder {
   /** Clients take this number for "not set". */
@@ -26,12 +27,26 @@ final class OpenOrder {
 
   /** Builds the message for a client that negotiated that server version. */
   static List<String> of(Book.Order order, Optional<BigDecimal> commission, int version) {
+    return of(order, commission, Optional.empty(), version);
+  }
+
+  /** The answer to {@code whatIf}: the order would need its whole value as margin. */
+  static List<String> preview(Book.Order order, BigDecimal margin, BigDecimal equity, int version) {
+    String before = "0|0|" + Texts.money(equity);
+    String need = Texts.money(margin) + "|" + Texts.money(margin);
+    String margins = String.join("|", before, need, "0", need, Texts.money(equity));
+    return of(order, Optional.of(BigDecimal.ONE), Optional.of(margins), version);
+  }
+
+  private static List<String> of(
+      Book.Order order, Optional<BigDecimal> commission, Optional<String> margins, int version) {
     OpenOrder message = new OpenOrder(version);
-    message.contract(order);
+    message.add("5", Integer.toString(order.orderId()));
+    message.contract(order.contract());
     message.order(order);
     message.since(0, "0|0|0||3|0|0||0|0||0|None||0||||?|0|0||0|0||||||0|0|0");
-    message.since(0, UNSET_WHOLE + "|" + UNSET_WHOLE + "|||0||IB|0|0||0|0");
-    message.state(order.status(), commission);
+    message.since(0, UNSET_WHOLE + "|" + UNSET_WHOLE + "|||0||IB|0|0||0");
+    message.state(order.status(), commission, margins);
     message.since(0, "|0|0|0|None");
     message.unset(6);
     message.since(0, "0||||0|1|0|0|0");
@@ -39,9 +54,31 @@ final class OpenOrder {
     return message.fields;
   }
 
-  private void contract(Book.Order order) {
-    Contract contract = order.contract();
-    add("5", Integer.toString(order.orderId()), Integer.toString(contract.conId()));
+  /** The message {@code completedOrder}. A filled order shows the quantity 0. */
+  static List<String> completed(Book.Order order, String time, int version) {
+    boolean filled = order.status().equals("Filled");
+    OpenOrder message = new OpenOrder(version);
+    message.add("101");
+    message.contract(order.contract());
+    message.add(order.action(), filled ? "0" : Texts.plain(order.quantity()), order.type());
+    message.add(Texts.price(order.limit()), Texts.price(order.aux()), order.tif(), "");
+    message.add(order.account(), "", "0", order.reference(), Integer.toString(order.permId()));
+    message.since(0, version < 177 ? "0|0|0|||||" : "0|0|0||||");
+    message.since(0, "|||||0||-1||||||" + UNSET_WHOLE + "|0|0||3|0||0|None||0|0|0||0|0||||0|0|0");
+    message.since(0, UNSET_WHOLE + "|" + UNSET_WHOLE + "||||IB|0|0||0");
+    message.add(order.status(), "0", "0", "0", UNSET, UNSET, "0", "1", "0", "");
+    message.add(Texts.plain(order.filled()), UNSET_WHOLE, "0");
+    message.add("Not an insider or substantial shareholder", "0", "0", "9223372036854775807", time);
+    message.add(filled ? "Filled Size: " + Texts.plain(order.filled()) : "Cancelled by Trader");
+    message.since(170, "||||");
+    message.since(183, "");
+    message.since(184, "0");
+    message.since(198, "");
+    return message.fields;
+  }
+
+  private void contract(Contract contract) {
+    add(Integer.toString(contract.conId()));
     add(contract.symbol(), contract.secType(), contract.lastTradeDate());
     add(Texts.plain(contract.strike()), contract.right().isEmpty() ? "?" : contract.right());
     add(contract.multiplier(), contract.exchange(), contract.currency());
@@ -61,9 +98,9 @@ final class OpenOrder {
     add("", "", byHand ? "0" : "", "", "", "0", "", "-1", "0", "", "", "", "", "", UNSET_WHOLE);
   }
 
-  private void state(String status, Optional<BigDecimal> commission) {
-    add(status);
-    unset(9);
+  private void state(String status, Optional<BigDecimal> commission, Optional<String> margins) {
+    add(margins.isPresent() ? "1" : "0", status);
+    margins.ifPresentOrElse(values -> since(0, values), () -> unset(9));
     add(commission.map(Texts::price).orElse(""), "", "", commission.isPresent() ? "USD" : "");
     if (version >= 195) {
       add("");

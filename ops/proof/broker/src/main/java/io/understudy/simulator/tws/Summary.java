@@ -8,10 +8,14 @@ import java.util.TreeMap;
 /** The values of one account by tag, in the order in which the real program sends them. */
 final class Summary {
   /** Tags whose value is no amount and has no currency. */
-  static final Set<String> WITHOUT_CURRENCY =
+  private static final Set<String> WITHOUT_CURRENCY =
       Set.of("AccountType", "Cushion", "DayTradesRemaining", "LookAheadNextChange");
 
   private Summary() {}
+
+  static String currency(String tag) {
+    return WITHOUT_CURRENCY.contains(tag) ? "" : "USD";
+  }
 
   /** All values count as in dollars. */
   static Map<String, String> of(Book book, String account) {

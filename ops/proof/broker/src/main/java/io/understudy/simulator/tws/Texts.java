@@ -22,6 +22,20 @@ final class Texts {
     return text.contains(".") ? text : text + ".0";
   }
 
+  /** Reads a number of a request; an empty field is 0. */
+  static int whole(String text) {
+    return text.isEmpty() ? 0 : Integer.parseInt(text);
+  }
+
+  static BigDecimal decimal(String text) {
+    return text.isEmpty() ? BigDecimal.ZERO : new BigDecimal(text);
+  }
+
+  /** Reads a switch of a request; an empty field is off. */
+  static boolean isOn(String text) {
+    return text.equals("1") || text.equals("true");
+  }
+
   static String money(BigDecimal value) {
     return value.setScale(2, RoundingMode.HALF_EVEN).toPlainString();
   }

@@ -18,6 +18,13 @@ public interface TradingDesk {
    */
   int place(OrderRequest order) throws IOException;
 
+  /**
+   * Changes a working order.
+   *
+   * @throws IOException with IBKR's reason if it is refused
+   */
+  void change(int permId, OrderRequest order) throws IOException;
+
   /** Cancels an order; returns whether it was working. */
   boolean cancel(int permId) throws IOException;
 }

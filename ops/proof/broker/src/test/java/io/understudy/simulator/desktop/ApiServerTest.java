@@ -128,7 +128,7 @@ final class ApiServerTest {
       client.send("61|1|");
       assertThat(client.readTo("62").getFirst()).contains("|AAPL|NMS|110|182.0909|");
       client.send("7|3|5|||||||");
-      assertThat(ids(client.readTo("55"))).containsExactly("11", "55");
+      assertThat(ids(client.readTo("55"))).containsExactly("11", "59", "55");
     }
   }
 

@@ -9,6 +9,7 @@ import io.understudy.simulator.http.Headers;
 import io.understudy.simulator.http.HttpCaller;
 import io.understudy.simulator.http.HttpResponse;
 import io.understudy.simulator.tws.ApiServer;
+import io.understudy.simulator.tws.OrderIds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -86,6 +87,10 @@ final class DesktopWorld implements AutoCloseable {
   }
 
   ApiServer serve(BrokerLink link, int version, boolean readOnly) throws IOException {
+    return serve(link, version, readOnly, OrderIds.inMemory());
+  }
+
+  ApiServer serve(BrokerLink link, int version, boolean readOnly, OrderIds ids) throws IOException {
     ApiServer server =
         ApiServer.open(
             new ApiServer.Settings(
@@ -95,7 +100,8 @@ final class DesktopWorld implements AutoCloseable {
                 false,
                 3,
                 InetAddress::isLoopbackAddress),
-            link);
+            link,
+            ids);
     servers.add(server);
     return server;
   }
@@ -103,6 +109,10 @@ final class DesktopWorld implements AutoCloseable {
   /** Calls the control API; returns its answer. */
   JsonNode control(String path, String json) throws IOException {
     return call("POST", path, json);
+  }
+
+  JsonNode book() throws IOException {
+    return call("GET", "book/" + USER, "");
   }
 
   void noFaults() throws IOException {

@@ -152,7 +152,9 @@ final class RecordedShapesTest {
               fields.get(17),
               decimal(fields.get(19)),
               decimal(fields.get(20)),
-              BigDecimal.ONE);
+              BigDecimal.ONE,
+              order.filled(),
+              order.average());
 
       assertThat(new Messages(version(file)).execution(-1, order, execution)).isEqualTo(fields);
     }
