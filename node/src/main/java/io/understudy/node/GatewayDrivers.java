@@ -1,7 +1,10 @@
 package io.understudy.node;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.core.account.OrderIdEvent;
 import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.ClientPortalDriver;
@@ -13,7 +16,9 @@ import io.understudy.node.driver.endpoint.Endpoints;
 import io.understudy.node.driver.ibgateway.IbGatewayDriver;
 import io.understudy.node.driver.ibgateway.IbGatewaySettings;
 import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.driver.twsapi.TwsTap;
 import io.understudy.node.driver.webapi.WebApiDriver;
 import io.understudy.node.driver.webapi.WebApiSettings;
 import io.understudy.node.spi.ChoiceStore;
@@ -21,6 +26,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderIdStore;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
@@ -30,6 +36,8 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Chooses the driver of each gateway, and holds what the drivers of one node share. ARCHITECTURE.md
@@ -42,6 +50,7 @@ final class GatewayDrivers implements AutoCloseable {
   private final Endpoints endpoints;
   private final Map<GatewayId, Endpoint> endpointOf = new HashMap<>();
   private final Map<GatewayId, OrderWatch> orders = new HashMap<>();
+  private final Map<GatewayId, OrderIdKeeper> orderIds = new HashMap<>();
 
   /**
    * @param state the node's state directory; each driver keeps its files below it
@@ -97,12 +106,26 @@ final class GatewayDrivers implements AutoCloseable {
     return Objects.requireNonNull(endpointOf.get(gateway.id()));
   }
 
-  /** What reads along on the gateway's relay. */
-  RelayTap tap(GatewayConfig gateway) {
+  /**
+   * What follows the clients of the gateway's relay.
+   *
+   * @param single whether this is the only node that the cluster may have
+   */
+  RelayTap tap(GatewayConfig gateway, OrderIdStore store, BooleanSupplier single) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL, WEB_API -> RelayTap.NONE;
-      case IB_GATEWAY -> orders(gateway);
+      case IB_GATEWAY ->
+          new TwsTap(
+              orders(gateway),
+              orderIds.computeIfAbsent(gateway.id(), id -> new OrderIdKeeper(id, store, single)));
     };
+  }
+
+  /** For the gateways whose clients have order ids. */
+  ImmutableMap<GatewayId, ToLongFunction<OrderIdEvent>> orderIdEvents() {
+    return ImmutableMap.copyOf(
+        Maps.<GatewayId, OrderIdKeeper, ToLongFunction<OrderIdEvent>>transformValues(
+            orderIds, keeper -> keeper::counted));
   }
 
   private OrderWatch orders(GatewayConfig gateway) {
@@ -143,5 +166,6 @@ final class GatewayDrivers implements AutoCloseable {
   @Override
   public void close() {
     endpoints.close();
+    orderIds.values().forEach(OrderIdKeeper::close);
   }
 }

@@ -315,6 +315,7 @@ final class Wiring {
             config.stateDirectory(),
             InstantSource.system());
     metrics.watch(gatewayDrivers::requests);
+    gatewayDrivers.orderIdEvents().forEach(metrics::watchOrderIds);
     return HttpEndpoints.start(
         config.http().listen().stream()
             .map(Wiring::address)
@@ -412,7 +413,10 @@ final class Wiring {
     ImmutableList.Builder<CellDrivers> cells = ImmutableList.builder();
     for (GatewayConfig gateway : config.gateways().values()) {
       TradingRelay relay =
-          made.relay(gateway, gatewayDrivers.relayTarget(gateway), gatewayDrivers.tap(gateway));
+          made.relay(
+              gateway,
+              gatewayDrivers.relayTarget(gateway),
+              gatewayDrivers.tap(gateway, coordination.orderIds(gateway.id()), () -> false));
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }

@@ -312,6 +312,12 @@ public enum MeterName {
       "",
       by("gateway", "reason"),
       "Connections refused although a gate was open: full (no place) or silent (sent nothing)"),
+  RELAY_ORDER_IDS(
+      "understudy.relay.order.ids",
+      Kind.COUNTER,
+      "",
+      by("gateway", "event"),
+      "Order ids of the TWS API, by event: raised, waited, unreserved or exhausted"),
   RELAY_BYTES(
       "understudy.relay",
       Kind.COUNTER,

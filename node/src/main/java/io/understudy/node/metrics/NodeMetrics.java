@@ -1,5 +1,6 @@
 package io.understudy.node.metrics;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -9,6 +10,7 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.understudy.node.core.account.OrderIdEvent;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.StandbyObstacle;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * The node's meters. Gauges read the published status at each scrape; {@link StatusCounters} counts
@@ -79,6 +82,17 @@ public final class NodeMetrics implements AutoCloseable {
   /** Adds the meters of the requests for IBKR's Web API. */
   public void watch(Supplier<ImmutableList<RequestCount>> requests) {
     RequestMeters.register(meters, requests);
+  }
+
+  /** Adds the meters of the order ids of a gateway with the TWS API. */
+  public void watchOrderIds(GatewayId gateway, ToLongFunction<OrderIdEvent> counted) {
+    for (OrderIdEvent event : OrderIdEvent.values()) {
+      meters.counter(
+          MeterName.RELAY_ORDER_IDS,
+          Tags.of("gateway", gateway.value(), "event", Ascii.toLowerCase(event.name())),
+          counted,
+          c -> (double) c.applyAsLong(event));
+    }
   }
 
   /** Writes all meters, as of the last published status. */

@@ -1,35 +1,43 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.model.Epoch;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads along what passes a {@link TradingRelay}, for metrics alone: it changes nothing and never
- * blocks. Called by one thread.
+ * Sees what passes between a {@link TradingRelay} and its own gateway, and may change or delay it.
+ * Called by one thread, which it never blocks. An exception resets the connection.
  */
 public interface RelayTap {
-  /** For a relay whose traffic nobody reads. */
-  RelayTap NONE =
-      () ->
-          new Conversation() {
-            @Override
-            public void toGateway(ByteBuffer bytes) {}
+  /** For a relay that passes everything on as it is. */
+  RelayTap NONE = () -> new Conversation() {};
 
-            @Override
-            public void toClient(ByteBuffer bytes) {}
-
-            @Override
-            public void end() {}
-          };
+  /** The relay leads to the gateway under this epoch from now on. */
+  default void opened(Epoch epoch) {}
 
   /** A trading client was connected to the gateway. */
   Conversation begin();
 
   /** One connection. The buffers are valid only during the call. */
   interface Conversation {
-    void toGateway(ByteBuffer bytes);
+    default Passage toGateway(ByteBuffer bytes) {
+      return new Passage(bytes, Optional.empty());
+    }
 
-    void toClient(ByteBuffer bytes);
+    default Passage toClient(ByteBuffer bytes) {
+      return new Passage(bytes, Optional.empty());
+    }
 
-    void end();
+    default void end() {}
   }
+
+  /**
+   * What becomes of bytes that the relay has read.
+   *
+   * @param bytes to pass on now; the buffer that was given stands for all of its bytes
+   * @param pause if present, the relay reads no more in this direction. When it completes, the
+   *     relay calls again with what the tap has left in the buffer, even if that is nothing
+   */
+  record Passage(ByteBuffer bytes, Optional<CompletableFuture<Void>> pause) {}
 }

@@ -108,7 +108,14 @@ class LayeringTest {
           .put("com.google.rpc..", ImmutableList.of("api"))
           .put(
               "com.google.protobuf..",
-              ImmutableList.of("wire", "status", "api", "page", "driver.zookeeper", "driver.peer"))
+              ImmutableList.of(
+                  "wire",
+                  "status",
+                  "api",
+                  "page",
+                  "driver.zookeeper",
+                  "driver.peer",
+                  "driver.twsapi"))
           .put(
               "com.fasterxml..",
               ImmutableList.of(

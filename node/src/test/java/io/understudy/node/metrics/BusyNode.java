@@ -40,6 +40,7 @@ final class BusyNode implements AutoCloseable {
           cluster::now);
 
   BusyNode() {
+    metrics.watchOrderIds(LIVE, _ -> 1);
     metrics.watch(() ->
         ImmutableList.of(
             new RequestCount(LIVE, "read", Outcome.TOO_MANY, 2, Duration.ofMillis(1500))));

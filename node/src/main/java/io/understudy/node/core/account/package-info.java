@@ -1,4 +1,4 @@
-/** The value of an account and the state of its orders, as read once a minute; pure. */
+/** The value of an account, the state of its orders, and the ids that orders may have; pure. */
 @NullMarked
 @CheckReturnValue
 package io.understudy.node.core.account;

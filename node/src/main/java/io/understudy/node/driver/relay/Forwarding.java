@@ -1,17 +1,17 @@
 package io.understudy.node.driver.relay;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
+import io.understudy.node.spi.RelayTap.Passage;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 
 /**
  * One direction of a connection: reads from its own channel and writes to the other. It reads again
@@ -19,25 +19,24 @@ import org.slf4j.LoggerFactory;
  * each direction holds at most one buffer. Event loop only.
  */
 final class Forwarding extends ChannelInboundHandlerAdapter {
-  private static final Logger log = LoggerFactory.getLogger(Forwarding.class);
-
   private final Connection connection;
   private final Channel own;
   private final Channel other;
   private final AtomicLong bytes;
-  private Consumer<ByteBuffer> tap;
+  private final Function<ByteBuffer, Passage> tap;
   private int writing;
+  private boolean paused;
   private boolean inputEnded;
 
   /**
-   * @param tap reads along; must leave the bytes as they are
+   * @param tap decides what is passed on, and when
    */
   Forwarding(
       Connection connection,
       Channel own,
       Channel other,
       AtomicLong bytes,
-      Consumer<ByteBuffer> tap) {
+      Function<ByteBuffer, Passage> tap) {
     this.connection = connection;
     this.own = own;
     this.other = other;
@@ -48,24 +47,36 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf buffer = (ByteBuf) message;
-    int length = buffer.readableBytes();
-    if (!connection.permitted()) {
+    try {
+      if (connection.permitted()) {
+        forward(buffer);
+      } else {
+        connection.reset();
+      }
+    } finally {
       buffer.release();
-      connection.reset();
-      return;
     }
-    writing++;
-    readAlong(buffer);
-    other.writeAndFlush(buffer).addListener((ChannelFuture written) -> written(written, length));
   }
 
-  /** What goes wrong there must not end the connection. */
-  private void readAlong(ByteBuf buffer) {
-    try {
-      tap.accept(buffer.nioBuffer());
-    } catch (RuntimeException e) {
-      log.warn("Stopped to read along with a trading client", e);
-      tap = _ -> {};
+  private void forward(ByteBuf buffer) {
+    ByteBuffer read = buffer.nioBuffer();
+    Passage passage = tap.apply(read);
+    @SuppressWarnings("ReferenceEquality") // The tap's way to say "unchanged", which needs no copy.
+    ByteBuf passed =
+        passage.bytes() == read ? buffer.retain() : Unpooled.wrappedBuffer(passage.bytes());
+    paused = passage.pause().isPresent();
+    if (paused) {
+      ByteBuf rest = Unpooled.copiedBuffer(read);
+      var _ = passage.pause().orElseThrow().thenRunAsync(() -> resume(rest), own.eventLoop());
+    }
+    int length = passed.readableBytes();
+    writing++;
+    other.writeAndFlush(passed).addListener((ChannelFuture written) -> written(written, length));
+  }
+
+  private void resume(ByteBuf rest) {
+    if (own.isOpen()) {
+      own.pipeline().fireChannelRead(rest);
     }
   }
 
@@ -78,7 +89,7 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
     bytes.addAndGet(length);
     if (inputEnded) {
       passOnTheEnd();
-    } else {
+    } else if (writing == 0 && !paused) {
       own.read();
     }
   }
@@ -93,7 +104,7 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
 
   /** The sender has finished: the other side's output ends, too, once everything is written. */
   private void passOnTheEnd() {
-    if (writing == 0) {
+    if (writing == 0 && !paused) {
       ((SocketChannel) other)
           .shutdownOutput()
           .addListener(ended -> {

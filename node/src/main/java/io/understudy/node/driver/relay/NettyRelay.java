@@ -261,6 +261,9 @@ final class NettyRelay implements TradingRelay {
       return;
     }
     opening = next;
+    if (next.way instanceof Opening.ToGateway) {
+      tap.opened(next.gate.epoch());
+    }
     long interval = settings.limits().checkInterval().toMillis();
     timer = loop.scheduleAtFixedRate(() -> check(next), interval, interval, TimeUnit.MILLISECONDS);
     servers.add(server);

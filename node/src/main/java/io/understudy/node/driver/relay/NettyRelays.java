@@ -26,7 +26,7 @@ public final class NettyRelays implements AutoCloseable {
    * Creates a relay that is shut.
    *
    * @param port on loopback, where the gateway program or its endpoint listens
-   * @param tap reads along, on the thread that all relays share
+   * @param tap sees what passes, on the thread that all relays share
    */
   public TradingRelay relay(GatewayConfig gateway, int port, RelayTap tap) {
     return relay(RelaySettings.of(gateway, port), tap);

@@ -25,9 +25,6 @@ final class Dialect {
   /** The newest version that the client offers. */
   static final int NEWEST = 187;
 
-  /** After this one, messages are in protobuf. */
-  private static final int NEWEST_IN_TEXT = 200;
-
   // What changed at which server version.
   private static final int ORDER_STATUS_WITHOUT_VERSION = 131;
   private static final int OPEN_ORDER_WITHOUT_VERSION = 145;
@@ -66,19 +63,12 @@ final class Dialect {
     return new Answer.Greeting((int) version);
   }
 
-  /** The same for the answer to another client; empty for a version that is not in text. */
+  /** The same for the answer to another client; empty for a version that is too old. */
   static Optional<Dialect> spoken(byte[] message) throws DriverException {
     long version = new Fields(message).number("the server version");
-    return version >= OLDEST && version <= NEWEST_IN_TEXT
+    return version >= OLDEST && version <= Integer.MAX_VALUE
         ? Optional.of(new Dialect((int) version))
         : Optional.empty();
-  }
-
-  /** The client id in a client's request to start the session. */
-  static long startedClient(byte[] request) throws DriverException {
-    Fields fields = new Fields(request);
-    fields.skip(2, "the start of a session");
-    return fields.number("the id of a client");
   }
 
   /** The order id in a client's request to place or change an order. */
@@ -86,6 +76,15 @@ final class Dialect {
     Fields fields = new Fields(request);
     fields.skip(serverVersion < PLACED_ORDER_WITHOUT_VERSION ? 2 : 1, "a new order");
     return fields.number("the id of a new order");
+  }
+
+  /** The order id in the status of an order; 0 if another client has placed it. */
+  long ownOrder(byte[] status, int client) throws DriverException {
+    Fields fields = new Fields(status);
+    fields.skip(serverVersion < ORDER_STATUS_WITHOUT_VERSION ? 2 : 1, "an order's status");
+    long orderId = fields.number("the order of a status");
+    fields.skip(7, "the status of an order");
+    return fields.number("the client of an order's status") == client ? orderId : 0;
   }
 
   Answer read(byte[] message) throws DriverException {

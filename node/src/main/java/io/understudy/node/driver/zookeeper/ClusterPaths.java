@@ -38,6 +38,11 @@ record ClusterPaths(String clusterName) {
     return gateway(gateway) + "/choices";
   }
 
+  /** Created by its first write. */
+  String orderIds(GatewayId gateway) {
+    return gateway(gateway) + "/order-ids";
+  }
+
   String record(GatewayId gateway, RecordName name) {
     return gateway(gateway)
         + switch (name) {

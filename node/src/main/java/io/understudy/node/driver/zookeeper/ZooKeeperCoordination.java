@@ -13,6 +13,7 @@ import io.understudy.node.driver.zookeeper.SnapshotReader.MissingRecordException
 import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.OrderIdStore;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.SecretSource;
 import io.understudy.node.spi.SessionRecord;
@@ -233,6 +234,14 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
         () -> started().connection().session(),
         settings.callTimeout(),
         username);
+  }
+
+  /** Where the order ids of a gateway's trading programs are reserved. */
+  public OrderIdStore orderIds(GatewayId gateway) {
+    return new OrderIdRecord(
+        paths.orderIds(known(gateway)),
+        () -> started().connection().session(),
+        settings.callTimeout());
   }
 
   @Override

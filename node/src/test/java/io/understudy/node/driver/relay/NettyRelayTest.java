@@ -29,6 +29,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -111,38 +113,71 @@ final class NettyRelayTest {
   }
 
   @Test
-  void whoeverReadsAlongCannotDisturbTheTraffic() throws Exception {
-    List<String> read = new CopyOnWriteArrayList<>();
-    tap =
-        () ->
-            new RelayTap.Conversation() {
-              @Override
-              public void toGateway(ByteBuffer bytes) {
-                read.add(UTF_8.decode(bytes).toString());
-              }
-
-              @Override
-              public void toClient(ByteBuffer bytes) {
-                throw new IllegalStateException("a bug");
-              }
-
-              @Override
-              public void end() {
-                read.add("end");
-              }
-            };
+  void aTapChangesAndDelaysOneDirectionWhileTheOtherPasses() throws Exception {
+    CompletableFuture<Void> pause = new CompletableFuture<>();
+    List<String> events = new CopyOnWriteArrayList<>();
+    tap = pausingAfterOneByte(pause, events);
     relay = relay(CHECK_SOON);
     relay.open(SEVEN);
     Socket client = connect();
     client.getOutputStream().write("order".getBytes(UTF_8));
     Socket server = gateway.nextConnection();
-    assertThat(server.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("order");
+    assertThat(server.getInputStream().read()).isEqualTo('O');
+    client.getOutputStream().write("s".getBytes(UTF_8));
+    client.shutdownOutput();
     server.getOutputStream().write("filled".getBytes(UTF_8));
     assertThat(client.getInputStream().readNBytes(6)).asString(UTF_8).isEqualTo("filled");
-    client.close();
+    assertThat(server.getInputStream().available()).isZero();
+
+    pause.complete(null);
+    assertThat(server.getInputStream().readAllBytes()).asString(UTF_8).isEqualTo("RDERS");
     server.close();
-    SOON.until(() -> read.contains("end"));
-    assertThat(String.join("", read)).isEqualTo("orderend");
+    SOON.untilAsserted(() -> assertThat(events).containsExactly("opened 7", "end"));
+  }
+
+  @Test
+  void whatATapHasDelayedDoesNotPassAfterTheLeaseHasEnded() throws Exception {
+    CompletableFuture<Void> pause = new CompletableFuture<>();
+    tap = pausingAfterOneByte(pause, new CopyOnWriteArrayList<>());
+    relay = relay(CHECK_NEVER);
+    relay.open(SEVEN);
+    connect().getOutputStream().write("order".getBytes(UTF_8));
+    Socket server = gateway.nextConnection();
+    assertThat(server.getInputStream().read()).isEqualTo('O');
+
+    entitled.set(0);
+    pause.complete(null);
+    assertThatThrownBy(() -> server.getInputStream().read()).isInstanceOf(SocketException.class);
+  }
+
+  /** Passes the client's bytes on in capitals. */
+  private static RelayTap pausingAfterOneByte(CompletableFuture<Void> pause, List<String> events) {
+    return new RelayTap() {
+      @Override
+      public void opened(Epoch epoch) {
+        events.add("opened " + epoch.number());
+      }
+
+      @Override
+      public Conversation begin() {
+        return new Conversation() {
+          @Override
+          public Passage toGateway(ByteBuffer bytes) {
+            boolean pauses = !pause.isDone();
+            byte[] taken = new byte[pauses ? 1 : bytes.remaining()];
+            bytes.get(taken);
+            return new Passage(
+                UTF_8.encode(new String(taken, UTF_8).toUpperCase(Locale.ROOT)),
+                pauses ? Optional.of(pause) : Optional.empty());
+          }
+
+          @Override
+          public void end() {
+            events.add("end");
+          }
+        };
+      }
+    };
   }
 
   @Test

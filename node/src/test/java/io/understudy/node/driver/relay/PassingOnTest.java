@@ -293,15 +293,10 @@ final class PassingOnTest {
   private RelayTap.Conversation readAlong() {
     return new RelayTap.Conversation() {
       @Override
-      public void toGateway(ByteBuffer bytes) {
-        read.add(UTF_8.decode(bytes).toString());
+      public RelayTap.Passage toGateway(ByteBuffer bytes) {
+        read.add(UTF_8.decode(bytes.duplicate()).toString());
+        return RelayTap.Conversation.super.toGateway(bytes);
       }
-
-      @Override
-      public void toClient(ByteBuffer bytes) {}
-
-      @Override
-      public void end() {}
     };
   }
 

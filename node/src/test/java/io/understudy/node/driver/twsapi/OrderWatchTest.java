@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Bytes;
 import io.understudy.node.core.account.OrderCounts;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.RelayTap.Conversation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,20 +15,24 @@ import org.junit.jupiter.api.Test;
 final class OrderWatchTest {
   private final OrderWatch watch = new OrderWatch();
 
+  /** On a single node, no order waits. */
+  private final TwsTap tap =
+      new TwsTap(watch, new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true));
+
   private static void send(Conversation talk, boolean toGateway, byte[] bytes, int piece) {
     for (int at = 0; at < bytes.length; at += piece) {
       ByteBuffer next = ByteBuffer.wrap(bytes, at, Math.min(piece, bytes.length - at));
       if (toGateway) {
-        talk.toGateway(next);
+        var _ = talk.toGateway(next);
       } else {
-        talk.toClient(next);
+        var _ = talk.toClient(next);
       }
     }
   }
 
   /** A program that has said hello and has started its session. */
   private Conversation begun(String version, int client, int piece) {
-    Conversation talk = watch.begin();
+    Conversation talk = tap.begin();
     byte[] hello = "v100..225".getBytes(StandardCharsets.US_ASCII);
     send(
         talk,
@@ -82,15 +87,16 @@ final class OrderWatchTest {
 
   @Test
   void aProgramThatCannotBeReadMakesTheCountsIncompleteWhileItIsThere() {
-    Conversation protobuf = begun("225", 5, 50);
+    Conversation garbled = begun("225", 5, 50);
+    assertThat(watch.isComplete()).isTrue();
+    send(garbled, false, new byte[100], 100);
     assertThat(watch.isComplete()).isFalse();
-    send(protobuf, false, new byte[100], 100);
-    protobuf.end();
-    protobuf.end();
+    garbled.end();
+    garbled.end();
     assertThat(watch.isComplete()).isTrue();
 
     for (String other : Stream.of("GET / HTTP/1.1\r\n\r\n", "API\0\0\0\0\0").toList()) {
-      Conversation talk = watch.begin();
+      Conversation talk = tap.begin();
       send(talk, true, other.getBytes(StandardCharsets.US_ASCII), 3);
       assertThat(watch.isComplete()).isFalse();
       talk.end();

@@ -47,8 +47,14 @@ final class Workshop {
    */
   static String hunt(Mutant mutant, long likely, long seedsMax)
       throws IOException, ReflectiveOperationException {
+    return hunt("Hunt", mutant, likely, seedsMax);
+  }
+
+  /** The same with another search of the package {@code sim}. */
+  static String hunt(String search, Mutant mutant, long likely, long seedsMax)
+      throws IOException, ReflectiveOperationException {
     Map<String, byte[]> classes = compile(mutant);
-    Class<?> hunt = Class.forName(ROOT + "sim.Hunt", true, new Loader(classes));
+    Class<?> hunt = Class.forName(ROOT + "sim." + search, true, new Loader(classes));
     try {
       return (String) hunt.getMethod("hunt", long.class, long.class).invoke(null, likely, seedsMax);
     } catch (InvocationTargetException e) {

@@ -1,0 +1,138 @@
+package io.understudy.node.driver.twsapi;
+
+import com.google.common.primitives.Ints;
+import io.understudy.node.spi.RelayTap.Passage;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One direction of a trading client's connection, cut into frames. A frame that the reader wants is
+ * kept back until it was read; all others, such as market data, pass as they come. So does
+ * everything after bytes that are no frame. One thread.
+ */
+final class Frames {
+  private static final Logger LOG = LoggerFactory.getLogger(Frames.class);
+  private static final int LENGTH_BYTES = 4;
+  private static final int FRAME_MAX = 0xffffff;
+
+  /** Of a longer frame, the reader gets only so much. */
+  private static final int READ_MAX = 65_536;
+
+  /** Decides about the messages of one direction. */
+  interface Reader {
+    /** Decides by the start of a message, which is enough for {@link Message#kind}. */
+    boolean wants(Message start);
+
+    /** Called again with the same message after each pause. */
+    Verdict read(Message message);
+
+    /** Something passed that could not be read. */
+    void missed();
+  }
+
+  /** What becomes of a message. */
+  sealed interface Verdict {}
+
+  record Pass(Message message) implements Verdict {}
+
+  record Pause(CompletableFuture<Void> until) implements Verdict {}
+
+  private enum Part {
+    LENGTH,
+    KIND,
+    MESSAGE,
+    NO_FRAME
+  }
+
+  private final Reader reader;
+  private Part part = Part.LENGTH;
+
+  /** The frame from its length on; the part is complete when this is full. */
+  private ByteBuffer kept = ByteBuffer.allocate(LENGTH_BYTES);
+
+  /** How many bytes pass unread before the next frame. */
+  private int passing;
+
+  /**
+   * @param preamble how many bytes come before the first frame
+   */
+  Frames(int preamble, Reader reader) {
+    this.passing = preamble;
+    this.reader = reader;
+  }
+
+  Passage pass(ByteBuffer in) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream(in.remaining());
+    Optional<CompletableFuture<Void>> pause = Optional.empty();
+    while (pause.isEmpty() && (in.hasRemaining() || !kept.hasRemaining())) {
+      if (part == Part.NO_FRAME) {
+        out.writeBytes(take(in, in.remaining()));
+      } else if (passing > 0) {
+        byte[] unread = take(in, passing);
+        passing -= unread.length;
+        out.writeBytes(unread);
+      } else if (kept.hasRemaining()) {
+        kept.put(take(in, kept.remaining()));
+      } else {
+        pause = endPart(out);
+      }
+    }
+    return new Passage(ByteBuffer.wrap(out.toByteArray()), pause);
+  }
+
+  private Optional<CompletableFuture<Void>> endPart(ByteArrayOutputStream out) {
+    int length = kept.getInt(0);
+    Message message = new Message(Arrays.copyOfRange(kept.array(), LENGTH_BYTES, kept.limit()));
+    if (length <= 0 || length > FRAME_MAX) {
+      out.writeBytes(kept.array());
+      kept.clear();
+      part = Part.NO_FRAME;
+      reader.missed();
+    } else if (part == Part.LENGTH) {
+      keep(Part.KIND, Math.min(length, Message.KIND_BYTES));
+    } else if (part == Part.KIND && reader.wants(message)) {
+      keep(Part.MESSAGE, Math.min(length, READ_MAX));
+    } else {
+      switch (part == Part.KIND ? new Pass(message) : read(message)) {
+        case Pause(var until) -> {
+          return Optional.of(until);
+        }
+        case Pass(Message passed) -> {
+          passing = length - message.bytes().length;
+          out.writeBytes(Ints.toByteArray(passed.bytes().length + passing));
+          out.writeBytes(passed.bytes());
+          kept = ByteBuffer.allocate(LENGTH_BYTES);
+          part = Part.LENGTH;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A bug in reading one message must not lock a client out. */
+  private Verdict read(Message message) {
+    try {
+      return reader.read(message);
+    } catch (RuntimeException e) {
+      LOG.warn("Passed on a message of the TWS API unread", e);
+      reader.missed();
+      return new Pass(message);
+    }
+  }
+
+  private void keep(Part next, int messageBytes) {
+    kept = ByteBuffer.allocate(LENGTH_BYTES + messageBytes).put(kept.flip());
+    part = next;
+  }
+
+  private static byte[] take(ByteBuffer in, int most) {
+    byte[] bytes = new byte[Math.min(most, in.remaining())];
+    in.get(bytes);
+    return bytes;
+  }
+}

@@ -1,0 +1,64 @@
+package io.understudy.node.driver.twsapi;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Ints;
+import java.util.Arrays;
+
+/**
+ * A message between a trading client and the gateway, in one of three forms. Up to server version
+ * 200, the kind is the first field of text. From 201 on it is a number of four bytes, followed by
+ * fields of text or, if 200 was added to it, by protobuf. One connection may mix the last two.
+ */
+final class Message {
+  static final int KIND_BYTES = 4;
+  private static final int NO_KIND = -1;
+  private static final int PROTOBUF = 200;
+
+  private final byte[] bytes;
+
+  Message(byte[] bytes) {
+    this.bytes = bytes;
+  }
+
+  byte[] bytes() {
+    return bytes;
+  }
+
+  /** The same number in all forms; negative if there is none. */
+  int kind() {
+    if (hasBinaryKind()) {
+      return Ints.fromByteArray(bytes) - (isProtobuf() ? PROTOBUF : 0);
+    }
+    int end = Bytes.indexOf(bytes, (byte) 0);
+    Integer kind = end < 0 ? null : Ints.tryParse(new String(bytes, 0, end, US_ASCII));
+    return kind == null ? NO_KIND : kind;
+  }
+
+  boolean isProtobuf() {
+    return hasBinaryKind() && Ints.fromByteArray(bytes) > PROTOBUF;
+  }
+
+  /** What follows the kind. */
+  byte[] body() {
+    return Arrays.copyOfRange(bytes, bodyStart(), bytes.length);
+  }
+
+  Message withBody(byte[] body) {
+    return new Message(Bytes.concat(Arrays.copyOf(bytes, bodyStart()), body));
+  }
+
+  /** A message that is not in protobuf, in the form that {@link Dialect} reads. */
+  byte[] text() {
+    return Bytes.concat((kind() + "\0").getBytes(US_ASCII), body());
+  }
+
+  private boolean hasBinaryKind() {
+    return bytes.length >= KIND_BYTES && bytes[0] == 0;
+  }
+
+  private int bodyStart() {
+    return hasBinaryKind() ? KIND_BYTES : Bytes.indexOf(bytes, (byte) 0) + 1;
+  }
+}

@@ -1,0 +1,172 @@
+package io.understudy.node.driver.twsapi;
+
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.understudy.node.core.account.OrderIdEvent;
+import io.understudy.node.core.account.OrderIdMarks;
+import io.understudy.node.core.account.OrderIds;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.OrderIdStore;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out {@link OrderIds} for one gateway. The relay's thread asks and never blocks; a thread
+ * of its own reads and raises the record, one call at a time.
+ *
+ * <p>If ZooKeeper does not answer, a client waits until the lease ends and its connection with it.
+ * A single node serves beyond that, and no other gateway can give its ids again. So there no order
+ * waits, and the record follows when it can.
+ */
+public final class OrderIdKeeper implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(OrderIdKeeper.class);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+  /** The answer to a client's need for its next order id. */
+  sealed interface Next {}
+
+  record Given(int id) implements Next {}
+
+  /** Ask again when this completes. */
+  record Later(CompletableFuture<Void> when) implements Next {}
+
+  private final GatewayId gateway;
+  private final OrderIdStore store;
+  private final BooleanSupplier single;
+  private final Multiset<OrderIdEvent> events = EnumMultiset.create(OrderIdEvent.class);
+  private OrderIds ids = OrderIds.NONE;
+
+  /** Completes when the store's next call has ended, however it ended. */
+  private CompletableFuture<Void> progress = new CompletableFuture<>();
+
+  private boolean working;
+  private boolean failing;
+  private boolean closed;
+
+  /**
+   * @param single whether this is the only node that the cluster may have; never blocks
+   */
+  public OrderIdKeeper(GatewayId gateway, OrderIdStore store, BooleanSupplier single) {
+    this.gateway = gateway;
+    this.store = store;
+    this.single = single;
+  }
+
+  synchronized void serve(Epoch epoch) {
+    change(ids.serving(epoch));
+  }
+
+  /** Empty if an order with this id may pass now; otherwise when to ask again. */
+  synchronized Optional<CompletableFuture<Void>> admit(int client, int id) {
+    seen(client, id);
+    if (ids.isReserved(client, id)) {
+      return Optional.empty();
+    }
+    if (single.getAsBoolean()) {
+      count(OrderIdEvent.UNRESERVED);
+      return Optional.empty();
+    }
+    return Optional.of(progress);
+  }
+
+  synchronized void seen(int client, int id) {
+    change(ids.using(client, id));
+  }
+
+  /** The client learns its id only when a block is reserved, so that its orders need not wait. */
+  synchronized Next next(int client, int offered) {
+    boolean alone = single.getAsBoolean();
+    if (!ids.read() && !(alone && failing)) {
+      return new Later(progress);
+    }
+    int id = ids.next(client, offered);
+    change(ids.reserving(client, id));
+    if (!ids.isReserved(client, id) && !alone) {
+      return new Later(progress);
+    }
+    if (ids.isExhausted(client)) {
+      count(OrderIdEvent.EXHAUSTED);
+      LOG.warn(
+          "Gave an order id that may have been used gateway={} client_id={} reason=\"This client id has reached the highest order id: give the program another client id\"",
+          gateway,
+          client);
+    } else if (id > offered) {
+      count(OrderIdEvent.RAISED);
+    }
+    return new Given(id);
+  }
+
+  synchronized void count(OrderIdEvent event) {
+    events.add(event);
+  }
+
+  /** How often that has happened since the daemon started. */
+  public synchronized long counted(OrderIdEvent event) {
+    return events.count(event);
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+  }
+
+  private void change(OrderIds next) {
+    ids = next;
+    if (!working && ids.needsRecord()) {
+      working = true;
+      var _ = Thread.ofPlatform().daemon().name("order-ids-" + gateway).start(this::work);
+    }
+  }
+
+  private void work() {
+    for (Optional<OrderIds> asked = due(); asked.isPresent(); asked = due()) {
+      try {
+        recorded(asked.get().term(), store.raise(asked.get().wanted()));
+        announce();
+      } catch (DriverException | RuntimeException e) {
+        failed(e);
+        announce();
+        Uninterruptibles.sleepUninterruptibly(RETRY_PAUSE);
+      }
+    }
+  }
+
+  private synchronized Optional<OrderIds> due() {
+    working = !closed && ids.needsRecord();
+    return working ? Optional.of(ids) : Optional.empty();
+  }
+
+  private synchronized void recorded(Epoch asked, OrderIdMarks record) {
+    ids = ids.recorded(asked, record);
+    if (failing) {
+      LOG.info("Reserved order ids again gateway={}", gateway);
+    }
+    failing = false;
+  }
+
+  private synchronized void failed(Exception cause) {
+    if (!failing) {
+      LOG.warn(
+          "Could not reserve order ids, and keeps trying gateway={} reason=\"{}\"",
+          gateway,
+          cause.getMessage());
+    }
+    failing = true;
+  }
+
+  private void announce() {
+    CompletableFuture<Void> ended;
+    synchronized (this) {
+      ended = progress;
+      progress = new CompletableFuture<>();
+    }
+    ended.complete(null);
+  }
+}

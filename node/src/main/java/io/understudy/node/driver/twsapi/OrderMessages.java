@@ -1,0 +1,128 @@
+package io.understudy.node.driver.twsapi;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Bytes;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
+import io.understudy.node.spi.DriverException;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The few messages of trading clients that concern orders and their ids, in text and in protobuf.
+ * The numbers of the protobuf fields are those of version 10.46 of the API.
+ */
+final class OrderMessages {
+  // Requests.
+  static final int PLACE_ORDER = 3;
+  static final int EXERCISE_OPTIONS = 21;
+  static final int START = 71;
+
+  // Answers.
+  static final int ORDER_STATUS = 3;
+  static final int NOTICE = 4;
+  static final int NEXT_ORDER_ID = 9;
+
+  // Fields in protobuf. Each of these messages has its id in the first.
+  private static final int ID = 1;
+  private static final int ATTACHED_ORDERS = 4;
+  private static final int STOP_LOSS_ID = 1;
+  private static final int PROFIT_TAKER_ID = 3;
+  private static final int STATUS = 2;
+  private static final int STATUS_PERMANENT_ID = 6;
+  private static final int STATUS_CLIENT = 9;
+  private static final int NOTICE_CODE = 3;
+
+  private OrderMessages() {}
+
+  /** The id in {@link #START}, {@link #EXERCISE_OPTIONS} or {@link #NEXT_ORDER_ID}. */
+  static long id(Message message) throws DriverException {
+    if (message.isProtobuf()) {
+      return number(parsed(message.body()), ID);
+    }
+    Fields fields = new Fields(message.body());
+    fields.skip(1, "its version");
+    return fields.number("its id");
+  }
+
+  /** The same message with another {@link #id}. */
+  static Message withId(Message message, int id) throws DriverException {
+    byte[] body = message.body();
+    if (message.isProtobuf()) {
+      return message.withBody(
+          parsed(body).toBuilder()
+              .addField(ID, UnknownFieldSet.Field.newBuilder().addVarint(id).build())
+              .build()
+              .toByteArray());
+    }
+    int start = Bytes.indexOf(body, (byte) 0) + 1;
+    byte[] rest = Arrays.copyOfRange(body, start, body.length);
+    return message.withBody(
+        Bytes.concat(
+            Arrays.copyOf(body, start),
+            Integer.toString(id).getBytes(US_ASCII),
+            Arrays.copyOfRange(rest, Bytes.indexOf(rest, (byte) 0), rest.length)));
+  }
+
+  /** The ids in {@link #PLACE_ORDER}: the order's own, and those of orders attached to it. */
+  static ImmutableList<Long> placed(Message request, Dialect dialect) throws DriverException {
+    if (!request.isProtobuf()) {
+      return ImmutableList.of(dialect.placedOrder(request.text()));
+    }
+    UnknownFieldSet order = parsed(request.body());
+    UnknownFieldSet attached = parsed(bytes(order, ATTACHED_ORDERS).toByteArray());
+    ImmutableList.Builder<Long> ids = ImmutableList.builder();
+    return ids.add(number(order, ID))
+        .addAll(attached.getField(STOP_LOSS_ID).getVarintList())
+        .addAll(attached.getField(PROFIT_TAKER_ID).getVarintList())
+        .build();
+  }
+
+  /** An {@link #ORDER_STATUS} or a {@link #NOTICE}; the notice may lack its text. */
+  static Answer answer(Message message, Dialect dialect) throws DriverException {
+    if (!message.isProtobuf()) {
+      return dialect.read(message.text());
+    }
+    UnknownFieldSet fields = parsed(message.body());
+    long id = number(fields, ID);
+    return message.kind() == NOTICE
+        ? new Answer.Told(new Notice(id, (int) number(fields, NOTICE_CODE), ""))
+        : new Answer.OrderMoved(
+            new OpenOrder.Key(
+                number(fields, STATUS_PERMANENT_ID), number(fields, STATUS_CLIENT), id),
+            OpenOrder.Status.of(bytes(fields, STATUS).toStringUtf8()));
+  }
+
+  /** The order id in an {@link #ORDER_STATUS}; 0 if another client has placed the order. */
+  static long ownOrder(Message status, Dialect dialect, int client) throws DriverException {
+    if (!status.isProtobuf()) {
+      return dialect.ownOrder(status.text(), client);
+    }
+    UnknownFieldSet fields = parsed(status.body());
+    return number(fields, STATUS_CLIENT) == client ? number(fields, ID) : 0;
+  }
+
+  private static UnknownFieldSet parsed(byte[] bytes) throws DriverException {
+    try {
+      return UnknownFieldSet.parseFrom(bytes);
+    } catch (InvalidProtocolBufferException _) {
+      throw Fields.unreadable("the protobuf");
+    }
+  }
+
+  /** A field that is left out is 0. */
+  private static long number(UnknownFieldSet fields, int field) throws DriverException {
+    List<Long> values = fields.getField(field).getVarintList();
+    if (values.isEmpty() && fields.hasField(field)) {
+      throw Fields.unreadable("field " + field);
+    }
+    return values.isEmpty() ? 0 : values.getLast();
+  }
+
+  private static ByteString bytes(UnknownFieldSet fields, int field) {
+    return ByteString.copyFrom(fields.getField(field).getLengthDelimitedList());
+  }
+}

@@ -1,0 +1,200 @@
+package io.understudy.node.driver.twsapi;
+
+import static io.understudy.node.driver.twsapi.OrderMessages.EXERCISE_OPTIONS;
+import static io.understudy.node.driver.twsapi.OrderMessages.NEXT_ORDER_ID;
+import static io.understudy.node.driver.twsapi.OrderMessages.NOTICE;
+import static io.understudy.node.driver.twsapi.OrderMessages.ORDER_STATUS;
+import static io.understudy.node.driver.twsapi.OrderMessages.PLACE_ORDER;
+import static io.understudy.node.driver.twsapi.OrderMessages.START;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.account.OrderIdEvent;
+import io.understudy.node.core.account.OrderIds;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.driver.twsapi.Frames.Pass;
+import io.understudy.node.driver.twsapi.Frames.Pause;
+import io.understudy.node.driver.twsapi.Frames.Verdict;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.RelayTap;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Follows the connections of trading clients: shows their orders to the {@link OrderWatch}, and
+ * lets the {@link OrderIdKeeper} decide about order ids. The only message that it changes is the
+ * gateway's next order id. What it cannot read passes unchanged.
+ */
+public final class TwsTap implements RelayTap {
+  private static final byte[] PREAMBLE = "API\0".getBytes(StandardCharsets.US_ASCII);
+
+  private final OrderWatch orders;
+  private final OrderIdKeeper ids;
+
+  public TwsTap(OrderWatch orders, OrderIdKeeper ids) {
+    this.orders = orders;
+    this.ids = ids;
+  }
+
+  @Override
+  public void opened(Epoch epoch) {
+    ids.serve(epoch);
+  }
+
+  @Override
+  public Conversation begin() {
+    return new Talk();
+  }
+
+  private final class Talk implements Conversation {
+    private final Frames requests = new Frames(PREAMBLE.length, new Requests());
+    private final Frames answers = new Frames(0, new Answers());
+    private int preambleSeen;
+    private boolean otherProtocol;
+    private boolean greeted;
+    private Optional<Dialect> dialect = Optional.empty();
+    private OptionalInt client = OptionalInt.empty();
+    private boolean orderWaits;
+
+    @Override
+    public Passage toGateway(ByteBuffer bytes) {
+      for (int at = bytes.position(); preambleSeen < PREAMBLE.length && at < bytes.limit(); at++) {
+        if (bytes.get(at) != PREAMBLE[preambleSeen++]) {
+          otherProtocol = true;
+          orders.missed(this);
+        }
+      }
+      return otherProtocol ? Conversation.super.toGateway(bytes) : requests.pass(bytes);
+    }
+
+    @Override
+    public Passage toClient(ByteBuffer bytes) {
+      return otherProtocol ? Conversation.super.toClient(bytes) : answers.pass(bytes);
+    }
+
+    @Override
+    public void end() {
+      orders.ended(this);
+    }
+
+    private Verdict unread(Message message) {
+      orders.missed(this);
+      return new Pass(message);
+    }
+
+    private Verdict request(Message request) throws DriverException {
+      if (request.kind() == START) {
+        long id = OrderMessages.id(request);
+        if (client.isEmpty() && id == (int) id) {
+          client = OptionalInt.of((int) id);
+        }
+        return new Pass(request);
+      }
+      if (client.isEmpty() || dialect.isEmpty()) {
+        return unread(request);
+      }
+      ImmutableList<Long> named =
+          request.kind() == PLACE_ORDER
+              ? OrderMessages.placed(request, dialect.get())
+              : ImmutableList.of(OrderMessages.id(request));
+      Optional<CompletableFuture<Void>> pause =
+          named.stream()
+              .filter(OrderIds::isOrderId)
+              .max(Long::compare)
+              .flatMap(highest -> ids.admit(client.getAsInt(), highest.intValue()));
+      if (pause.isPresent() && !orderWaits) {
+        ids.count(OrderIdEvent.WAITED);
+      }
+      orderWaits = pause.isPresent();
+      if (orderWaits) {
+        return new Pause(pause.orElseThrow());
+      }
+      if (request.kind() == PLACE_ORDER) {
+        named.forEach(id -> orders.submitted(client.getAsInt(), id));
+      }
+      return new Pass(request);
+    }
+
+    private Verdict answer(Message answer) throws DriverException {
+      if (!greeted) {
+        greeted = true;
+        dialect = Dialect.spoken(answer.bytes());
+        return dialect.isPresent() ? new Pass(answer) : unread(answer);
+      }
+      if (client.isEmpty() || dialect.isEmpty()) {
+        return new Pass(answer);
+      }
+      int own = client.getAsInt();
+      if (answer.kind() == NEXT_ORDER_ID) {
+        return nextOrderId(own, answer);
+      }
+      orders.told(own, OrderMessages.answer(answer, dialect.get()));
+      if (answer.kind() == ORDER_STATUS) {
+        // The order may be older than the record, or have passed a node of an older version.
+        long order = OrderMessages.ownOrder(answer, dialect.get(), own);
+        if (OrderIds.isOrderId(order)) {
+          ids.seen(own, (int) order);
+        }
+      }
+      return new Pass(answer);
+    }
+
+    private Verdict nextOrderId(int own, Message answer) throws DriverException {
+      long offered = OrderMessages.id(answer);
+      if (offered < 0 || offered > OrderIds.LAST) {
+        return new Pass(answer);
+      }
+      return switch (ids.next(own, (int) offered)) {
+        case OrderIdKeeper.Later(var when) -> new Pause(when);
+        case OrderIdKeeper.Given(int id) ->
+            new Pass(id == offered ? answer : OrderMessages.withId(answer, id));
+      };
+    }
+
+    private abstract class Direction implements Frames.Reader {
+      abstract Verdict decide(Message message) throws DriverException;
+
+      @Override
+      public Verdict read(Message message) {
+        try {
+          return decide(message);
+        } catch (DriverException _) {
+          return unread(message);
+        }
+      }
+
+      @Override
+      public void missed() {
+        orders.missed(Talk.this);
+      }
+    }
+
+    private final class Requests extends Direction {
+      @Override
+      public boolean wants(Message start) {
+        int kind = start.kind();
+        return kind == START || kind == PLACE_ORDER || kind == EXERCISE_OPTIONS;
+      }
+
+      @Override
+      Verdict decide(Message message) throws DriverException {
+        return request(message);
+      }
+    }
+
+    private final class Answers extends Direction {
+      @Override
+      public boolean wants(Message start) {
+        int kind = start.kind();
+        return !greeted || kind == NEXT_ORDER_ID || kind == ORDER_STATUS || kind == NOTICE;
+      }
+
+      @Override
+      Verdict decide(Message message) throws DriverException {
+        return answer(message);
+      }
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.understudy.node.driver.zookeeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.node.core.account.OrderIdMarks;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.OrderIdStore;
+import io.understudy.testing.SystemTier;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+
+@SystemTier
+final class OrderIdRecordTest {
+  private static final String PATH = "/order-ids";
+
+  @Test
+  void writersThatRaceOrComeLateNeverLowerAMark() throws Exception {
+    try (TestingServer server = TestServers.server()) {
+      ZooKeeper raw = TestServers.connect(server.getConnectString());
+      try {
+        CoordinationSession session = new CoordinationSession(raw, raw.getACL("/", null), "");
+        OrderIdStore store = new OrderIdRecord(PATH, () -> session, Duration.ofSeconds(15));
+        assertThat(store.raise(OrderIdMarks.NONE)).isEqualTo(OrderIdMarks.NONE);
+        assertThat(raw.exists(PATH, false)).isNull();
+
+        for (Thread writer :
+            IntStream.range(0, 8)
+                .mapToObj(client -> Thread.ofVirtual().start(() -> raise(store, client)))
+                .toList()) {
+          writer.join();
+        }
+        var _ = store.raise(OrderIdMarks.atLeast(Map.of(0, 5, -1, 7), 2));
+        OrderIdMarks record = store.raise(OrderIdMarks.NONE);
+        assertThat(IntStream.range(-1, 9).map(record::of))
+            .containsExactly(7, 100, 100, 100, 100, 100, 100, 100, 100, 2);
+
+        raw.setData(PATH, new byte[] {-1}, -1);
+        raise(store, 3);
+        assertThat(store.raise(OrderIdMarks.NONE))
+            .as("a damaged record is replaced")
+            .isEqualTo(OrderIdMarks.NONE.raised(3, 100));
+      } finally {
+        raw.close();
+      }
+    }
+  }
+
+  /** Each lost race is another writer's success, so these attempts are enough. */
+  private static void raise(OrderIdStore store, int client) {
+    for (int attempt = 0; attempt < 8; attempt++) {
+      try {
+        var _ = store.raise(OrderIdMarks.NONE.raised(client, 100));
+        return;
+      } catch (DriverException _) {
+        // Another writer was quicker.
+      }
+    }
+  }
+}
