@@ -31,6 +31,9 @@ coordination:
   connect: "10.77.0.1:2281,10.77.0.2:2281,10.77.0.3:2281"  # required
   session-timeout: 6s               # T, 2s to 60s; must be what the servers grant
   start-timeout: 15s                # by default T + 9s, within 15s to 50s
+  # true: the cluster has this node and one server, and nothing else. The node then keeps an
+  # established session while ZooKeeper does not answer.
+  alone: false
   tls:                              # leave out the section for plain connections
     certificate: /etc/understudy/tls/node.crt
     key: /etc/understudy/tls/node.key

@@ -113,7 +113,8 @@ final class Wiring {
             config.lease(),
             config.gateways().values().stream()
                 .map(gateway -> cellSettings(gateway, config))
-                .collect(ImmutableList.toImmutableList()));
+                .collect(ImmutableList.toImmutableList()),
+            config.coordination().alone());
     InstantSource clock = InstantSource.system();
     apiTls = config.api().tls().reloaded("api", clock);
     revoked = config.api().revokedSerials();

@@ -10,11 +10,12 @@ import java.util.Optional;
  * @param connect the ZooKeeper servers, {@code host:port,host:port}
  * @param sessionTimeout T; a negotiated value that differs stops the start
  * @param startTimeout how long the daemon waits for its first session before it gives up
+ * @param alone the cluster has this node and one server, and nothing else
  * @param tls empty: plain connections
  */
 @Immutable
 public record CoordinationConfig(
-    String connect, Duration sessionTimeout, Duration startTimeout, Optional<TlsFiles> tls) {
+    String connect, Duration sessionTimeout, Duration startTimeout, boolean alone, Optional<TlsFiles> tls) {
   public static final Duration SESSION_TIMEOUT_DEFAULT = Duration.ofSeconds(6);
 
   /**

@@ -1,5 +1,6 @@
 package io.understudy.node.config;
 
+import io.understudy.settings.gateway.GatewayKeys;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
@@ -62,13 +63,18 @@ final class NodeConfigReader {
     Optional<Path> tunnelSocket = root.optional("tunnel-socket", files.file());
     Supervision supervision =
         root.optional("supervision", Format.oneOf(Supervision.class), Supervision.SYSTEMD);
-    CoordinationConfig coordination = coordination(root.section("coordination"));
+    Section servers = root.section("coordination");
+    CoordinationConfig coordination = coordination(servers);
     LeaseTimings lease = lease(root.section("lease"), coordination);
     ApiConfig api = api(root.section("api"));
     HttpConfig http = http(root.section("http"));
     LogConfig log = log(root.section("log"));
     Optional<PageConfig> page = root.optionalSection("page").map(this::page);
     ImmutableMap<GatewayId, GatewayConfig> gateways = gateways(root, lease);
+    if (coordination.alone()
+        && gateways.values().stream().anyMatch(g -> !g.get(GatewayKeys.RELAY_PEERS).isEmpty())) {
+      servers.reject("alone", "true, but relay.peers names another node (remove this key)");
+    }
     listeners.reportClashes();
     return new NodeConfig(
         cluster,
@@ -99,8 +105,12 @@ final class NodeConfigReader {
             "start-timeout",
             Format.durationWithin(SECOND, Duration.ofMinutes(10)),
             CoordinationConfig.startTimeoutDefault(sessionTimeout));
+    boolean alone = section.optional("alone", Format.TRUTH, false);
+    if (alone && connect.contains(",")) {
+      section.reject("alone", "true, but connect names several servers (remove this key)");
+    }
     Optional<TlsFiles> tls = section.optionalSection("tls").map(this::tls);
-    return new CoordinationConfig(connect, sessionTimeout, startTimeout, tls);
+    return new CoordinationConfig(connect, sessionTimeout, startTimeout, alone, tls);
   }
 
   private LeaseTimings lease(Section section, CoordinationConfig coordination) {

@@ -242,7 +242,7 @@ final class CellLanes implements AutoCloseable {
    * end its session by itself needs it.
    */
   private Duration fenceTimeout() {
-    Duration left = guard.left();
+    Duration left = guard.left(cell.id());
     Duration most = cell.logoutTimeout();
     Duration lease = left.compareTo(most) < 0 ? left : most;
     return lease.compareTo(cell.fenceTimeout()) > 0 ? lease : cell.fenceTimeout();

@@ -270,7 +270,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     Decision decision = decide(now);
     state = decision.next();
     seen = seen.after(decision);
-    guard.publish(seen.lease().flatMap(lease -> lease.end(settings.lease())), decision.self());
+    guard.publish(seen.lease().flatMap(lease -> lease.end(settings.lease())), decision);
     decision.transitions().forEach(ControlLoop::tell);
     effects.about(decision.transitions());
     decision.effects().forEach(effects::run);

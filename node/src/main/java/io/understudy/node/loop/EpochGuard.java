@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.core.failover.Decision;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.model.Epoch;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class EpochGuard implements LeaseGuard {
   private final Supplier<MonotonicTime> clock;
-  private volatile View view = new View(Optional.empty(), ImmutableMap.of());
+  private volatile View view = new View(Optional.empty(), ImmutableMap.of(), ImmutableMap.of());
 
   /**
    * Permits nothing before the first {@link #publish}.
@@ -29,7 +30,8 @@ public final class EpochGuard implements LeaseGuard {
   }
 
   /** Called by the loop before it hands out the effects of a pass. */
-  public void publish(Optional<MonotonicTime> leaseEnd, NodeRecord self) {
+  public void publish(Optional<MonotonicTime> leaseEnd, Decision decision) {
+    NodeRecord self = decision.self();
     ImmutableMap.Builder<GatewayId, Epoch> epochs =
         ImmutableMap.builderWithExpectedSize(self.cells().size());
     for (NodeRecord.CellRecord cell : self.cells()) {
@@ -37,14 +39,14 @@ public final class EpochGuard implements LeaseGuard {
         epochs.put(cell.gateway(), cell.epoch());
       }
     }
-    view = new View(leaseEnd, epochs.buildOrThrow());
+    view = new View(leaseEnd, decision.ownLeases(), epochs.buildOrThrow());
   }
 
   @Override
   public boolean permits(GatewayId gateway, Epoch epoch) {
     View now = view;
     return epoch.equals(now.epochs.get(gateway))
-        && now.leaseEnd.filter(end -> clock.get().isBefore(end)).isPresent();
+        && now.end(gateway).filter(end -> clock.get().isBefore(end)).isPresent();
   }
 
   @Override
@@ -54,11 +56,31 @@ public final class EpochGuard implements LeaseGuard {
 
   @Override
   public Duration left() {
-    return view.leaseEnd
+    return until(view.leaseEnd);
+  }
+
+  @Override
+  public Duration left(GatewayId gateway) {
+    return until(view.end(gateway));
+  }
+
+  @Override
+  public boolean alone(GatewayId gateway) {
+    return view.ownLeases.containsKey(gateway);
+  }
+
+  private Duration until(Optional<MonotonicTime> leaseEnd) {
+    return leaseEnd
         .map(end -> end.since(clock.get()))
         .filter(Duration::isPositive)
         .orElse(Duration.ZERO);
   }
 
-  private record View(Optional<MonotonicTime> leaseEnd, ImmutableMap<GatewayId, Epoch> epochs) {}
+  private record View(Optional<MonotonicTime> leaseEnd, ImmutableMap<GatewayId, MonotonicTime> ownLeases, ImmutableMap<GatewayId, Epoch> epochs) {
+    /** The later one of the node's lease and of the one that the cell has given itself. */
+    Optional<MonotonicTime> end(GatewayId gateway) {
+      MonotonicTime own = ownLeases.get(gateway);
+      return own == null || leaseEnd.filter(own::isBefore).isPresent() ? leaseEnd : Optional.of(own);
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.core.failover.Phase;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -62,4 +63,21 @@ public record NodeStatus(
     ImmutableList<UnusableInput> unusableInputs,
     int failuresMax,
     Duration lastPass,
-    long passes) {}
+    long passes) {
+  /** Whether coordination, as last read, records this cell's right to serve without a lease. */
+  public boolean alone(NodeRecord.CellRecord cell) {
+    return cluster
+        .map(snapshot -> snapshot.gateways().get(cell.gateway()))
+        .flatMap(records -> records.custody().value())
+        .filter(custody -> custody.alone() && custody.instance().equals(self.instance()))
+        .filter(custody -> custody.epoch().equals(cell.epoch()))
+        .isPresent();
+  }
+
+  /** Whether the cell serves only by that right, so that it could not log in again. */
+  public boolean servesWithoutCoordination(NodeRecord.CellRecord cell) {
+    return cell.phase() == Phase.SERVING
+        && alone(cell)
+        && (!connected || self.leaseRemaining().isEmpty());
+  }
+}

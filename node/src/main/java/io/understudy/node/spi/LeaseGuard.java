@@ -32,4 +32,17 @@ public interface LeaseGuard {
   default Duration left() {
     return Duration.ZERO;
   }
+
+  /** As {@link #left()}, for one gateway: it may be longer while the node serves that one alone. */
+  default Duration left(GatewayId gateway) {
+    return left();
+  }
+
+  /**
+   * Whether this is the only node of its cluster, and no other one can claim the gateway. Orders
+   * must then pass even while coordination takes no write.
+   */
+  default boolean alone(GatewayId gateway) {
+    return false;
+  }
 }

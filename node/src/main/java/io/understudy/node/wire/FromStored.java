@@ -62,8 +62,11 @@ final class FromStored {
   /** Longer than any amount of money; more digits or zeros would only cost time and memory. */
   private static final int DIGITS_MAX = 64;
 
-  /** The highest format of a record that this version understands; all so far have the first. */
+  /** The highest format of a record that this version understands, except for custody. */
   private static final int FORMAT_MAX = 0;
+
+  /** Custody with the right to serve alone. A version that overlooked the right would claim. */
+  static final int FORMAT_ALONE = 1;
 
   private static final String REMEDY =
       ": install the version that wrote it on this node, or a later one";
@@ -199,7 +202,7 @@ final class FromStored {
 
   /** Empty when no node has it. */
   static Optional<Custody> custody(StoredCustody message) {
-    expectKnownFormat(message.getFormat());
+    expectKnownFormat(message.getFormat(), message.getAlone() ? FORMAT_ALONE : FORMAT_MAX);
     if (message.getNode().isEmpty()) {
       return Optional.empty();
     }
@@ -208,7 +211,8 @@ final class FromStored {
             new NodeId(message.getNode()),
             new InstanceId(message.getInstance()),
             new Epoch(message.getEpoch()),
-            WireTimes.instant(message.getSince())));
+            WireTimes.instant(message.getSince()),
+            message.getAlone()));
   }
 
   static LoginLedger ledger(StoredLedger message) {
@@ -390,12 +394,16 @@ final class FromStored {
   }
 
   private static void expectKnownFormat(int format) {
-    if (Integer.compareUnsigned(format, FORMAT_MAX) > 0) {
+    expectKnownFormat(format, FORMAT_MAX);
+  }
+
+  private static void expectKnownFormat(int format, int max) {
+    if (Integer.compareUnsigned(format, max) > 0) {
       throw new IllegalArgumentException(
           "it has format "
               + Integer.toUnsignedString(format)
               + ", but this version supports none above "
-              + FORMAT_MAX
+              + max
               + REMEDY);
     }
   }

@@ -86,6 +86,8 @@ final class ToStored {
         .setInstance(custody.instance().value())
         .setEpoch(custody.epoch().number())
         .setSince(WireTimes.timestamp(custody.since()))
+        .setAlone(custody.alone())
+        .setFormat(custody.alone() ? FromStored.FORMAT_ALONE : 0)
         .build();
   }
 

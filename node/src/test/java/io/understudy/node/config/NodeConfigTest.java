@@ -517,6 +517,7 @@ final class NodeConfigTest {
             coordination.connect=127.0.0.1:2181
             coordination.session-timeout=6s
             coordination.start-timeout=15s
+            coordination.alone=false
             coordination.tls=(none)
             lease.renew-interval=500ms
             lease.safety-margin=600ms

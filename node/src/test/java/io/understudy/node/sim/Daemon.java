@@ -233,7 +233,7 @@ final class Daemon {
     state = decision.next();
     seen = seen.after(decision);
     self = decision.self();
-    publish();
+    publish(decision);
     for (Decision.Transition transition : decision.transitions()) {
       world.note(() ->
           id()
@@ -283,9 +283,9 @@ final class Daemon {
 
   // ---- the guard
 
-  private void publish() {
+  private void publish(Decision decision) {
     Optional<MonotonicTime> end = seen.lease().flatMap(lease -> lease.end(settings.lease()));
-    guard.publish(end, self);
+    guard.publish(end, decision);
     leaseSession = seen.lease().map(Lease::session);
     leaseEnd = end.map(MonotonicTime::nanos).orElse(NEVER);
     Optional<MonotonicTime> counted = seen.lease().flatMap(Lease::previousSent);

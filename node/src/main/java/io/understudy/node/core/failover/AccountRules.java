@@ -65,7 +65,7 @@ final class AccountRules {
         && serving.recheck().isEmpty()
         && cell.status().session() == SessionState.ESTABLISHED
         && cell.switchover().isEmpty()
-        && cell.mayAct();
+        && cell.mayUseSession();
   }
 
   /** Records what was read last in this epoch, where it is above the recorded marks. */

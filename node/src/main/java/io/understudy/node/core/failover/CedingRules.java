@@ -53,6 +53,9 @@ final class CedingRules {
     boolean deposed =
         cell.freshRecords().map(r -> !r.election().ownFirst()).orElse(false) && !leaving;
     boolean asked = askedToRelinquish(cell);
+    if (cell.alone() && !asked) {
+      return false;
+    }
     if (cell.leaseHeld() && !deposed && !asked) {
       return false;
     }

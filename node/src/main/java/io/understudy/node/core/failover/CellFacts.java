@@ -68,6 +68,10 @@ class CellFacts {
     return nodePass.leaseHeld;
   }
 
+  Optional<MonotonicTime> leaseEnd() {
+    return nodePass.leaseEnd;
+  }
+
   /** Coordination answers and the lease runs: something new may be started. */
   boolean mayAct() {
     return seen.connected() && leaseHeld();

@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.leadership.Custody;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableList;
@@ -34,6 +35,7 @@ class CellMemory extends CellFacts {
   private CellState.Looks looks;
   private MonotonicTime recordsNeededAfter;
   private boolean harmless;
+  private boolean alone;
   private boolean logoutDoubted;
   private boolean loginOrdered;
   private boolean sharesShutOut;
@@ -56,6 +58,7 @@ class CellMemory extends CellFacts {
     looks = state.looks();
     recordsNeededAfter = state.recordsNeededAfter();
     harmless = state.harmless();
+    alone = state.alone();
     logoutDoubted = state.logoutDoubted();
     loginOrdered = state.loginOrdered();
     sharesShutOut = state.sharesShutOut();
@@ -79,6 +82,7 @@ class CellMemory extends CellFacts {
         looks,
         recordsNeededAfter,
         harmless,
+        alone,
         logoutDoubted,
         loginOrdered,
         sharesShutOut,
@@ -175,6 +179,21 @@ class CellMemory extends CellFacts {
   /** The gateway is known to be unable to hold or open a brokerage session. */
   boolean harmless() {
     return harmless;
+  }
+
+  /** The cell uses its right to keep the session without a lease: see {@link AloneRules}. */
+  boolean alone() {
+    return alone;
+  }
+
+  /** The cell need not fence itself: the lease runs, or it needs none. */
+  boolean mayKeepSession() {
+    return leaseHeld() || alone;
+  }
+
+  /** Something may be started in the session that there is. A login needs {@link #mayAct}. */
+  boolean mayUseSession() {
+    return mayAct() || alone;
   }
 
   boolean logoutDoubted() {
@@ -337,6 +356,15 @@ class CellMemory extends CellFacts {
     candidacy = candidacy.withFailure(records().flatMap(r -> r.election().own()));
   }
 
+  /** Custody was read back, with or without the right to serve alone. */
+  void tookCustody(Custody custody) {
+    alone = custody.alone();
+  }
+
+  void stopBeingAlone() {
+    alone = false;
+  }
+
   void outlive(NodeId former) {
     term = term.outliving(former);
   }
@@ -427,6 +455,9 @@ class CellMemory extends CellFacts {
     stage = next;
     phase = next.phase();
     start = new CellState.PhaseStart(now.monotonic(), now.wall(), firstEffect);
+    if (!phase.entitled()) {
+      alone = false;
+    }
     if (phase == Phase.STANDBY) {
       term = CellState.Term.NONE;
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param actedUnder the highest epoch that this cell ever acted under
  * @param recordsNeededAfter records read before that may lack our own last write
  * @param harmless the gateway is known to be unable to hold or open a brokerage session
+ * @param alone the cell uses its right to keep the session without a lease
  * @param logoutDoubted IBKR did not confirm the logout after the last login, so its session may
  *     last there for some minutes
  * @param loginOrdered an operator asked for a login that has not been tried yet
@@ -43,6 +44,7 @@ record CellState(
     Looks looks,
     MonotonicTime recordsNeededAfter,
     boolean harmless,
+    boolean alone,
     boolean logoutDoubted,
     boolean loginOrdered,
     boolean sharesShutOut,
@@ -196,6 +198,7 @@ record CellState(
         new Looks(Optional.empty(), begin),
         begin,
         /* harmless= */ false,
+        /* alone= */ false,
         /* logoutDoubted= */ false,
         /* loginOrdered= */ false,
         /* sharesShutOut= */ false,

@@ -306,7 +306,8 @@ final class CommandRules {
           new Rejection.OperationInProgress(
               "a switchover to node " + running.orElseThrow().target() + " is in progress"));
     }
-    if (failover.target().filter(cell.node.self()::equals).isPresent()) {
+    boolean overrules = failover.force() && AloneRules.holderAbsent(cell);
+    if (failover.target().filter(cell.node.self()::equals).isPresent() && !overrules) {
       return precondition("ALREADY_LEADER", "node " + cell.node.self() + " already leads");
     }
     Optional<NodeId> target = target(cell, failover);

@@ -21,6 +21,7 @@ import io.understudy.node.core.model.Reason;
  *     the latest
  * @param self this node's record as of this pass
  * @param routes for the gateways that another node serves: where trading clients are passed on to
+ * @param ownLeases for the gateways that this node serves alone: until when, even without a lease
  */
 @Immutable
 public record Decision(
@@ -31,7 +32,8 @@ public record Decision(
     boolean readBegun,
     MonotonicTime wakeAt,
     NodeRecord self,
-    ImmutableMap<GatewayId, Route> routes) {
+    ImmutableMap<GatewayId, Route> routes,
+    ImmutableMap<GatewayId, MonotonicTime> ownLeases) {
 
   /**
    * One phase change, and why.

@@ -19,7 +19,7 @@ final class GateRules {
   static void apply(CellPass cell) {
     boolean wanted =
         cell.phase() == Phase.SERVING
-            && cell.leaseHeld()
+            && cell.mayKeepSession()
             && !cell.directives().tradingHalted()
             && notKnownToBeLost(cell);
     switch (cell.gate()) {
@@ -91,6 +91,7 @@ final class GateRules {
         && cell.mayAct()
         && !cell.seen.stopRequested()
         && cell.due(cell.standAgainAt())
+        && AloneRules.hindrance(cell).isEmpty()
         && AddressRules.hindrance(cell).isEmpty()
         && SecretRules.outdated(cell).isEmpty();
   }

@@ -144,6 +144,10 @@ final class LeadershipRules {
     if (!cell.leaseHeld()) {
       return Optional.of(StandbyObstacle.NO_LEASE.because("standby, without a lease yet"));
     }
+    Optional<Reason> heldAlone = AloneRules.hindrance(cell);
+    if (heldAlone.isPresent()) {
+      return heldAlone;
+    }
     if (!cell.elected()) {
       return AddressRules.hindrance(cell)
           .or(() -> SecretRules.hindrance(cell))
@@ -227,7 +231,7 @@ final class LeadershipRules {
       return;
     }
     boolean stands = cell.freshRecords().orElseThrow().election().own().isPresent();
-    boolean wanted = wantsToStand(cell);
+    boolean wanted = cell.alone() || wantsToStand(cell);
     if (wanted && !stands) {
       cell.changeMembership(cell.effect(id -> new Effect.JoinElection(id, cell.gateway())));
     } else if (!wanted && stands && cell.gateShut()) {
@@ -243,7 +247,7 @@ final class LeadershipRules {
             && candidates.stream().anyMatch(other -> !other.equals(cell.node.self()));
     boolean cannotRenew =
         !cell.leaseHeld() && cell.due(cell.since().plus(cell.node.lease().sessionTimeout()));
-    boolean makesWay = successor(cell).isPresent();
+    boolean makesWay = successor(cell).isPresent() || AloneRules.makesWay(cell);
     if (cell.seen.stopRequested() || !cell.harmless() || heldDown || cannotRenew || makesWay) {
       return false;
     }
@@ -318,7 +322,7 @@ final class LeadershipRules {
       return;
     }
     Epoch highest = claim.map(Claim::epoch).orElse(Epoch.NONE);
-    if (!records.election().ownFirst() || !claiming.next().equals(highest.next())) {
+    if (!records.election().ownFirst() || !claiming.next().equals(highest.next()) || AloneRules.hindrance(cell).isPresent()) {
       cell.transition(
           Signal.CLAIM_LOST,
           back,
@@ -347,7 +351,8 @@ final class LeadershipRules {
             HistoryKind.CLAIMED.text(),
             cell.node.self().value(),
             "claimed epoch " + next);
-    return cell.write(records, ImmutableList.of(), updates.build(), Optional.of(line));
+    // A read is not atomic, so it may lack the right to serve alone of a node that has just left.
+    return cell.write(records, ImmutableList.of(CellPass.unchanged(RecordName.CUSTODY, records.custody())), updates.build(), Optional.of(line));
   }
 
   private static void claimed(CellPass cell, Epoch next) {
@@ -386,6 +391,7 @@ final class LeadershipRules {
     GatewayRecords records = fresh.orElseThrow();
     Optional<Custody> custody = records.custody().value();
     if (custody.filter(c -> c.epoch().equals(cell.epoch())).isPresent()) {
+      cell.tookCustody(custody.orElseThrow());
       custodyTaken(cell, fencing.strict());
       return;
     }
@@ -476,7 +482,7 @@ final class LeadershipRules {
       return Optional.empty();
     }
     Custody custody =
-        new Custody(cell.node.self(), cell.node.instance(), cell.epoch(), cell.now.wall());
+        new Custody(cell.node.self(), cell.node.instance(), cell.epoch(), cell.now.wall(), AloneRules.wanted(cell));
     return cell.write(
         records,
         ImmutableList.of(CellPass.unchanged(RecordName.CLAIM, records.claim())),

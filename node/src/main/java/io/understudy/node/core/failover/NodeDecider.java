@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.model.MonotonicTime;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -42,6 +43,7 @@ public final class NodeDecider {
     ImmutableList.Builder<CellPass> passes =
         ImmutableList.builderWithExpectedSize(settings.cells().size());
     ImmutableMap.Builder<GatewayId, Route> routes = ImmutableMap.builder();
+    ImmutableMap.Builder<GatewayId, MonotonicTime> ownLeases = ImmutableMap.builder();
     boolean recordsNeeded = false;
     boolean stopped = seen.stopRequested();
     for (CellSettings cellSettings : settings.cells()) {
@@ -51,6 +53,7 @@ public final class NodeDecider {
       passes.add(cell);
       cells.put(cell.gateway(), cell.result());
       RouteRules.route(cell).ifPresent(route -> routes.put(cell.gateway(), route));
+      AloneRules.ownLease(cell).ifPresent(end -> ownLeases.put(cell.gateway(), end));
       recordsNeeded |= cell.needsNewRecords();
       stopped = stopped && isStopped(cell);
     }
@@ -80,10 +83,12 @@ public final class NodeDecider {
         reads.inFlight().isPresent() && !reads.inFlight().equals(state.reads().inFlight()),
         pass.wakeAt(),
         self,
-        routes.buildOrThrow());
+        routes.buildOrThrow(),
+        ownLeases.buildOrThrow());
   }
 
   private static void decideCell(CellPass cell, NodePass pass) {
+    AloneRules.review(cell);
     boolean fenced = CedingRules.selfFence(cell);
     CommandRules.commands(cell, pass);
     if (!fenced && !CedingRules.cedeIfWanted(cell)) {
@@ -93,6 +98,7 @@ public final class NodeDecider {
     ProhibitionRules.keep(cell, pass);
     PeerRules.noticeOutlived(cell);
     byPhase(cell);
+    AloneRules.record(cell);
     relinquishments(cell, pass);
     GateRules.apply(cell);
     GateRules.probe(cell);

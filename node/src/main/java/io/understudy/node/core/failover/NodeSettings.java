@@ -6,7 +6,11 @@ import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 
-/** The identity and settings of this node; fixed while the process runs. */
+/**
+ * The identity and settings of this node; fixed while the process runs.
+ *
+ * @param alone the cluster is configured with this node and one voter, and nothing else
+ */
 @Immutable
 public record NodeSettings(
     NodeId self,
@@ -14,4 +18,10 @@ public record NodeSettings(
     String peerAddress,
     String version,
     LeaseTimings lease,
-    ImmutableList<CellSettings> cells) {}
+    ImmutableList<CellSettings> cells,
+    boolean alone) {
+  /** One of several nodes. */
+  public NodeSettings(NodeId self, InstanceId instance, String peerAddress, String version, LeaseTimings lease, ImmutableList<CellSettings> cells) {
+    this(self, instance, peerAddress, version, lease, cells, false);
+  }
+}

@@ -51,7 +51,7 @@ final class SessionRules {
       }
       return;
     }
-    boolean due = cell.due(stage.againAt()) && cell.leaseHeld() && cell.records().isPresent();
+    boolean due = cell.due(stage.againAt()) && cell.mayKeepSession() && cell.records().isPresent();
     if (comparison.isEmpty() && due) {
       cell.reconcileHandled();
       comparison = Optional.of(compare(cell, stage.strict()));
@@ -190,6 +190,9 @@ final class SessionRules {
     if (cell.directives().tradingHalted()) {
       return "holds the lease, epoch " + cell.epoch() + ", trading halted by an operator";
     }
+    if (!cell.leaseHeld()) {
+      return "serving alone, epoch " + cell.epoch() + ", without a lease from coordination";
+    }
     return switch (cell.status().session()) {
       case UNKNOWN ->
           "serving, epoch "
@@ -269,7 +272,7 @@ final class SessionRules {
         yield Optional.of(counted);
       }
       case NOT_ESTABLISHED -> {
-        if (counted.looks() >= 2 && cell.mayAct()) {
+        if (counted.looks() >= 2 && cell.mayUseSession()) {
           reopen(cell, false, "SessionDropped", "the brokerage session was dropped; reopening it");
           yield Optional.empty();
         }

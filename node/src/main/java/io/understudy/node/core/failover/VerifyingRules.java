@@ -81,7 +81,7 @@ final class VerifyingRules {
     return cell.lookedInPhase()
         && cell.status().session() == SessionState.NOT_ESTABLISHED
         && stage.patience().openings() < OPENINGS_MAX
-        && cell.mayAct();
+        && cell.mayUseSession();
   }
 
   private static void open(CellPass cell, Stage.Verifying stage) {

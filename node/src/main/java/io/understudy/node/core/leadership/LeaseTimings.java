@@ -101,6 +101,11 @@ public record LeaseTimings(
         sessionTimeout.dividedBy(4));
   }
 
+  /** The least that a healthy lease has left, just before the next renewal. */
+  public Duration leftMin() {
+    return sessionTimeout.minus(safetyMargin).minus(renewInterval.multipliedBy(2));
+  }
+
   /**
    * How long a node that hears of no change waits until it reads the records anyway. Each renewal
    * of another node is such a change.

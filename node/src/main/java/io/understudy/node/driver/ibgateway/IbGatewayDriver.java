@@ -163,7 +163,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   /** The program must be gone by the lease's end, so it closes as early as a fence begins. */
   private AgentLink.Right right() {
     Epoch current = epoch;
-    Duration left = guard.left();
+    Duration left = guard.left(settings.gateway());
     Duration act = left.minus(settings.timings().fence());
     return new AgentLink.Right(
         guard.permits(settings.gateway(), current) ? current.number() : 0,

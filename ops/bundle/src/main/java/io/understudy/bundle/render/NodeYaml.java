@@ -81,16 +81,7 @@ final class NodeYaml {
     tree.put("node", place.host().id());
     tree.put("state-directory", STATE);
     tree.put("tunnel-socket", TunnelUnits.SOCKET_PATH);
-    tree.put(
-        "coordination",
-        ImmutableMap.of(
-            "connect", connect(place),
-            "session-timeout", Place.printed(cluster.sessionTimeout()),
-            "tls",
-                ImmutableMap.of(
-                    "certificate", TLS + "coordination.crt",
-                    "key", TLS + "coordination.key",
-                    "authority", TLS + "coordination-authority.crt")));
+    tree.put("coordination", coordination(place));
     tree.put(
         "api",
         ImmutableMap.of(
@@ -113,6 +104,23 @@ final class NodeYaml {
         ImmutableMap.of("listen", own + cluster.ports().page(), "viewer-token-file", VIEWER_TOKEN));
     tree.put("gateways", Maps.transformValues(cluster.gateways(), each -> gateway(place, each)));
     return place.header() + YamlText.of(tree);
+  }
+
+  private static Map<String, Object> coordination(Place place) {
+    ClusterFile cluster = place.cluster();
+    Map<String, Object> section = new LinkedHashMap<>();
+    section.put("connect", connect(place));
+    section.put("session-timeout", Place.printed(cluster.sessionTimeout()));
+    if (cluster.nodes().size() == 1 && cluster.voters().size() == 1) {
+      section.put("alone", true);
+    }
+    section.put(
+        "tls",
+        ImmutableMap.of(
+            "certificate", TLS + "coordination.crt",
+            "key", TLS + "coordination.key",
+            "authority", TLS + "coordination-authority.crt"));
+    return section;
   }
 
   /** The server on this host comes first: the daemon prefers it. */
