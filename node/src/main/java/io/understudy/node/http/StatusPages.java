@@ -143,6 +143,7 @@ final class StatusPages {
     put(gateway, "leader", elected(status, cell.gateway()).map(NodeId::value));
     gateway.put("gate_open", cell.gateOpen());
     gateway.put("ready", cell.ready());
+    gateway.put("alone", status.alone(cell));
     gateway.put("gateway_authenticated", cell.session() == SessionState.ESTABLISHED);
     put(gateway, "last_successful_login", lastLogin(status, cell.gateway()).map(Instant::toString));
     put(gateway, "last_login_here", cell.access().lastLogin().map(Instant::toString));

@@ -298,8 +298,18 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     status = next;
     PeerLog.tell(before.peers(), next.peers());
     tellHeld(before.self(), next.self());
+    tellAlone(before, next);
     for (Consumer<NodeStatus> listener : listeners) {
       listener.accept(next);
+    }
+  }
+
+  private static void tellAlone(NodeStatus before, NodeStatus now) {
+    for (NodeRecord.CellRecord cell : now.self().cells()) {
+      boolean was = before.self().cell(cell.gateway()).filter(before::servesWithoutCoordination).isPresent();
+      if (!was && now.servesWithoutCoordination(cell)) {
+        log.warn("Kept the session without coordination gateway={} epoch={}", cell.gateway(), cell.epoch());
+      }
     }
   }
 

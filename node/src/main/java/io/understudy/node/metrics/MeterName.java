@@ -58,6 +58,18 @@ public enum MeterName {
       "",
       by("gateway"),
       "1 while the trading gate is open, until its shutting is confirmed"),
+  CELL_ALONE(
+      "understudy.cell.alone",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "1 while this node has the right to keep its session without coordination"),
+  CELL_WITHOUT_COORDINATION(
+      "understudy.cell.without.coordination",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "1 while it serves only by that right, and could not log in again"),
   GATEWAY_AUTHENTICATED(
       "understudy.gateway.authenticated",
       Kind.GAUGE,

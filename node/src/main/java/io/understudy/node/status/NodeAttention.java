@@ -23,13 +23,23 @@ final class NodeAttention {
 
   static Stream<Attention> of(Cluster cluster, NodeStatus status) {
     return Stream.of(
-            stale(cluster),
+            status.self().cells().stream().anyMatch(status::servesWithoutCoordination) ? alone(cluster) : stale(cluster),
             status.cluster().isPresent() ? unregistered(cluster) : Stream.<Attention>of(),
             shutOut(cluster),
             unusableInputs(cluster),
             status.peers().values().stream().flatMap(NodeAttention::peer),
             servers(status.servers()))
         .flatMap(each -> each);
+  }
+
+  private static Stream<Attention> alone(Cluster cluster) {
+    return Stream.of(
+        Attention.ofNode(
+                Level.CRITICAL,
+                cluster.getAnsweredBy(),
+                "it keeps its session without ZooKeeper, but no login or restart of the gateway"
+                    + " is possible: " + OrderFlow.DOCTOR)
+            .named("ServingWithoutCoordination"));
   }
 
   private static Stream<Attention> stale(Cluster cluster) {

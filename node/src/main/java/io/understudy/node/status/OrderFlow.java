@@ -1,5 +1,6 @@
 package io.understudy.node.status;
 
+import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -47,10 +48,19 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
 
   /** Without coordination a node knows of its own gate alone. */
   private static OrderFlow lastKnown(GatewayView view, NodeStatus status) {
-    boolean open = status.self().cell(view.gateway()).filter(OrderFlow::serves).isPresent();
+    Optional<CellRecord> own = status.self().cell(view.gateway());
+    Optional<CellRecord> open = own.filter(OrderFlow::serves);
+    if (open.filter(status::alone).filter(cell -> cell.session() == SessionState.ESTABLISHED).isPresent()) {
+      return new OrderFlow(
+          Level.CRITICAL,
+          "Orders pass through " + status.self().node() + " to IBKR, but it could not log in again",
+          "coordination does not answer",
+          "");
+    }
+    String shut = own.filter(status::alone).isPresent() ? STOPPED : NOT_KNOWN;
     return new OrderFlow(
         Level.CRITICAL,
-        open ? MAY_PASS : NOT_KNOWN,
+        open.isPresent() ? MAY_PASS : shut,
         "node " + status.self().node() + " has lost contact with coordination",
         "");
   }

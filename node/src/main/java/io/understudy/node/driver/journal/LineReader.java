@@ -52,7 +52,8 @@ final class LineReader {
     if (raw == ImmutableSortedMap.class) {
       return sorted(entries(node, type));
     }
-    return readScalar(node, raw);
+    // The version that wrote the line may not have known a flag.
+    return raw == Boolean.class && node.isNull() ? Boolean.FALSE : readScalar(node, raw);
   }
 
   private static TypeToken<?> argument(TypeToken<?> type, int index) {

@@ -91,6 +91,10 @@ final class OneNode implements CoordinationDriver.Listener {
       SecondFactorKind factor,
       DrillSettings drill,
       ImmutableList<MaintenanceWindow> maintenance) {
+    this(ensemble, cell(factor, drill, maintenance), false);
+  }
+
+  private OneNode(FakeEnsemble ensemble, CellSettings cell, boolean alone) {
     coordination = ensemble.driver();
     settings =
         new NodeSettings(
@@ -99,7 +103,8 @@ final class OneNode implements CoordinationDriver.Listener {
             "a:1",
             "test",
             LeaseTimings.of(SESSION_TIMEOUT),
-            ImmutableList.of(cell(factor, drill, maintenance)));
+            ImmutableList.of(cell),
+            alone);
     state = NodeState.initial(settings, now());
   }
 
@@ -126,6 +131,12 @@ final class OneNode implements CoordinationDriver.Listener {
     return begun(
         new OneNode(
             ensemble, SecondFactorKind.TOTP, DrillSettings.DEFAULT, ImmutableList.of(window)));
+  }
+
+  /** The only node of its cluster. */
+  static OneNode begunAlone(FakeEnsemble ensemble) throws DriverException {
+    ensemble.useBefore();
+    return begun(new OneNode(ensemble, cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of()), true));
   }
 
   /** One of a cluster in which no gateway has ever logged in. */
