@@ -15,7 +15,11 @@ import java.util.Optional;
  */
 @Immutable
 public record CoordinationConfig(
-    String connect, Duration sessionTimeout, Duration startTimeout, boolean alone, Optional<TlsFiles> tls) {
+    String connect,
+    Duration sessionTimeout,
+    Duration startTimeout,
+    boolean alone,
+    Optional<TlsFiles> tls) {
   public static final Duration SESSION_TIMEOUT_DEFAULT = Duration.ofSeconds(6);
 
   /**

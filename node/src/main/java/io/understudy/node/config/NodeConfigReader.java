@@ -1,6 +1,5 @@
 package io.understudy.node.config;
 
-import io.understudy.settings.gateway.GatewayKeys;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
@@ -14,6 +13,7 @@ import io.understudy.settings.Format;
 import io.understudy.settings.Section;
 import io.understudy.settings.SettingsFile;
 import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;

@@ -306,9 +306,13 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   private static void tellAlone(NodeStatus before, NodeStatus now) {
     for (NodeRecord.CellRecord cell : now.self().cells()) {
-      boolean was = before.self().cell(cell.gateway()).filter(before::servesWithoutCoordination).isPresent();
+      boolean was =
+          before.self().cell(cell.gateway()).filter(before::servesWithoutCoordination).isPresent();
       if (!was && now.servesWithoutCoordination(cell)) {
-        log.warn("Kept the session without coordination gateway={} epoch={}", cell.gateway(), cell.epoch());
+        log.warn(
+            "Kept the session without coordination gateway={} epoch={}",
+            cell.gateway(),
+            cell.epoch());
       }
     }
   }

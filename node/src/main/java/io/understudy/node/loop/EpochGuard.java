@@ -1,7 +1,7 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.failover.Decision;
 import com.google.common.collect.ImmutableMap;
+import io.understudy.node.core.failover.Decision;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -76,11 +76,16 @@ public final class EpochGuard implements LeaseGuard {
         .orElse(Duration.ZERO);
   }
 
-  private record View(Optional<MonotonicTime> leaseEnd, ImmutableMap<GatewayId, MonotonicTime> ownLeases, ImmutableMap<GatewayId, Epoch> epochs) {
+  private record View(
+      Optional<MonotonicTime> leaseEnd,
+      ImmutableMap<GatewayId, MonotonicTime> ownLeases,
+      ImmutableMap<GatewayId, Epoch> epochs) {
     /** The later one of the node's lease and of the one that the cell has given itself. */
     Optional<MonotonicTime> end(GatewayId gateway) {
       MonotonicTime own = ownLeases.get(gateway);
-      return own == null || leaseEnd.filter(own::isBefore).isPresent() ? leaseEnd : Optional.of(own);
+      return own == null || leaseEnd.filter(own::isBefore).isPresent()
+          ? leaseEnd
+          : Optional.of(own);
     }
   }
 }

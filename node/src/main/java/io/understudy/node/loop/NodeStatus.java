@@ -1,6 +1,5 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.failover.Phase;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -8,6 +7,7 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.Observations.AccountLook;
+import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;

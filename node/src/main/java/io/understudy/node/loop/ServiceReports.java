@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
  * that a stuck loop or a frozen process sends nothing.
  *
  * <p>A sign of life is given only while the lease is valid, or not needed because no cell is
- * entitled to anything and every gateway is known to be logged out, or because the node is alone; and never while a gateway could
- * not be stopped. A node that should have fenced itself and has not is therefore killed from
- * outside, gateway included.
+ * entitled to anything and every gateway is known to be logged out, or because the node is alone;
+ * and never while a gateway could not be stopped. A node that should have fenced itself and has not
+ * is therefore killed from outside, gateway included.
  */
 public final class ServiceReports implements Consumer<NodeStatus> {
   private static final Duration STATUS_EVERY = Duration.ofMillis(500);
@@ -102,7 +102,8 @@ public final class ServiceReports implements Consumer<NodeStatus> {
       return false;
     }
     return status.self().leaseRemaining().filter(Duration::isPositive).isPresent()
-        || status.self().cells().stream().noneMatch(cell -> needsLease(cell) && !status.alone(cell));
+        || status.self().cells().stream()
+            .noneMatch(cell -> needsLease(cell) && !status.alone(cell));
   }
 
   private static boolean cannotStopItsGateway(CellRecord cell) {

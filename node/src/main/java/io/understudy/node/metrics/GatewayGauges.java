@@ -62,8 +62,16 @@ final class GatewayGauges {
           cell -> number(StandbyObstacle.of(cell).filter(obstacle::equals).isPresent()));
     }
     cell(MeterName.GATE_OPEN, tags, cell -> number(cell.gateOpen()));
-    gauge(MeterName.CELL_ALONE, tags, status -> number(status.self().cell(gateway).filter(status::alone).isPresent()));
-    gauge(MeterName.CELL_WITHOUT_COORDINATION, tags, status -> number(status.self().cell(gateway).filter(status::servesWithoutCoordination).isPresent()));
+    gauge(
+        MeterName.CELL_ALONE,
+        tags,
+        status -> number(status.self().cell(gateway).filter(status::alone).isPresent()));
+    gauge(
+        MeterName.CELL_WITHOUT_COORDINATION,
+        tags,
+        status ->
+            number(
+                status.self().cell(gateway).filter(status::servesWithoutCoordination).isPresent()));
     cell(
         MeterName.DISCREPANCIES,
         tags,

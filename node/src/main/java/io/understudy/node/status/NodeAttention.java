@@ -23,7 +23,9 @@ final class NodeAttention {
 
   static Stream<Attention> of(Cluster cluster, NodeStatus status) {
     return Stream.of(
-            status.self().cells().stream().anyMatch(status::servesWithoutCoordination) ? alone(cluster) : stale(cluster),
+            status.self().cells().stream().anyMatch(status::servesWithoutCoordination)
+                ? alone(cluster)
+                : stale(cluster),
             status.cluster().isPresent() ? unregistered(cluster) : Stream.<Attention>of(),
             shutOut(cluster),
             unusableInputs(cluster),
@@ -38,7 +40,8 @@ final class NodeAttention {
                 Level.CRITICAL,
                 cluster.getAnsweredBy(),
                 "it keeps its session without ZooKeeper, but no login or restart of the gateway"
-                    + " is possible: " + OrderFlow.DOCTOR)
+                    + " is possible: "
+                    + OrderFlow.DOCTOR)
             .named("ServingWithoutCoordination"));
   }
 

@@ -1,6 +1,5 @@
 package io.understudy.node.status;
 
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -18,6 +17,7 @@ import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,7 +50,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   private static OrderFlow lastKnown(GatewayView view, NodeStatus status) {
     Optional<CellRecord> own = status.self().cell(view.gateway());
     Optional<CellRecord> open = own.filter(OrderFlow::serves);
-    if (open.filter(status::alone).filter(cell -> cell.session() == SessionState.ESTABLISHED).isPresent()) {
+    if (open.filter(status::alone)
+        .filter(cell -> cell.session() == SessionState.ESTABLISHED)
+        .isPresent()) {
       return new OrderFlow(
           Level.CRITICAL,
           "Orders pass through " + status.self().node() + " to IBKR, but it could not log in again",

@@ -464,6 +464,17 @@ final class StoredRecordsTest {
   }
 
   @Test
+  void onlyTheRightToServeAloneHasAFormatThatStopsEarlierVersions() throws Exception {
+    Custody alone = new Custody(NODE, INSTANCE, EPOCH, AT, true);
+    byte[] bytes = StoredRecords.encodeCustody(Optional.of(alone));
+    byte[] withdrawn = StoredRecords.encodeCustody(Optional.of(alone.withoutAlone()));
+
+    assertThat(StoredRecords.decodeCustody(bytes)).contains(alone);
+    assertThat(StoredCustody.parseFrom(bytes).getFormat()).isEqualTo(1);
+    assertThat(StoredCustody.parseFrom(withdrawn).getFormat()).isZero();
+  }
+
+  @Test
   void aFieldOfALaterVersionIsPassedOver() throws Exception {
     byte[] later =
         StoredDirectives.newBuilder()

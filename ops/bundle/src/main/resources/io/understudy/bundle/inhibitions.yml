@@ -13,6 +13,10 @@ inhibit_rules:
   - source_matchers: [alertname="QuorumLost"]
     target_matchers: [alertname=~"NoLeader|LeaderWithoutGate|GatewayDown|StandbyNotReady|QuorumAtRisk|CoordinationUnreachable"]
     equal: [cluster]
+  # A single node goes on without one.
+  - source_matchers: [alertname="ServingWithoutCoordination"]
+    target_matchers: [alertname=~"QuorumLost|CoordinationUnreachable"]
+    equal: [cluster]
   - source_matchers: [alertname="CoordinationUnreachable"]
     target_matchers: [alertname=~"StandbyNotReady|TakeoverHappened"]
     equal: [cluster]

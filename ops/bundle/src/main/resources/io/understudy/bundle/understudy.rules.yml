@@ -166,6 +166,17 @@ groups:
             when its lease ends, and no node takes over.
           now: *now
           runbook_url: runbooks/alerts/QuorumLost.md
+      - alert: ServingWithoutCoordination
+        expr: max by (cluster) (understudy_cell_without_coordination) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: The only node of cluster {{ $labels.cluster }} serves without ZooKeeper
+          description: >-
+            ZooKeeper is down or stands still, or its disk is full. The node keeps its session, but cannot log in again or continue after a
+            restart of its gateway.
+          now: *now
+          runbook_url: runbooks/alerts/ServingWithoutCoordination.md
       - alert: QuorumAtRisk
         expr: >-
           count by (cluster) (max by (cluster, server) (understudy_coordination_server_up) == 1)

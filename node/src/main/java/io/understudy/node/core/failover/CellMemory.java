@@ -1,9 +1,9 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.leadership.Custody;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;

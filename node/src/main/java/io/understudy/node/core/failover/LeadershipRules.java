@@ -322,7 +322,9 @@ final class LeadershipRules {
       return;
     }
     Epoch highest = claim.map(Claim::epoch).orElse(Epoch.NONE);
-    if (!records.election().ownFirst() || !claiming.next().equals(highest.next()) || AloneRules.hindrance(cell).isPresent()) {
+    if (!records.election().ownFirst()
+        || !claiming.next().equals(highest.next())
+        || AloneRules.hindrance(cell).isPresent()) {
       cell.transition(
           Signal.CLAIM_LOST,
           back,
@@ -352,7 +354,11 @@ final class LeadershipRules {
             cell.node.self().value(),
             "claimed epoch " + next);
     // A read is not atomic, so it may lack the right to serve alone of a node that has just left.
-    return cell.write(records, ImmutableList.of(CellPass.unchanged(RecordName.CUSTODY, records.custody())), updates.build(), Optional.of(line));
+    return cell.write(
+        records,
+        ImmutableList.of(CellPass.unchanged(RecordName.CUSTODY, records.custody())),
+        updates.build(),
+        Optional.of(line));
   }
 
   private static void claimed(CellPass cell, Epoch next) {
@@ -482,7 +488,12 @@ final class LeadershipRules {
       return Optional.empty();
     }
     Custody custody =
-        new Custody(cell.node.self(), cell.node.instance(), cell.epoch(), cell.now.wall(), AloneRules.wanted(cell));
+        new Custody(
+            cell.node.self(),
+            cell.node.instance(),
+            cell.epoch(),
+            cell.now.wall(),
+            AloneRules.wanted(cell));
     return cell.write(
         records,
         ImmutableList.of(CellPass.unchanged(RecordName.CLAIM, records.claim())),

@@ -1,6 +1,5 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.model.MonotonicTime;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -10,6 +9,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.Now;
 import java.time.Duration;
 import java.util.Objects;

@@ -21,7 +21,13 @@ public record NodeSettings(
     ImmutableList<CellSettings> cells,
     boolean alone) {
   /** One of several nodes. */
-  public NodeSettings(NodeId self, InstanceId instance, String peerAddress, String version, LeaseTimings lease, ImmutableList<CellSettings> cells) {
+  public NodeSettings(
+      NodeId self,
+      InstanceId instance,
+      String peerAddress,
+      String version,
+      LeaseTimings lease,
+      ImmutableList<CellSettings> cells) {
     this(self, instance, peerAddress, version, lease, cells, false);
   }
 }

@@ -52,8 +52,11 @@ final class LineReader {
     if (raw == ImmutableSortedMap.class) {
       return sorted(entries(node, type));
     }
-    // The version that wrote the line may not have known a flag.
-    return raw == Boolean.class && node.isNull() ? Boolean.FALSE : readScalar(node, raw);
+    if (raw == Boolean.class && node.isNull()) {
+      // The version that wrote the line did not know this flag.
+      return false;
+    }
+    return readScalar(node, raw);
   }
 
   private static TypeToken<?> argument(TypeToken<?> type, int index) {

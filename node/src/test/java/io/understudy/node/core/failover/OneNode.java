@@ -136,7 +136,11 @@ final class OneNode implements CoordinationDriver.Listener {
   /** The only node of its cluster. */
   static OneNode begunAlone(FakeEnsemble ensemble) throws DriverException {
     ensemble.useBefore();
-    return begun(new OneNode(ensemble, cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of()), true));
+    return begun(
+        new OneNode(
+            ensemble,
+            cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of()),
+            true));
   }
 
   /** One of a cluster in which no gateway has ever logged in. */

@@ -391,6 +391,29 @@ tests:
       - alertname: QuorumLost
         eval_time: 4m
 
+  # The ZooKeeper of a single machine is away for some minutes.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x50'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x4 0x16 1x30'}
+      - {series: 'understudy_cell_without_coordination{cluster="main", gateway="live", node="alpha"}', values: '0x4 1x16 0x30'}
+    alert_rule_test:
+      - alertname: ServingWithoutCoordination
+        eval_time: 1m30s
+      - alertname: ServingWithoutCoordination
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: critical}
+            exp_annotations:
+              summary: "The only node of cluster main serves without ZooKeeper"
+              description: "ZooKeeper is down or stands still, or its disk is full. The node keeps its session, but cannot log in again or continue after a restart of its gateway."
+              now: "Leading: no node that can be seen. Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/ServingWithoutCoordination.md"
+      - alertname: ServingWithoutCoordination
+        eval_time: 8m
+
   # A cluster of one machine has no standby and no second server to lose.
   - interval: 15s
     input_series:
