@@ -53,6 +53,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private final Forwarder forwarder;
   private final Endpoint.Gate gate;
   private final Endpoints shared;
+  private final Connections all;
 
   /** What was read before its turn. Nothing more is read while it holds anything. */
   private final Deque<HttpObject> backlog = new ArrayDeque<>();
@@ -64,7 +65,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private long lastActive;
   private @Nullable RequestReader reader;
 
-  ConnectionHandler(Channel channel, Forwarder forwarder, Endpoint.Gate gate, Endpoints shared) {
+  ConnectionHandler(
+      Channel channel, Forwarder forwarder, Endpoint.Gate gate, Endpoints shared, Connections all) {
+    this.all = all;
     this.channel = channel;
     this.forwarder = forwarder;
     this.gate = gate;
@@ -238,8 +241,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private void answer(ResponseWriter writer, Response response) {
     enter(State.WRITING);
-    if (!isAdmitted()) {
-      // Another connection may be admitted, this one never again.
+    // A streamed answer has already told the program that the connection stays open.
+    boolean makesRoom = all.isCrowded() && backlog.isEmpty() && response.isWhole();
+    // Another connection may be admitted, this one never again.
+    if (!isAdmitted() || makesRoom) {
       writer.makeLast();
     }
     ByteBudget.Share memory = shared.answers.share();

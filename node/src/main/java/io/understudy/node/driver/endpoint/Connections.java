@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * The open connections of an endpoint. An idle one may stay for as long as there is room. When the
- * relay is nearly full, the longest idle ones are closed, so that a further program finds a place,
- * also at a standby's relay. Event loop only.
+ * relay is nearly full, the longest idle ones are closed, and busy ones end with their answer. So a
+ * further program finds a place, also at a standby's relay. Event loop only.
  */
 final class Connections {
   static final Duration SWEEP_EVERY = Duration.ofSeconds(1);
@@ -32,6 +32,10 @@ final class Connections {
     return open.size() >= 2 * places;
   }
 
+  boolean isCrowded() {
+    return surplus() > 0;
+  }
+
   void add(ConnectionHandler connection) {
     open.add(connection);
     makeRoom();
@@ -49,8 +53,12 @@ final class Connections {
     makeRoom();
   }
 
+  private int surplus() {
+    return open.size() - Math.max(1, places - Math.ceilDiv(places, FREE_SHARE));
+  }
+
   private void makeRoom() {
-    int surplus = open.size() - Math.max(1, places - Math.ceilDiv(places, FREE_SHARE));
+    int surplus = surplus();
     if (surplus > 0) {
       open.stream()
           .filter(connection -> connection.isIdleFor(IDLE_MIN))

@@ -180,12 +180,13 @@ public final class Endpoint implements AutoCloseable {
       var _ = channel.close();
       return;
     }
-    ConnectionHandler handler = new ConnectionHandler(channel, forwarder, gate, shared);
+    ConnectionHandler handler =
+        new ConnectionHandler(channel, forwarder, gate, shared, connections);
     channel
         .pipeline()
         .addLast(
             new FirstBytes(handler::turnAway, () -> handler.isAdmitted() && upstream().isPresent()))
-        .addLast(context.get().newHandler(channel.alloc()))
+        .addLast(context.get().newHandler(channel.alloc(), shared.handshakes))
         .addLast(
             new HttpServerCodec(
                 RequestReader.LINE_BYTES_MAX, RequestReader.HEADER_BYTES_MAX, CHUNK_BYTES_MAX))

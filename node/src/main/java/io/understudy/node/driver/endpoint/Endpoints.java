@@ -4,12 +4,14 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.spi.ChoiceStore;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Creates the endpoints of a node. They share one thread, which is not that of the relays, and the
- * memory that the daemon can spare for large bodies. Close it after the endpoints.
+ * Creates the endpoints of a node. They share two threads, which are not that of the relays, and
+ * the memory that the daemon can spare for large bodies. Close it after the endpoints.
  */
 public final class Endpoints implements AutoCloseable {
   /** Small, because orders are parsed, which takes ten times their size. */
@@ -20,6 +22,15 @@ public final class Endpoints implements AutoCloseable {
 
   final NioEventLoopGroup events =
       new NioEventLoopGroup(1, new DefaultThreadFactory("endpoint", /* daemon= */ true));
+
+  /**
+   * Computes TLS handshakes, at most one for each connection. On the event loop they would delay
+   * the answers, so programs would open further connections, each with another handshake.
+   */
+  final ExecutorService handshakes =
+      Executors.newSingleThreadExecutor(
+          new DefaultThreadFactory("endpoint-handshakes", /* daemon= */ true));
+
   final ByteBudget requests = new ByteBudget(REQUESTS_BYTES_MAX);
   final ByteBudget answers = new ByteBudget(ANSWERS_BYTES_MAX);
   final IbkrLimits limits;
@@ -44,5 +55,6 @@ public final class Endpoints implements AutoCloseable {
     events
         .shutdownGracefully(0, CLOSE_MAX_MILLIS, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(CLOSE_MAX_MILLIS);
+    handshakes.shutdown();
   }
 }

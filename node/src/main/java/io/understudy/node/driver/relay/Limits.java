@@ -5,11 +5,13 @@ import java.time.Duration;
 /**
  * The limits of a relay.
  *
- * @param connectionsMax clients at once that have sent something; further ones are reset
+ * @param connectionsMax clients at once that have sent something; further ones are reset, or wait
+ *     in the {@link PlaceQueue}
  * @param checkInterval how soon a connection without traffic is closed when the lease ends
  * @param halfClosedMax how long one side may continue to send after the other has finished
- * @param firstByteMax how long a client may send nothing after it has connected
- * @param waitingMax clients at once that have sent nothing yet
+ * @param firstByteMax how long a client may send nothing after it has connected, and how long it
+ *     waits for a place
+ * @param waitingMax clients at once that have sent nothing yet; as many may wait for a place
  */
 record Limits(
     int connectionsMax,

@@ -32,6 +32,7 @@ final class Opening {
   private final RelaySettings settings;
   private final ClientLog log;
   private final WaitingRoom waiting;
+  private final PlaceQueue queue;
   private final Set<Connection> connections = new LinkedHashSet<>();
 
   /** Where an opening leads. */
@@ -56,6 +57,7 @@ final class Opening {
     this.way = way;
     this.settings = settings;
     this.log = log;
+    queue = new PlaceQueue(settings.limits());
     waiting =
         new WaitingRoom(
             settings.limits(),
@@ -86,6 +88,7 @@ final class Opening {
   /** Resets every connection. */
   void end() {
     waiting.clear();
+    queue.clear();
     new ArrayList<>(connections).forEach(Connection::reset);
   }
 
@@ -98,12 +101,23 @@ final class Opening {
     }
     Client client = header.flatMap(named -> believed(sender, named)).orElse(sender);
     int max = settings.limits().connectionsMax();
-    if (connections.size() >= max) {
-      way.counters().refusedAsFull.incrementAndGet();
-      log.refusedAsFull(gate.epoch(), max, client);
-      Connection.close(channel);
-      return;
+    Runnable refuse =
+        () -> {
+          way.counters().refusedAsFull.incrementAndGet();
+          log.refusedAsFull(gate.epoch(), max, client);
+          Connection.close(channel);
+        };
+    if (connections.size() < max) {
+      place(channel, client, first);
+    } else if (settings.explains()) {
+      queue.add(channel, () -> place(channel, client, first), refuse);
+    } else {
+      // Clients of the TWS API keep their connections, so waiting would not help.
+      refuse.run();
     }
+  }
+
+  private void place(SocketChannel channel, Client client, byte[] first) {
     Connection connection = new Connection(gate, channel, settings.limits(), this::forget);
     connections.add(connection);
     way.counters().accepted.incrementAndGet();
@@ -140,6 +154,9 @@ final class Opening {
   private void forget(Connection ended) {
     connections.remove(ended);
     way.counters().openConnections = connections.size();
+    if (gate.permits()) {
+      queue.admitNext();
+    }
   }
 
   /** Connects onward, and leads each side's bytes to the other, beginning with those given. */

@@ -230,6 +230,27 @@ final class HttpFormsTest {
   }
 
   @BothDrivers
+  void aBusyConnectionEndsWithItsAnswerWhileRoomIsNeeded(Driver driver) throws Exception {
+    PlayedEndpoint played =
+        open(
+            driver,
+            new EndpointSettings(
+                PlayedEndpoint.GATEWAY, Optional.empty(), Optional.empty(), true, 2));
+    RawProgram busy = connect(played);
+    busy.send(get(API + "slow", ""));
+    await("it is at the server").until(() -> seen.size() == 1);
+    RawProgram surplus = connect(played);
+
+    RawProgram.Read answer = surplus.ask(GET);
+
+    assertThat(answer.status()).isEqualTo(200);
+    assertThat(answer.head()).containsIgnoringCase("connection: close");
+    assertThat(surplus.ends()).isTrue();
+    released.complete(true);
+    assertThat(busy.read().status()).isEqualTo(200);
+  }
+
+  @BothDrivers
   void aProgramShowsTheTokenWhereOneIsWanted(Driver driver) throws Exception {
     RawProgram program = connect(open(driver, PlayedEndpoint.withToken("let-me-in")));
     String upgrade =

@@ -69,6 +69,7 @@ final class ClientsTest {
         }
       };
   private ImmutableMap<NodeId, InetSocketAddress> peers = ImmutableMap.of();
+  private boolean explains;
   private FakeGateway gateway;
 
   @BeforeEach
@@ -112,6 +113,45 @@ final class ClientsTest {
     leads.set(false);
     assertReset(again);
     await("the relay has shut by itself").until(() -> !relay.listens());
+  }
+
+  @Test
+  void aRestClientWaitsForAPlaceUntilOneIsFreeOrTheGateShuts() throws Exception {
+    explains = true;
+    NettyRelay relay = serving(LONG);
+    Socket leaving = speaking(OWN);
+    assertArrives();
+    var _ = speaking(OWN);
+    assertArrives();
+    var _ = speaking(OWN);
+    Socket last = speaking(OWN);
+    // The relay has seen the others by the time that it ends this one.
+    Socket mute = connect(OWN);
+    mute.shutdownOutput();
+    assertReset(mute);
+
+    leaving.setSoLinger(true, 0);
+    leaving.close();
+
+    assertArrives();
+    assertThat(relay.traffic().openConnections()).isEqualTo(PLACES);
+    relay.shut();
+    assertReset(last);
+    assertThat(relay.traffic().refusedAsFull()).isZero();
+  }
+
+  @Test
+  void aRestClientIsRefusedWhenNoPlaceBecomesFree() throws Exception {
+    explains = true;
+    NettyRelay relay = serving(Duration.ofMillis(500));
+    for (int i = 0; i < PLACES; i++) {
+      var _ = speaking(OWN);
+      assertArrives();
+    }
+
+    assertReset(speaking(OWN));
+
+    assertThat(relay.traffic().refusedAsFull()).isEqualTo(1);
   }
 
   @Test
@@ -265,7 +305,7 @@ final class ClientsTest {
                 gateway.address(),
                 peers,
                 new Limits(PLACES, Duration.ofMillis(2), LONG, firstByteMax, WAITING_MAX),
-                /* explains= */ false,
+                explains,
                 Dialect.CLUSTER),
             RelayTap.NONE);
     open.add(relay);

@@ -26,10 +26,7 @@ import java.util.stream.IntStream;
 final class Flooding {
   private static final int ORDERS = 10;
 
-  /** On a slow machine, the first handshakes alone exceed the connections that the relay takes. */
-  private static final int NO_CONNECTION = 0;
-
-  private static final ImmutableSet<Integer> READ_ENDS = ImmutableSet.of(200, 503, NO_CONNECTION);
+  private static final ImmutableSet<Integer> READ_ENDS = ImmutableSet.of(200, 503);
 
   private final LabCluster cluster;
   private final LabNode node;
@@ -42,8 +39,8 @@ final class Flooding {
   }
 
   /**
-   * Expects that IBKR refuses no request for its pace, that reads still pass, and that each
-   * cancellation succeeds at the first try. Returns the figures.
+   * Expects that IBKR refuses no request for its pace, that reads still pass, that none loses its
+   * connection, and that each cancellation succeeds at the first try. Returns the figures.
    */
   static String run(LabCluster cluster, LabNode through, int perSecond, Duration time) {
     try (RestProgram program = new RestProgram()) {
@@ -73,11 +70,10 @@ final class Flooding {
       throw new LabException("Not even one read a second passed; by status: " + byStatus);
     }
     List<Duration> took = cancelling.resultNow().stream().sorted().toList();
-    return "%d of %d reads passed, %d lost their connection; cancellations took %s (median) and at most %s"
+    return "%d of %d reads passed; cancellations took %s (median) and at most %s"
         .formatted(
             byStatus.get(200),
             answers.size(),
-            byStatus.getOrDefault(NO_CONNECTION, 0L),
             Narrator.seconds(took.get(took.size() / 2)),
             Narrator.seconds(took.getLast()));
   }
