@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,6 +43,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
 
   private enum State {
+    /** TLS has its own time limit. */
+    HANDSHAKING,
     IDLE,
     READING,
     /** For IBKR, or for good once the connection is a WebSocket. */
@@ -61,7 +64,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   /** The relay's opening through which this connection came; 0 if it is never admitted. */
   private volatile long opening;
 
-  private State state = State.IDLE;
+  private State state = State.HANDSHAKING;
   private long lastActive;
   private @Nullable RequestReader reader;
 
@@ -114,6 +117,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private void enter(State next) {
     state = next;
     lastActive = shared.nanoTime.getAsLong();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent && state == State.HANDSHAKING) {
+      enter(State.IDLE);
+      readBacklog();
+    }
+    context.fireUserEventTriggered(event);
   }
 
   @Override
@@ -242,7 +254,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private void answer(ResponseWriter writer, Response response) {
     enter(State.WRITING);
     // A streamed answer has already told the program that the connection stays open.
-    boolean makesRoom = all.isCrowded() && backlog.isEmpty() && response.isWhole();
+    boolean makesRoom = backlog.isEmpty() && response.isWhole() && all.wantsRoom();
     // Another connection may be admitted, this one never again.
     if (!isAdmitted() || makesRoom) {
       writer.makeLast();

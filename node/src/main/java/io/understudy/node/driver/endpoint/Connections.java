@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * The open connections of an endpoint. An idle one may stay for as long as there is room. When the
- * relay is nearly full, the longest idle ones are closed, and busy ones end with their answer. So a
- * further program finds a place, also at a standby's relay. Event loop only.
+ * relay is nearly full, the longest idle ones are closed, and some busy ones end with their answer.
+ * So a further program finds a place, also at a standby's relay. Event loop only.
  */
 final class Connections {
   static final Duration SWEEP_EVERY = Duration.ofSeconds(1);
@@ -20,8 +20,15 @@ final class Connections {
   /** One in so many places is kept free. */
   private static final int FREE_SHARE = 8;
 
+  /**
+   * One in so many answers ends its connection while room is needed. If all did, each request of a
+   * flood would cost a handshake, and a slow machine would never catch up.
+   */
+  private static final int CLOSING_SHARE = 4;
+
   private final int places;
   private final Set<ConnectionHandler> open = new LinkedHashSet<>();
+  private long crowdedAnswers;
 
   Connections(int places) {
     this.places = places;
@@ -32,8 +39,10 @@ final class Connections {
     return open.size() >= 2 * places;
   }
 
-  boolean isCrowded() {
-    return surplus() > 0;
+  /** Whether a connection should end with its answer. Ask once for each answer. */
+  boolean wantsRoom() {
+    crowdedAnswers = surplus() > 0 ? crowdedAnswers + 1 : 0;
+    return crowdedAnswers % CLOSING_SHARE == 1;
   }
 
   void add(ConnectionHandler connection) {
