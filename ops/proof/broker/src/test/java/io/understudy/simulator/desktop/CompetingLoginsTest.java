@@ -81,6 +81,16 @@ final class CompetingLoginsTest {
   }
 
   @Test
+  void afterTheEndOfTheWeekATokenNeedsAWholeLogin() throws IOException {
+    var _ = world.control("end-of-week/ana", "");
+    String old = first.close(true).path("token").asText();
+    assertThatThrownBy(() -> first.open("token", old)).hasMessageContaining("expired");
+
+    String fresh = world.logIn("first").close(true).path("token").asText();
+    assertThat(first.open("token", fresh).path("user").asText()).isEqualTo("ana");
+  }
+
+  @Test
   void aTokenIsGoodForTheUserThatGotIt() throws IOException {
     String token = first.close(true).path("token").asText();
 

@@ -51,7 +51,7 @@ final class ForeignClientTest {
     try (DesktopWorld world = DesktopWorld.withoutSecondFactor()) {
       ApiServer server = world.serve(world.logIn("a"), version, false);
 
-      List<String> said = run(folder, server.port());
+      List<String> said = run(folder, "foreign-client.js", server.port());
 
       assertThat(said)
           .containsExactly(
@@ -72,6 +72,28 @@ final class ForeignClientTest {
               "openOrder 1 AAPL BUY 10 MKT Filled",
               "orderStatus 1 Filled 10 0",
               "commission 1 USD");
+    }
+  }
+
+  /** Below version 177 the library misreads completed orders, those of the real program too. */
+  @ParameterizedTest
+  @ValueSource(ints = {177, 193})
+  void previewsPlacesChangesAndCancels(int version, @TempDir Path folder) throws Exception {
+    try (DesktopWorld world = DesktopWorld.withoutSecondFactor()) {
+      ApiServer server = world.serve(world.logIn("a"), version, false);
+
+      assertThat(run(folder, "foreign-trader.js", server.port()))
+          .containsExactly(
+              "contract 265598 NASDAQ 0.01",
+              "cash U1234567 1000.50",
+              "whatIf 1 265598 2005 PreSubmitted",
+              "whatIf 2 265598 2005 PreSubmitted",
+              "openOrder 4 265598 150 PreSubmitted",
+              "openOrder 4 265598 150 Submitted",
+              "openOrder 4 265598 151 Submitted",
+              "error 4 202 Order Canceled - reason:",
+              "completed AAPL mine 151 Cancelled Cancelled by Trader");
+      assertThat(world.book().path("orders").findValuesAsText("orderId")).containsExactly("0", "4");
     }
   }
 
@@ -138,10 +160,11 @@ final class ForeignClientTest {
     }
   }
 
-  private static List<String> run(Path folder, int port) throws IOException, InterruptedException {
-    Path script = folder.resolve("foreign-client.js");
+  private static List<String> run(Path folder, String name, int port)
+      throws IOException, InterruptedException {
+    Path script = folder.resolve(name);
     try (InputStream in =
-        Objects.requireNonNull(ForeignClientTest.class.getResourceAsStream("foreign-client.js"))) {
+        Objects.requireNonNull(ForeignClientTest.class.getResourceAsStream(name))) {
       Files.write(script, in.readAllBytes());
     }
     Process process = node(script.toString(), Integer.toString(port)).start();

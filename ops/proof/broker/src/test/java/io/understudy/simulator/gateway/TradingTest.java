@@ -88,6 +88,45 @@ final class TradingTest {
   }
 
   @Test
+  void anOrderIsChangedAndItsFillsAreListedWithThoseMadeByHand() {
+    String id = body(gateway.post(ORDERS, ORDER)).at("/0/order_id").asText();
+    String change = ORDERS.replace("orders", "order/" + id);
+    String wanted = "{\"quantity\": 7, \"price\": 2.5}";
+    assertThat(body(gateway.post(change, wanted)).at("/0/order_id").asText()).isEqualTo(id);
+    world.control("POST", "fills/" + USER, "{\"orderId\": " + id + "}");
+    world.control(
+        "POST",
+        "manual-trades/" + USER,
+        """
+        {"conid": 5, "ticker": "SPY", "assetClass": "OPT", "expiry": "20270115", "strike": 500,
+         "putOrCall": "P", "quantity": -2, "price": 3}
+        """);
+
+    assertThat(gateway.post(change, wanted).text()).contains("doesn't exist");
+    gateway.get("/v1/api/iserver/account/trades");
+    assertThat(body(gateway.get("/v1/api/iserver/account/trades")))
+        .map(trade -> texts(trade, "side", "size", "price", "order_ref"))
+        .containsExactly("B 7.0 2.5 own-1", "S 2 3 ");
+    String positions =
+        ORDERS.replace("iserver/account", "portfolio").replace("orders", "positions");
+    assertThat(body(gateway.get(positions + "/0?waitForSecDef=true")))
+        .filteredOn(row -> row.path("conid").asInt() == 5)
+        .map(row -> texts(row, "ticker", "assetClass", "expiry", "strike", "putOrCall", "position"))
+        .containsExactly("SPY OPT 20270115 500 P -2");
+  }
+
+  private static String texts(JsonNode row, String... fields) {
+    return String.join(" ", List.of(fields).stream().map(name -> row.path(name).asText()).toList());
+  }
+
+  @Test
+  void theEndOfTheDayEndsTheLogin() {
+    assertThat(gateway.get("/v1/api/iserver/accounts").status()).isEqualTo(200);
+    world.control("POST", "end-of-day/" + USER, "");
+    assertThat(gateway.get("/v1/api/iserver/accounts").status()).isEqualTo(401);
+  }
+
+  @Test
   void aSubscriptionEndsWithTheBrokerageSession() throws Exception {
     try (Stream stream = new Stream(gateway.address())) {
       stream.send("sor+{}");

@@ -196,6 +196,32 @@ final class RecordedShapesTest {
   }
 
   @Test
+  void completedOrder() throws IOException {
+    List<String> fields = recorded("tws-165-completed.txt", "101").getFirst();
+    BigDecimal quantity = new BigDecimal(100);
+    Book.Order order =
+        new Book.Order(
+            1824933227,
+            0,
+            0,
+            "DU1234567",
+            contract(fields, 1),
+            "BUY",
+            quantity,
+            "MKT",
+            BigDecimal.ZERO,
+            BigDecimal.ZERO,
+            "DAY",
+            "",
+            "Filled",
+            quantity,
+            BigDecimal.ONE);
+
+    assertThat(OpenOrder.completed(order, "20230306 12:28:30 America/Los_Angeles", 165))
+        .isEqualTo(fields);
+  }
+
+  @Test
   void listOfAnAdvisorsAccountsEndsWithAComma() throws IOException {
     List<String> fields = recorded("tws-165-handshake-advisor.txt", "15").getFirst();
     List<String> accounts = List.of(fields.get(2).split(",", 0));
