@@ -324,6 +324,12 @@ public enum MeterName {
       "",
       by("gateway", "reason"),
       "Connections refused although a gate was open: full (no place) or silent (sent nothing)"),
+  RELAY_LOST(
+      "understudy.relay.lost.connections",
+      Kind.COUNTER,
+      "",
+      by("gateway"),
+      "Connections that were reset because a client or another relay no longer answered"),
   RELAY_ORDER_IDS(
       "understudy.relay.order.ids",
       Kind.COUNTER,

@@ -158,6 +158,7 @@ public final class NodeMetrics implements AutoCloseable {
         r -> (double) r.get().bytesToClients());
     meters.gauge(
         MeterName.RELAY_OPEN_CONNECTIONS, tags, relay, r -> (double) r.get().openConnections());
+    meters.counter(MeterName.RELAY_LOST, tags, relay, r -> (double) r.get().lost());
     meters.gauge(MeterName.RELAY_PASSED_ON, tags, relay, r -> (double) r.get().passedOn());
     meters.counter(
         MeterName.RELAY_REFUSALS,

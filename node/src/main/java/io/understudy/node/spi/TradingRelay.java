@@ -50,6 +50,7 @@ public interface TradingRelay extends AutoCloseable {
    * @param passedOn connections that lead to another node now, which counts them
    * @param refusedAsFull connections that found all places taken
    * @param refusedAsSilent connections that were closed because their client sent nothing
+   * @param lost connections that were reset because a peer no longer answered
    */
   record Traffic(
       long connections,
@@ -58,5 +59,6 @@ public interface TradingRelay extends AutoCloseable {
       int openConnections,
       int passedOn,
       long refusedAsFull,
-      long refusedAsSilent) {}
+      long refusedAsSilent,
+      long lost) {}
 }

@@ -58,6 +58,11 @@ final class ClientLog {
     refused(epoch, "Silent", client);
   }
 
+  /** The peer is a client, or the relay of another node. */
+  void lost(Client peer) {
+    note(Level.WARN, "Reset a connection whose peer no longer answered gateway=" + gateway, peer);
+  }
+
   private void refused(Epoch epoch, String reason, Client client) {
     note(
         Level.WARN,

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Counters {
   final AtomicLong accepted = new AtomicLong();
   final AtomicLong refusedAsFull = new AtomicLong();
+  final AtomicLong lost = new AtomicLong();
   final AtomicLong refusedAsSilent = new AtomicLong();
   final AtomicLong bytesToGateway = new AtomicLong();
   final AtomicLong bytesToClients = new AtomicLong();

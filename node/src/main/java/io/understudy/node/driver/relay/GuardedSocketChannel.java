@@ -24,9 +24,9 @@ final class GuardedSocketChannel extends NioSocketChannel {
   private static final int READ_BYTES_INITIAL = 2_048;
   private static final int READ_BYTES_MAX = 16_384;
 
-  private static final int IDLE_SECONDS = 15;
+  private static final int IDLE_SECONDS = 5;
   private static final int LOOK_SECONDS = 5;
-  private static final int LOOKS = 3;
+  private static final int LOOKS = 5;
 
   private final Gate gate;
 
@@ -56,7 +56,7 @@ final class GuardedSocketChannel extends NioSocketChannel {
         .setRecvByteBufAllocator(reads)
         .setAutoRead(false)
         .setWriteSpinCount(1); // One write to the socket for each check of the gate.
-    // A peer that is lost without a word would otherwise hold its place for two hours.
+    // Gives the peer of a quiet connection something to answer; see LostPeers.
     config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), IDLE_SECONDS);
     config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), LOOK_SECONDS);
     config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), LOOKS);

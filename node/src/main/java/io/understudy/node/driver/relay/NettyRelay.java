@@ -65,6 +65,7 @@ final class NettyRelay implements TradingRelay {
   private final GatewayId gateway;
   private final LeaseGuard guard;
   private final RelayTap tap;
+  private final LostPeers lostPeers;
   private final SingleThreadEventLoop loop;
   private final ClientLog clients;
 
@@ -90,11 +91,17 @@ final class NettyRelay implements TradingRelay {
 
   private boolean loopbackTaken;
 
-  NettyRelay(RelaySettings settings, LeaseGuard guard, RelayTap tap, SingleThreadEventLoop loop) {
+  NettyRelay(
+      RelaySettings settings,
+      LeaseGuard guard,
+      RelayTap tap,
+      LostPeers lostPeers,
+      SingleThreadEventLoop loop) {
     this.settings = settings;
     this.gateway = settings.gateway();
     this.guard = guard;
     this.tap = tap;
+    this.lostPeers = lostPeers;
     this.loop = loop;
     clients =
         new ClientLog(
@@ -176,7 +183,7 @@ final class NettyRelay implements TradingRelay {
 
   private void bind(Gate gate, Opening.Way way, long shutsSeen) throws DriverException {
     InetSocketAddress address = resolved(settings.listen());
-    Opening next = new Opening(openings.incrementAndGet(), gate, way, settings, clients);
+    Opening next = new Opening(openings.incrementAndGet(), gate, way, settings, clients, lostPeers);
     ChannelFuture bound = server(next).bind(address);
     if (!bound.awaitUninterruptibly(LOOP_ANSWER_MAX.toMillis()) || !bound.isSuccess()) {
       gate.close();
@@ -237,7 +244,8 @@ final class NettyRelay implements TradingRelay {
         served.openConnections,
         passedOn.openConnections,
         served.refusedAsFull.get() + passedOn.refusedAsFull.get(),
-        served.refusedAsSilent.get() + passedOn.refusedAsSilent.get());
+        served.refusedAsSilent.get() + passedOn.refusedAsSilent.get(),
+        served.lost.get() + passedOn.lost.get());
   }
 
   @Override

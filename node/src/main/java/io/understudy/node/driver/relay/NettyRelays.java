@@ -16,6 +16,7 @@ public final class NettyRelays implements AutoCloseable {
 
   private final NioEventLoopGroup group =
       new NioEventLoopGroup(1, new DefaultThreadFactory("relay", true));
+  private final LostPeers lostPeers = new LostPeers(group.next());
   private final LeaseGuard guard;
 
   public NettyRelays(LeaseGuard guard) {
@@ -33,7 +34,7 @@ public final class NettyRelays implements AutoCloseable {
   }
 
   NettyRelay relay(RelaySettings settings, RelayTap tap) {
-    return new NettyRelay(settings, guard, tap, (SingleThreadEventLoop) group.next());
+    return new NettyRelay(settings, guard, tap, lostPeers, (SingleThreadEventLoop) group.next());
   }
 
   @Override

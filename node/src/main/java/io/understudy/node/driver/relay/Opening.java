@@ -31,6 +31,7 @@ final class Opening {
   final Way way;
   private final RelaySettings settings;
   private final ClientLog log;
+  private final LostPeers lostPeers;
   private final WaitingRoom waiting;
   private final PlaceQueue queue;
   private final Set<Connection> connections = new LinkedHashSet<>();
@@ -51,12 +52,14 @@ final class Opening {
   /** To this node's endpoint, which answers that no node serves. */
   record ToExplanation(InetSocketAddress target, Counters counters) implements Way {}
 
-  Opening(long number, Gate gate, Way way, RelaySettings settings, ClientLog log) {
+  Opening(
+      long number, Gate gate, Way way, RelaySettings settings, ClientLog log, LostPeers lostPeers) {
     this.number = number;
     this.gate = gate;
     this.way = way;
     this.settings = settings;
     this.log = log;
+    this.lostPeers = lostPeers;
     queue = new PlaceQueue(settings.limits());
     waiting =
         new WaitingRoom(
@@ -165,6 +168,8 @@ final class Opening {
         client,
         connection,
         upstream -> {
+          resetWhenLost(client, connection);
+          resetWhenLost(upstream, connection);
           RelayTap.Conversation talk = tap.begin();
           upstream.closeFuture().addListener(closed -> talk.end());
           Counters counters = way.counters();
@@ -180,6 +185,16 @@ final class Opening {
                       connection, client, upstream, counters.bytesToGateway, talk::toGateway));
           upstream.read();
           client.pipeline().fireChannelRead(first);
+        });
+  }
+
+  private void resetWhenLost(Channel side, Connection connection) {
+    lostPeers.watch(
+        side,
+        () -> {
+          way.counters().lost.incrementAndGet();
+          log.lost(new Client((InetSocketAddress) side.remoteAddress()));
+          connection.reset();
         });
   }
 
