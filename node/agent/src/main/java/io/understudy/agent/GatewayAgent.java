@@ -265,7 +265,11 @@ public final class GatewayAgent {
         begin(
             request,
             new ProgramSettings(
-                epoch, (int) words.number(3), words.text(4).equals("true"), restart),
+                epoch,
+                (int) words.number(3),
+                words.text(4).equals("true"),
+                restart,
+                (int) words.number(6)),
             () -> {});
         return;
       default:

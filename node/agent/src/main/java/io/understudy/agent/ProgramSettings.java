@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets what the daemon relies on where an operator would, behind Configure, Settings: the API's
- * port, whether the API is read-only, and the daily restart. No file is known to set them reliably.
+ * port, whether the API is read-only, its master client, and the daily restart. No file is known to
+ * set them reliably.
  */
 final class ProgramSettings implements Task {
   private static final DateTimeFormatter HALF_DAY =
@@ -31,6 +32,7 @@ final class ProgramSettings implements Task {
   private final String port;
   private final boolean readOnly;
   private final LocalTime restart;
+  private final String masterClient;
   private final List<String> missing = new ArrayList<>();
   private Step step = Step.API;
   private boolean opened;
@@ -44,11 +46,12 @@ final class ProgramSettings implements Task {
     CLOSING
   }
 
-  ProgramSettings(long epoch, int port, boolean readOnly, LocalTime restart) {
+  ProgramSettings(long epoch, int port, boolean readOnly, LocalTime restart, int masterClient) {
     this.epoch = epoch;
     this.port = String.valueOf(port);
     this.readOnly = readOnly;
     this.restart = restart;
+    this.masterClient = String.valueOf(masterClient);
   }
 
   @Override
@@ -90,6 +93,12 @@ final class ProgramSettings implements Task {
       missing.add("Read-Only API");
     } else {
       box.setSelected(readOnly);
+    }
+    JTextComponent master = field(settings, "Master API client ID");
+    if (master == null) {
+      missing.add("Master API client ID");
+    } else {
+      master.setText(masterClient);
     }
     apiSetAt = System.nanoTime();
     step = Step.RESTART;

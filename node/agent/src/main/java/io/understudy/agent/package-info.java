@@ -49,7 +49,8 @@
  * <tr><td>{@code code REQUEST EPOCH CODE}<td>types a one-time code and confirms it
  * <tr><td>{@code choose REQUEST EPOCH KIND CHOICE}<td>answers a window that needs a decision, with
  *     one of the choices of its kind
- * <tr><td>{@code settings REQUEST EPOCH PORT READ-ONLY SECONDS}<td>sets the port of the API, whether
+ * <tr><td>{@code settings REQUEST EPOCH PORT READ-ONLY SECONDS MASTER}<td>sets the master client,
+ *     the port of the API, whether
  *     it is read-only, and the daily restart, in seconds after midnight
  * <tr><td>{@code close REQUEST}<td>closes the program as an operator would
  * <tr><td>{@code picture REQUEST}<td>answers with a PNG of all windows in Base64, without the

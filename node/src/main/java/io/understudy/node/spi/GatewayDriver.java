@@ -1,11 +1,14 @@
 package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Duration;
@@ -83,28 +86,50 @@ public interface GatewayDriver extends AutoCloseable {
    */
   void kill() throws DriverException;
 
-  /** The positions of all accounts, from the broker and not from a cache. */
-  ImmutableList<Position> positions() throws DriverException;
+  /**
+   * The positions of all accounts, from the broker and not from a cache.
+   *
+   * @param mayGoOn asked by the calling thread between two requests; ends the call with an error
+   */
+  ImmutableList<Position> positions(BooleanSupplier mayGoOn) throws DriverException;
+
+  default ImmutableList<Position> positions() throws DriverException {
+    return positions(() -> true);
+  }
 
   /**
-   * The orders that are open; after {@link #positions}. May take half a minute, since a broker may
-   * load them only when asked.
+   * The open orders of all accounts, whoever placed them. May take half a minute, since a broker
+   * may load them only when asked.
    *
+   * @param followed ids of orders that were open before, and whose end the caller wants to know
    * @param mayGoOn asked by the calling thread; ends the wait for that with an error
    */
-  ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException;
+  Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn) throws DriverException;
+
+  /** Those of {@link #orders} that are open, even if the list may be incomplete. */
+  default ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
+    return orders(ImmutableSet.of(), mayGoOn).open();
+  }
 
   /**
-   * The executions of all accounts, whoever placed the orders; after {@link #positions}. May take
-   * as long as {@link #openOrders}.
+   * Asks the broker to cancel these orders. It may cancel all others, too. Only {@link #orders}
+   * shows what came of it.
+   *
+   * @param mayGoOn asked by the calling thread immediately before each request
+   * @return by id: why the request for an order was not accepted, in the broker's words if any
+   * @throws DriverException if no request was accepted; permanent if none can be
+   */
+  ImmutableMap<String, String> cancel(ImmutableList<WorkingOrder> orders, BooleanSupplier mayGoOn)
+      throws DriverException;
+
+  /**
+   * The executions of all accounts, whoever placed the orders. May take as long as {@link #orders}.
    *
    * @param since how far back the caller needs them. The result may begin earlier, or later where
    *     the broker keeps no more: see {@link Executions#covers}
    * @param mayGoOn asked by the calling thread; ends the wait with an error
    */
-  default Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
-    return Executions.UNKNOWN;
-  }
+  Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException;
 
   /** Whether {@link #openOrders} may be called now only to show them. */
   boolean listsOrders();

@@ -3,6 +3,9 @@ package io.understudy.node.loop;
 import static io.understudy.testing.Waits.await;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
@@ -13,6 +16,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.DriverException;
@@ -23,6 +27,8 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -45,6 +51,8 @@ final class FakeGateway implements GatewayDriver {
   private ImmutableList<Position> positions = ImmutableList.of();
   private volatile Optional<ImmutableList<WorkingOrder>> orders = Optional.of(ImmutableList.of());
   private volatile boolean neverLoadsOrders;
+  private volatile String doubt = "";
+  private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
   private volatile Optional<Executions> executions = Optional.of(Executions.UNKNOWN);
   private AccountReading account = new AccountReading(ImmutableList.of(), OrderCounts.NONE, true);
   private Optional<LoginResult> refusal = Optional.empty();
@@ -185,18 +193,38 @@ final class FakeGateway implements GatewayDriver {
   }
 
   @Override
-  public synchronized ImmutableList<Position> positions() {
+  public synchronized ImmutableList<Position> positions(BooleanSupplier mayGoOn) {
     LOG.debug("Read positions");
     return positions;
   }
 
   @Override
-  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
+  public Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn)
+      throws DriverException {
     if (neverLoadsOrders) {
       await("the wait for the list ends").until(() -> !mayGoOn.getAsBoolean());
       throw DriverException.transientError("The wait was cut short");
     }
-    return orders.orElseThrow(() -> DriverException.transientError("The API is read-only"));
+    return new Orders(
+        orders.orElseThrow(() -> DriverException.transientError("The API is read-only")),
+        Maps.toMap(cancelled, _ -> Orders.Ending.CANCELLED),
+        doubt);
+  }
+
+  /** Why its lists of orders may be incomplete from now on. */
+  void doubts(String reason) {
+    doubt = reason;
+  }
+
+  @Override
+  public ImmutableMap<String, String> cancel(
+      ImmutableList<WorkingOrder> open, BooleanSupplier mayGoOn) throws DriverException {
+    if (!mayGoOn.getAsBoolean()) {
+      throw DriverException.transientError("IBKR was not asked");
+    }
+    orders.ifPresent(all -> all.forEach(order -> cancelled.add(order.id())));
+    orders = orders.map(_ -> ImmutableList.of());
+    return ImmutableMap.of();
   }
 
   /** From now on, a call for its open orders lasts until the caller gives up. */

@@ -2,12 +2,16 @@ package io.understudy.node.driver.clientportal;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
@@ -29,6 +33,7 @@ import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.settings.gateway.CountOrders;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -302,13 +307,31 @@ public final class ClientPortalDriver implements GatewayDriver {
   }
 
   @Override
-  public ImmutableList<Position> positions() throws DriverException {
-    return session.positions(demandRunning().calls(), cuts.begin());
+  public ImmutableList<Position> positions(BooleanSupplier mayGoOn) throws DriverException {
+    return session.accounts().positions(demandRunning().calls()::bulk, isCut(mayGoOn));
   }
 
   @Override
-  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
-    return session.openOrders(demandRunning().calls(), cuts.begin(), mayGoOn);
+  public Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn)
+      throws DriverException {
+    return session.accounts().orders(demandRunning().calls()::bulk, followed, isCut(mayGoOn));
+  }
+
+  @Override
+  public ImmutableMap<String, String> cancel(
+      ImmutableList<WorkingOrder> orders, BooleanSupplier mayGoOn) throws DriverException {
+    return session.accounts().cancel(demandRunning().calls()::bulk, orders, isCut(mayGoOn));
+  }
+
+  @Override
+  public Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
+    return session.executions(demandRunning().calls(), since, isCut(mayGoOn));
+  }
+
+  /** For work that begins now. */
+  private BooleanSupplier isCut(BooleanSupplier mayGoOn) {
+    Cuts.Work work = cuts.begin();
+    return () -> work.isCut() || !mayGoOn.getAsBoolean();
   }
 
   /** Not behind a shut gate, which would wait five to ten seconds for a new session's list. */

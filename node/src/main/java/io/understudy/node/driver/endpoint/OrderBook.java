@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.driver.rest.ExecutionList;
 import io.understudy.node.driver.rest.OrderList;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -188,19 +189,16 @@ final class OrderBook {
     }
   }
 
-  /**
-   * Adds the executions of the last day. The first answer of a session may be empty in error.
-   *
-   * @param account for rows that name none; empty if it is not known
-   */
-  synchronized void addExecutions(String account, JsonNode rows) {
+  /** Adds the executions of the last day. The first answer of a session may be empty in error. */
+  synchronized void add(ExecutionList list) {
+    JsonNode rows = list.rows();
     Map<Id, Placed> sums = new HashMap<>();
     Map<Id, Duration> ages = new HashMap<>();
     for (JsonNode row : rows) {
       String name = row.path("order_ref").asText("");
       Duration age = age(row.path("trade_time_r"));
       if (!name.isEmpty() && age.compareTo(ID_LIFETIME) < 0) {
-        Id id = new Id(row.path("account").asText(account), name);
+        Id id = new Id(list.accountOf(row), name);
         ages.merge(id, age, Comparators::max);
         sums.merge(
             id,

@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 /** Recognises the requests that concern orders. */
 final class OrderPages {
   static final String LIST = "/v1/api/iserver/account/orders";
-  static final String TRADES = "/v1/api/iserver/account/trades";
 
   private static final String ACCOUNT = "/v1/api/iserver/account/([\\w.-]{1,64})";
   private static final Pattern PLACING = Pattern.compile(ACCOUNT + "/orders");

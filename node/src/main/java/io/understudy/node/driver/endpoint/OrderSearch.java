@@ -1,6 +1,7 @@
 package io.understudy.node.driver.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.node.driver.rest.ExecutionList;
 import io.understudy.node.program.Countdown;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,8 +20,7 @@ final class OrderSearch {
   /** How long orders wait for such a try: the lists may be back, after an outage or a ban. */
   private static final Duration RETRY_PATIENCE = Duration.ofSeconds(3);
 
-  /** IBKR's default, the current day, would miss an execution just before midnight. */
-  private static final String EXECUTIONS = OrderPages.TRADES + "?days=2";
+  private static final String EXECUTIONS = ExecutionList.target(ExecutionList.DAYS_MIN);
 
   /** Between two rounds. The pacing adds what IBKR's limits require. */
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -136,7 +136,7 @@ final class OrderSearch {
     synchronized (parsing) {
       JsonNode rows = response.json();
       if (response.ok() && rows.isArray()) {
-        book.addExecutions(account, rows);
+        book.add(new ExecutionList(account, rows));
       }
     }
   }

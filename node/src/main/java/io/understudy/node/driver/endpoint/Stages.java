@@ -1,5 +1,6 @@
 package io.understudy.node.driver.endpoint;
 
+import io.understudy.node.driver.rest.ExecutionList;
 import io.understudy.node.driver.rest.OrderList;
 import io.understudy.node.driver.rest.Sessions;
 import io.understudy.node.program.Countdown;
@@ -63,6 +64,11 @@ final class Stages implements Stage, Sessions.Watcher {
 
   @Override
   public void listed(OrderList list) {
+    book.ifPresent(each -> each.add(list));
+  }
+
+  @Override
+  public void listed(ExecutionList list) {
     book.ifPresent(each -> each.add(list));
   }
 

@@ -1,7 +1,9 @@
 package io.understudy.node.driver.ibgateway;
 
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Executions;
 import io.understudy.node.driver.twsapi.TwsClient;
+import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.Mode;
 import java.time.Duration;
@@ -17,13 +19,18 @@ import org.jspecify.annotations.Nullable;
  * shown, while nobody is logged in. Any thread.
  */
 final class ApiSession {
+  /** Each login makes this the program's "Master API client ID". */
+  static final int MASTER_CLIENT_ID = 10_007;
+
   /**
    * An id of a connection that has just broken stays in use for a while, so each one gets another,
    * above those that trading programs choose.
    */
-  private static final int CLIENT_ID_MIN = 10_000;
+  private static final int CLIENT_ID_MIN = 10_008;
 
   private static final int CLIENT_ID_MAX = 1_000_000;
+
+  private static final Duration MASTER_PAUSE = Duration.ofMillis(500);
 
   /**
    * What the API says.
@@ -55,6 +62,47 @@ final class ApiSession {
     } catch (DriverException e) {
       drop(current);
       throw e;
+    }
+  }
+
+  /** Requests to the API. */
+  interface Requests<T> {
+    T send(TwsClient client) throws DriverException;
+  }
+
+  /** A failure ends the connection, which the next look must not take for a program that hangs. */
+  <T> T use(Requests<T> requests) throws DriverException {
+    TwsClient current = client(settings.timings().call());
+    try {
+      return requests.send(current);
+    } catch (DriverException e) {
+      drop(current);
+      throw e;
+    }
+  }
+
+  /**
+   * Only the master client gets the executions of other clients. It is also told of everything that
+   * they do, so it connects for this request alone.
+   */
+  Executions executions() throws DriverException {
+    Duration limit = settings.timings().call();
+    boolean connected = client(limit).isBrokerConnected();
+    try (TwsClient master = masterClient(limit)) {
+      Executions listed = master.executions();
+      return connected ? listed : new Executions(listed.all(), Optional.empty());
+    }
+  }
+
+  /** The program may not have noticed yet that the last one has gone. */
+  private TwsClient masterClient(Duration limit) throws DriverException {
+    try {
+      return connector.connect(settings.port(), MASTER_CLIENT_ID, limit);
+    } catch (DriverException e) {
+      if (!Countdown.of(MASTER_PAUSE).pause(MASTER_PAUSE)) {
+        throw e;
+      }
+      return connector.connect(settings.port(), MASTER_CLIENT_ID, limit);
     }
   }
 

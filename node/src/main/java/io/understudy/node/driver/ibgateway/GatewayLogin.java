@@ -568,7 +568,8 @@ final class GatewayLogin {
             "settings",
             Integer.toString(settings.port()),
             Boolean.toString(settings.readOnly()),
-            Integer.toString(settings.restartTime().toSecondOfDay()));
+            Integer.toString(settings.restartTime().toSecondOfDay()),
+            Integer.toString(ApiSession.MASTER_CLIENT_ID));
     if (!reply.done()) {
       LOG.warn(
           "Could not change IB Gateway's settings gateway={} reason=\"{}\"",

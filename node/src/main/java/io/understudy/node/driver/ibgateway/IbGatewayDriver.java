@@ -1,6 +1,8 @@
 package io.understudy.node.driver.ibgateway;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.io.BaseEncoding;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
@@ -11,12 +13,13 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.ibgateway.GatewayHost.Running;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.AccountValue;
-import io.understudy.node.driver.twsapi.OpenOrder;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.driver.twsapi.TextClient;
 import io.understudy.node.program.Countdown;
@@ -30,6 +33,7 @@ import io.understudy.node.spi.LoginConversation;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -573,21 +577,41 @@ public final class IbGatewayDriver implements GatewayDriver {
   // ---- what the account holds
 
   @Override
-  public ImmutableList<Position> positions() throws DriverException {
+  public ImmutableList<Position> positions(BooleanSupplier mayGoOn) throws DriverException {
     return api.client(settings.timings().call()).positions();
   }
 
   @Override
-  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
-    try {
-      return api.client(settings.timings().call()).openOrders().stream()
-          .map(OpenOrder::shown)
-          .collect(ImmutableList.toImmutableList());
-    } catch (DriverException e) {
-      // The connection has ended, which the next look must not take for a program that hangs.
-      api.close();
-      throw e;
+  public Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn)
+      throws DriverException {
+    if (settings.readOnly()) {
+      throw readOnly("list");
     }
+    return api.use(client -> ApiOrders.read(client, followed));
+  }
+
+  @Override
+  public ImmutableMap<String, String> cancel(
+      ImmutableList<WorkingOrder> open, BooleanSupplier mayGoOn) throws DriverException {
+    if (settings.readOnly()) {
+      throw readOnly("cancel");
+    }
+    return api.use(client -> {
+      client.cancelAllOrders(mayGoOn);
+      return ImmutableMap.of();
+    });
+  }
+
+  private static DriverException readOnly(String verb) {
+    return DriverException.permanentError(
+        "IB Gateway's API is read-only and does not "
+            + verb
+            + " orders: set ib-gateway.read-only to false");
+  }
+
+  @Override
+  public Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
+    return api.executions();
   }
 
   @Override

@@ -1,16 +1,19 @@
 package io.understudy.node.driver.rest;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
-import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.CountOrders;
 import io.understudy.settings.gateway.Mode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -32,6 +35,7 @@ public final class Accounts {
   private final Settings settings;
   private final IbkrLimits limits;
   private final OrderLists orderLists;
+  private final ExecutionLists executionLists;
   private final AccountPages values;
 
   /** From the last reading of positions in this session. */
@@ -73,6 +77,7 @@ public final class Accounts {
     this.limits = limits;
     this.orderLists =
         new OrderLists(settings.ordersPause().multipliedBy(ORDER_PAUSES), sessions::listed);
+    this.executionLists = new ExecutionLists(sessions);
     this.values = new AccountPages(orderLists, sessions.tally(), this::mayCountOrders);
   }
 
@@ -84,21 +89,43 @@ public final class Accounts {
   }
 
   /** The positions of all accounts, fresh from IBKR. */
-  public ImmutableList<Position> positions(Calls calls, Cuts.Work work) throws DriverException {
-    Pages pages = pages(calls, work::isCut);
-    known = new AccountList(pages).read(settings.mode());
-    values.know(known);
-    return new Portfolio(pages).positions(known);
+  public ImmutableList<Position> positions(Calls calls, BooleanSupplier isCut)
+      throws DriverException {
+    Pages pages = new Pages(source(calls, isCut));
+    return new Portfolio(pages).positions(readAccounts(pages));
   }
 
-  /** The orders that are open; after {@link #positions}. */
-  public ImmutableList<WorkingOrder> openOrders(
-      Calls calls, Cuts.Work work, BooleanSupplier mayGoOn) throws DriverException {
-    if (known.isEmpty()) {
-      throw DriverException.transientError(
-          "The accounts are not known: they are read with the positions");
-    }
-    return orderLists.open(pages(calls, () -> work.isCut() || !mayGoOn.getAsBoolean()), known);
+  /**
+   * The orders of all accounts.
+   *
+   * @param followed ids of those whose end matters
+   */
+  public Orders orders(Calls calls, ImmutableSet<String> followed, BooleanSupplier isCut)
+      throws DriverException {
+    Pages pages = new Pages(source(calls, isCut));
+    return orderLists.orders(pages, accounts(pages), followed);
+  }
+
+  /** Asks IBKR to cancel them; returns by id why a request was not accepted. */
+  public ImmutableMap<String, String> cancel(
+      Calls calls, ImmutableList<WorkingOrder> orders, BooleanSupplier isCut) {
+    return Cancellations.send(source(calls, isCut), orders, isCut);
+  }
+
+  Executions executions(Calls calls, Instant since, Instant now, BooleanSupplier isCut)
+      throws DriverException {
+    Pages pages = new Pages(source(calls, isCut));
+    return executionLists.read(pages, accounts(pages), since, now);
+  }
+
+  private ImmutableSet<String> accounts(Pages pages) throws DriverException {
+    return known.isEmpty() ? readAccounts(pages) : known;
+  }
+
+  private ImmutableSet<String> readAccounts(Pages pages) throws DriverException {
+    known = new AccountList(pages).read(settings.mode());
+    values.know(known);
+    return known;
   }
 
   /** What they are worth, and what became of their orders. */
@@ -119,8 +146,7 @@ public final class Accounts {
     };
   }
 
-  private Pages pages(Calls calls, BooleanSupplier isCut) {
-    return new Pages(
-        (method, path) -> calls.ask(method, path, settings.callMax(), BULK_WAIT_MAX, isCut));
+  private Pages.Source source(Calls calls, BooleanSupplier isCut) {
+    return (method, path) -> calls.ask(method, path, settings.callMax(), BULK_WAIT_MAX, isCut);
   }
 }

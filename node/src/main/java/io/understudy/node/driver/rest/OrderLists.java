@@ -2,7 +2,10 @@ package io.understudy.node.driver.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
@@ -21,6 +24,8 @@ import java.util.function.Consumer;
  * while. For one thread.
  */
 final class OrderLists {
+  private static final int ROWS_MAX = 1_000;
+
   private final Duration patience;
   private final Consumer<OrderList> reader;
 
@@ -42,6 +47,10 @@ final class OrderLists {
 
   /** The orders of an account; absent while IBKR may still be loading them. */
   Optional<JsonNode> read(Pages pages, String account) throws DriverException {
+    return list(pages, account).map(OrderList::rows);
+  }
+
+  private Optional<OrderList> list(Pages pages, String account) throws DriverException {
     JsonNode answer =
         pages.get(
             "/v1/api/iserver/account/orders?accountId=" + account, "the orders of " + account);
@@ -53,28 +62,44 @@ final class OrderLists {
     reader.accept(list);
     boolean counts =
         list.isLoaded() || loading.computeIfAbsent(account, _ -> Countdown.of(patience)).isOver();
-    return counts ? Optional.of(orders) : Optional.empty();
+    return counts ? Optional.of(list) : Optional.empty();
   }
 
-  /** The working orders; reads lists again that may not be loaded yet. */
-  ImmutableList<WorkingOrder> open(Pages pages, ImmutableSet<String> accounts)
+  /**
+   * The orders of all accounts; reads lists again that may not be loaded yet.
+   *
+   * @param followed ids of those whose end matters
+   */
+  Orders orders(Pages pages, ImmutableSet<String> accounts, ImmutableSet<String> followed)
       throws DriverException {
     Map<String, WorkingOrder> open = new LinkedHashMap<>();
+    Map<String, Orders.Ending> ended = new LinkedHashMap<>();
+    String doubt = "";
     Queue<String> left = new ArrayDeque<>(accounts);
     while (!left.isEmpty()) {
       String account = left.remove();
-      Optional<JsonNode> orders = read(pages, account);
-      if (orders.isEmpty()) {
+      Optional<OrderList> list = list(pages, account);
+      if (list.isEmpty()) {
         left.add(account);
         continue;
       }
-      for (JsonNode order : orders.get()) {
-        if (OrderState.of(order) == OrderState.OPEN) {
-          open.putIfAbsent(order.path("orderId").asText(""), shown(order, account));
+      if (!list.get().isLoaded()) {
+        doubt = "IBKR's list is empty, and IBKR does not say that it is complete";
+      } else if (list.get().rows().size() >= ROWS_MAX) {
+        doubt = "IBKR lists at most " + ROWS_MAX + " of the day's orders";
+      }
+      for (JsonNode order : list.get().rows()) {
+        String id = order.path("orderId").asText("");
+        OrderState state = OrderState.of(order);
+        if (state == OrderState.OPEN) {
+          open.putIfAbsent(id, shown(order, account));
+        } else if (followed.contains(id)) {
+          ended.put(
+              id, state == OrderState.FILLED ? Orders.Ending.FILLED : Orders.Ending.CANCELLED);
         }
       }
     }
-    return ImmutableList.copyOf(open.values());
+    return new Orders(ImmutableList.copyOf(open.values()), ImmutableMap.copyOf(ended), doubt);
   }
 
   private static WorkingOrder shown(JsonNode order, String account) {
@@ -85,6 +110,8 @@ final class OrderLists {
         order.path("side").asText(""),
         order.path("totalSize").asText(""),
         order.path("status").asText(""),
-        order.path("order_ref").asText(""));
+        order.path("order_ref").asText(""),
+        new Instrument(
+            order.path("ticker").asText(""), order.path("secType").asText(""), "", "", "", ""));
   }
 }

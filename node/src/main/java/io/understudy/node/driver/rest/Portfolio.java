@@ -3,6 +3,7 @@ package io.understudy.node.driver.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.rest.PositionPages.Holding;
 import io.understudy.node.spi.DriverException;
@@ -19,7 +20,11 @@ import java.util.Map;
 final class Portfolio {
   private record Key(String account, String instrument, String instrumentClass) {}
 
-  private record Amount(String instrumentClass, BigDecimal quantity) {}
+  private record Amount(Instrument description, BigDecimal quantity) {
+    Amount plus(Amount other) {
+      return new Amount(description, quantity.add(other.quantity));
+    }
+  }
 
   private final Pages pages;
 
@@ -44,28 +49,52 @@ final class Portfolio {
               "fresh positions of " + account);
       holdings.putAll(new PositionPages<>(pages, Portfolio::amount).read(account));
     }
-    Map<Key, BigDecimal> quantities = new LinkedHashMap<>();
+    Map<Key, Amount> quantities = new LinkedHashMap<>();
     for (Map.Entry<Holding, Amount> entry : holdings.entrySet()) {
       Amount amount = entry.getValue();
       Key key =
-          new Key(entry.getKey().account(), entry.getKey().contract(), amount.instrumentClass());
-      var _ = quantities.merge(key, amount.quantity(), BigDecimal::add);
+          new Key(
+              entry.getKey().account(),
+              entry.getKey().contract(),
+              amount.description().instrumentClass());
+      var _ = quantities.merge(key, amount, Amount::plus);
     }
     return quantities.entrySet().stream()
-        .filter(entry -> entry.getValue().signum() != 0)
+        .filter(entry -> entry.getValue().quantity().signum() != 0)
         .map(entry ->
             new Position(
                 entry.getKey().account(),
                 entry.getKey().instrument(),
                 entry.getKey().instrumentClass(),
-                entry.getValue()))
+                entry.getValue().quantity(),
+                entry.getValue().description()))
         .collect(ImmutableList.toImmutableList());
   }
 
   private static Amount amount(JsonNode row) throws DriverException {
+    String kind = row.path("assetClass").asText(row.path("secType").asText(""));
     return new Amount(
-        row.path("assetClass").asText(row.path("secType").asText("")).intern(),
+        new Instrument(
+            symbol(row, kind),
+            kind,
+            row.path("currency").asText(""),
+            row.path("expiry").asText(""),
+            row.path("strike").asText(""),
+            row.path("putOrCall").asText("")),
         quantity(row.path("position")));
+  }
+
+  /**
+   * A session's first answers have no ticker. The description of a share is its symbol; that of
+   * another contract begins with it, as in "ES DEC2025" and "EUR.USD".
+   */
+  private static String symbol(JsonNode row, String kind) {
+    String name = row.path("ticker").asText(row.path("contractDesc").asText(""));
+    return switch (kind) {
+      case "CASH" -> name.replaceFirst("\\..*", "");
+      case "STK" -> name;
+      default -> row.hasNonNull("ticker") ? name : name.replaceFirst(" .*", "");
+    };
   }
 
   private static BigDecimal quantity(JsonNode node) throws DriverException {

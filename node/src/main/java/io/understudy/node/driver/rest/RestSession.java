@@ -1,13 +1,11 @@
 package io.understudy.node.driver.rest;
 
-import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.positions.Position;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.positions.Executions;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;
 import io.understudy.node.spi.DriverException;
@@ -184,13 +182,13 @@ public final class RestSession {
     };
   }
 
-  public ImmutableList<Position> positions(Calls calls, Cuts.Work work) throws DriverException {
-    return accounts.positions(calls::bulk, work);
+  public Accounts accounts() {
+    return accounts;
   }
 
-  public ImmutableList<WorkingOrder> openOrders(
-      Calls calls, Cuts.Work work, BooleanSupplier mayGoOn) throws DriverException {
-    return accounts.openOrders(calls::bulk, work, mayGoOn);
+  public Executions executions(Calls calls, Instant since, BooleanSupplier isCut)
+      throws DriverException {
+    return accounts.executions(calls::bulk, since, clock.instant(), isCut);
   }
 
   public AccountReading account(Calls calls, Cuts.Work work, BooleanSupplier mayGoOn)

@@ -19,6 +19,9 @@ public final class Sessions {
 
     /** The daemon has read a list of orders. */
     void listed(OrderList list);
+
+    /** The daemon has read a list of executions. */
+    void listed(ExecutionList list);
   }
 
   private final AtomicLong number = new AtomicLong();
@@ -53,6 +56,10 @@ public final class Sessions {
   }
 
   void listed(OrderList list) {
+    watcher.ifPresent(each -> each.listed(list));
+  }
+
+  void listed(ExecutionList list) {
     watcher.ifPresent(each -> each.listed(list));
   }
 }

@@ -3,11 +3,12 @@ package io.understudy.node.driver.twsapi;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Position;
 import java.time.Instant;
+import java.util.Optional;
 
 /** One message of the gateway, as far as this client needs it. */
 sealed interface Answer {
-  /** The gateway has chosen a version. */
-  record Greeting(int serverVersion) implements Answer {}
+  /** The gateway has chosen a version, and tells its time of day. */
+  record Greeting(int serverVersion, String time) implements Answer {}
 
   record Accounts(ImmutableSet<String> accounts) implements Answer {}
 
@@ -28,6 +29,16 @@ sealed interface Answer {
   record OrderMoved(OpenOrder.Key order, OpenOrder.Status status) implements Answer {}
 
   record OrdersEnd() implements Answer {}
+
+  /** An order that has ended; {@code UNKNOWN} if the message does not say how. */
+  record Completed(long permanentId, OpenOrder.Status status) implements Answer {}
+
+  record CompletedEnd() implements Answer {}
+
+  /** An execution; empty if it cannot be read. */
+  record Executed(long request, Optional<ExecutionReport> report) implements Answer {}
+
+  record ExecutionsEnd(long request) implements Answer {}
 
   record Summed(long request, AccountValue value) implements Answer {}
 

@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.model.Sentence;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
@@ -27,6 +28,7 @@ final class Dialect {
 
   // What changed at which server version.
   private static final int ORDER_STATUS_WITHOUT_VERSION = 131;
+  private static final int EXECUTION_WITHOUT_VERSION = 136;
   private static final int OPEN_ORDER_WITHOUT_VERSION = 145;
   private static final int PLACED_ORDER_WITHOUT_VERSION = 145;
   private static final int NOTICES_ESCAPED = 153;
@@ -49,7 +51,8 @@ final class Dialect {
 
   /** The answer to the hello, the only message without a kind: server version, time of day. */
   static Answer.Greeting greeting(byte[] message) throws DriverException {
-    long version = new Fields(message).number("the server version");
+    Fields fields = new Fields(message);
+    long version = fields.number("the server version");
     if (version < OLDEST || version > NEWEST) {
       throw DriverException.permanentError(
           "IB Gateway's API speaks version "
@@ -60,7 +63,7 @@ final class Dialect {
               + NEWEST
               + "): install a supported version of IB Gateway");
     }
-    return new Answer.Greeting((int) version);
+    return new Answer.Greeting((int) version, fields.hasMore() ? fields.longText("the time") : "");
   }
 
   /** The same for the answer to another client; empty for a version that is too old. */
@@ -98,13 +101,17 @@ final class Dialect {
       case 4 -> notice(fields);
       case 5 -> openOrder(fields);
       case 9 -> new Answer.NextOrderId(versioned(fields).number("the next order id"));
+      case 11 -> execution(fields);
       case 15 -> accounts(versioned(fields));
       case 49 -> time(versioned(fields));
       case 53 -> new Answer.OrdersEnd();
+      case 55 -> new Answer.ExecutionsEnd(versioned(fields).number("the request of executions"));
       case 61 -> position(versioned(fields));
       case 62 -> new Answer.PositionsEnd();
       case 63 -> accountValue(versioned(fields));
       case 64 -> new Answer.SummaryEnd(versioned(fields).number("the request of a summary"));
+      case 101 -> completedOrder(fields);
+      case 102 -> new Answer.CompletedEnd();
       default -> new Answer.Unasked();
     };
   }
@@ -160,14 +167,59 @@ final class Dialect {
   private static Answer position(Fields fields) throws DriverException {
     String account = fields.word("the account of a position");
     String instrument = instrument(fields, "the contract of a position");
-    fields.skip(1, "the symbol of a position");
-    String instrumentClass = fields.word("the security type of a position");
-    // Last trade date, strike, right, multiplier, exchange, currency, local symbol, trading class.
-    fields.skip(8, "the contract of a position");
+    Instrument description = description(fields, "the contract of a position");
+    if (description.instrumentClass().isEmpty()) {
+      throw Fields.unreadable("the security type of a position");
+    }
     BigDecimal quantity = fields.decimal("the quantity of a position");
     fields.skip(1, "the average cost of a position");
     fields.end("the end of a position");
-    return new Answer.Held(new Position(account, instrument, instrumentClass, quantity));
+    return new Answer.Held(
+        new Position(account, instrument, description.instrumentClass(), quantity, description));
+  }
+
+  /** The ten fields that follow a conid. */
+  static Instrument description(Fields fields, String name) throws DriverException {
+    String symbol = fields.longText(name);
+    String instrumentClass = fields.longText(name);
+    // A time and a zone may follow the date.
+    String expiry = fields.longText(name).replaceFirst("(?s)\\D.*", "");
+    String strike = fields.longText(name);
+    String right = fields.longText(name);
+    // Multiplier, exchange.
+    fields.skip(2, name);
+    String currency = fields.longText(name);
+    // Local symbol, trading class.
+    fields.skip(2, name);
+    return new Instrument(symbol, instrumentClass, currency, expiry, strike, right);
+  }
+
+  /** One that cannot be read makes a list incomplete, and does not end the connection. */
+  private Answer execution(Fields fields) throws DriverException {
+    if (serverVersion < EXECUTION_WITHOUT_VERSION) {
+      fields.skip(1, "the version of an execution");
+    }
+    long request = fields.number("the request of an execution");
+    try {
+      return new Answer.Executed(request, Optional.of(ExecutionReport.read(fields)));
+    } catch (DriverException _) {
+      return new Answer.Executed(request, Optional.empty());
+    }
+  }
+
+  /**
+   * The place of the status changes with the version and the type of the order, so it is found by
+   * its word. The user's free text, the reference, lies before the permanent id.
+   */
+  private static Answer completedOrder(Fields fields) throws DriverException {
+    // The contract, and the terms as in an open order up to the reference.
+    fields.skip(22, "a completed order");
+    long permanentId = fields.number("the permanent id of a completed order");
+    OpenOrder.Status status = OpenOrder.Status.UNKNOWN;
+    while (status == OpenOrder.Status.UNKNOWN && fields.hasMore()) {
+      status = OpenOrder.Status.of(fields.longText("a completed order"));
+    }
+    return new Answer.Completed(permanentId, status);
   }
 
   /** IBKR's conid; that every position and order has one was not verified. */
@@ -191,16 +243,15 @@ final class Dialect {
     long orderId = fields.number("the id of an order");
     // A combination has no conid of its own (not verified which number it has), so any will do.
     long conid = fields.number("the contract of an order");
-    // Symbol, security type, last trade date, strike, right, multiplier, exchange, currency, local
-    // symbol, trading class.
-    fields.skip(10, "the contract of an order");
+    Instrument description = description(fields, "the contract of an order");
     String action = fields.word("the action of an order");
     String quantity = fields.text("the quantity of an order");
     // Order type, limit price, second price, time in force, group of orders.
     fields.skip(5, "the terms of an order");
     String account = fields.text("the account of an order");
-    // Open or close, origin, reference.
-    fields.skip(3, "the origin of an order");
+    // Open or close, origin.
+    fields.skip(2, "the origin of an order");
+    String reference = Sentence.cut(fields.longText("the reference of an order"));
     long clientId = fields.number("the client of an order");
     long permanentId = fields.number("the permanent id of an order");
     return new Answer.Ordered(
@@ -210,7 +261,9 @@ final class Dialect {
             Long.toString(conid),
             action,
             Fields.toDecimal(quantity),
-            OpenOrder.Status.UNKNOWN));
+            OpenOrder.Status.UNKNOWN,
+            reference,
+            description));
   }
 
   private Answer orderStatus(Fields fields) throws DriverException {

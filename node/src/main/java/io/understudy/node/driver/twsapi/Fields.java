@@ -73,6 +73,10 @@ final class Fields {
     return decimal.get();
   }
 
+  boolean hasMore() {
+    return next < message.length;
+  }
+
   void skip(int count, String name) throws DriverException {
     for (int i = 0; i < count; i++) {
       var _ = longText(name);

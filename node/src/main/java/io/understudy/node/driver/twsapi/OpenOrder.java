@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.WorkingOrder;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -18,7 +19,9 @@ public record OpenOrder(
     String instrument,
     String action,
     Optional<BigDecimal> quantity,
-    Status status) {
+    Status status,
+    String reference,
+    Instrument description) {
 
   /**
    * Tells orders apart. The permanent id does it alone: order ids repeat between clients, and all
@@ -70,7 +73,8 @@ public record OpenOrder(
   }
 
   OpenOrder with(Status status) {
-    return new OpenOrder(key, account, instrument, action, quantity, status);
+    return new OpenOrder(
+        key, account, instrument, action, quantity, status, reference, description);
   }
 
   /** As a report lists it. */
@@ -86,6 +90,7 @@ public record OpenOrder(
         action,
         quantity.map(BigDecimal::toString).orElse(""),
         status.word,
-        "");
+        reference,
+        description);
   }
 }

@@ -39,6 +39,21 @@ final class Request {
     return message("16", "1");
   }
 
+  /** Today's that have ended, not only those placed through the API. From version 150 on. */
+  static byte[] completedOrders() {
+    return message("99", "0");
+  }
+
+  /** Without a filter: no client, account, time, symbol, security type, exchange or side. */
+  static byte[] executions(long request) {
+    return message("7", "3", Long.toString(request), "0", "", "", "", "", "", "");
+  }
+
+  /** Cancels every open order of the user, however it was placed. It has no answer. */
+  static byte[] globalCancel() {
+    return message("58", "1");
+  }
+
   static byte[] accountSummary(long request, ImmutableList<String> tags) {
     return message("62", "1", Long.toString(request), "All", String.join(",", tags));
   }

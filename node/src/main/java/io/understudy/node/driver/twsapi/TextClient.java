@@ -1,11 +1,16 @@
 package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Bytes;
+import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,11 +22,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** The client for the text form of the protocol, server versions 100 to 187. */
 public final class TextClient implements TwsClient {
   private static final int NOTICES_MAX = 100;
   private static final int ENTRIES_MAX = 50_000;
+  private static final int COMPLETED_ORDERS_FROM_VERSION = 150;
 
   private final Connection connection;
   private final GatewayTime time;
@@ -37,6 +44,8 @@ public final class TextClient implements TwsClient {
   private volatile OptionalLong nextOrderId = OptionalLong.empty();
   private volatile boolean brokerConnected = true;
   private volatile boolean positionsAsked;
+  private volatile int serverVersion;
+  private volatile ZoneId zone = ZoneId.systemDefault();
 
   private TextClient(int port, Duration limit) throws DriverException {
     this.limit = limit;
@@ -167,6 +176,68 @@ public final class TextClient implements TwsClient {
   }
 
   @Override
+  public ImmutableMap<Long, OpenOrder.Status> completedOrders() throws DriverException {
+    if (serverVersion < COMPLETED_ORDERS_FROM_VERSION) {
+      return ImmutableMap.of();
+    }
+    Map<Long, OpenOrder.Status> ended = new LinkedHashMap<>();
+    return inTurn(() ->
+        connection.ask(
+            "the completed orders",
+            Request.completedOrders(),
+            answer -> {
+              checkNotRefused(answer, Notice.NO_REQUEST, "the completed orders");
+              if (answer instanceof Answer.Completed(long id, OpenOrder.Status status)) {
+                var _ = ended.put(id, status);
+                checkSize(ended.size(), "orders");
+              }
+              return answer instanceof Answer.CompletedEnd
+                  ? Optional.of(ImmutableMap.copyOf(ended))
+                  : Optional.empty();
+            }));
+  }
+
+  @Override
+  public Executions executions() throws DriverException {
+    long request = requests.incrementAndGet();
+    DayExecutions day = new DayExecutions(zone);
+    var _ =
+        connection.ask(
+            "the executions",
+            Request.executions(request),
+            answer -> {
+              checkNotRefused(answer, request, "the executions");
+              if (answer instanceof Answer.Executed(long of, var report) && of == request) {
+                checkSize(day.add(report), "executions");
+              }
+              return Optional.of(answer).filter(new Answer.ExecutionsEnd(request)::equals);
+            });
+    // The time afterwards, since midnight may have passed meanwhile.
+    return day.all(currentTime(), brokerConnected);
+  }
+
+  @Override
+  public void cancelAllOrders(BooleanSupplier mayGoOn) throws DriverException {
+    var _ =
+        inTurn(() -> {
+          if (!mayGoOn.getAsBoolean()) {
+            throw DriverException.transientError("IBKR was not asked");
+          }
+          // It has no answer of its own: a refusal comes before the end of the next list.
+          return connection.ask(
+              "whether it cancels the orders",
+              Bytes.concat(Request.globalCancel(), Request.openOrders()),
+              answer -> {
+                if (answer instanceof Answer.Told(Notice notice)
+                    && notice.refuses(Notice.NO_REQUEST)) {
+                  throw DriverException.transientError("IB Gateway refused: " + notice.text());
+                }
+                return Optional.of(answer).filter(Answer.OrdersEnd.class::isInstance);
+              });
+        });
+  }
+
+  @Override
   public ImmutableList<AccountValue> accountSummary(ImmutableList<String> tags)
       throws DriverException {
     return inTurn(() -> {
@@ -213,8 +284,15 @@ public final class TextClient implements TwsClient {
       case Answer.Accounts(var told) -> accounts = told;
       case Answer.NextOrderId(long id) -> nextOrderId = OptionalLong.of(id);
       case Answer.Told(Notice notice) -> note(notice);
-      case Answer.Greeting _,
-          Answer.Time _,
+      case Answer.Greeting(int version, String greeted) -> {
+        serverVersion = version;
+        zone = Stamps.zone(greeted, InstantSource.system().instant(), zone).orElse(zone);
+      }
+      case Answer.Time _,
+          Answer.Completed _,
+          Answer.CompletedEnd _,
+          Answer.Executed _,
+          Answer.ExecutionsEnd _,
           Answer.Held _,
           Answer.PositionsEnd _,
           Answer.Ordered _,

@@ -1,12 +1,15 @@
 package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * A session with the API of the IB Gateway on this host. Places no orders.
@@ -57,6 +60,21 @@ public interface TwsClient extends AutoCloseable {
    * positions.
    */
   ImmutableList<OpenOrder> openOrders() throws DriverException;
+
+  /** By permanent id: how today's orders ended. Empty from a gateway that is too old to tell. */
+  ImmutableMap<Long, OpenOrder.Status> completedOrders() throws DriverException;
+
+  /** Today's executions of all accounts, as far as this client id may see them. */
+  Executions executions() throws DriverException;
+
+  /**
+   * Asks IBKR to cancel every open order, also those of other clients and those entered by hand. A
+   * client cannot cancel a single order of another one.
+   *
+   * @param mayGoOn asked immediately before the request leaves
+   * @throws DriverException if it was not sent, or the gateway refused it
+   */
+  void cancelAllOrders(BooleanSupplier mayGoOn) throws DriverException;
 
   /**
    * What the accounts are worth, as the gateway told it last: up to three minutes ago. The first

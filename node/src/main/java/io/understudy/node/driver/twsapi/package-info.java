@@ -3,9 +3,9 @@
  *
  * <p>{@link io.understudy.node.driver.twsapi.TwsClient} is the interface, and {@link
  * io.understudy.node.driver.twsapi.TextClient} implements it. It asks for what a driver must know
- * (accounts, time, positions, open orders, account summary) and places no orders. {@link
- * io.understudy.node.driver.twsapi.TwsTap} follows trading programs through the relay: it counts
- * their orders and keeps their order ids fresh, also in protobuf.
+ * (accounts, time, positions, orders, executions, account summary), can cancel all orders, and
+ * places none. {@link io.understudy.node.driver.twsapi.TwsTap} follows trading programs through the
+ * relay: it counts their orders and keeps their order ids fresh, also in protobuf.
  *
  * <h2>The protocol</h2>
  *

@@ -1,6 +1,8 @@
 package io.understudy.node.driver.webapi;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -9,6 +11,8 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.endpoint.Endpoint;
@@ -352,13 +356,31 @@ public final class WebApiDriver implements GatewayDriver {
   }
 
   @Override
-  public ImmutableList<Position> positions() throws DriverException {
-    return session.positions(demandRunning().calls(), cuts.begin());
+  public ImmutableList<Position> positions(BooleanSupplier mayGoOn) throws DriverException {
+    return session.accounts().positions(demandRunning().calls()::bulk, isCut(mayGoOn));
   }
 
   @Override
-  public ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
-    return session.openOrders(demandRunning().calls(), cuts.begin(), mayGoOn);
+  public Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn)
+      throws DriverException {
+    return session.accounts().orders(demandRunning().calls()::bulk, followed, isCut(mayGoOn));
+  }
+
+  @Override
+  public ImmutableMap<String, String> cancel(
+      ImmutableList<WorkingOrder> orders, BooleanSupplier mayGoOn) throws DriverException {
+    return session.accounts().cancel(demandRunning().calls()::bulk, orders, isCut(mayGoOn));
+  }
+
+  @Override
+  public Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
+    return session.executions(demandRunning().calls(), since, isCut(mayGoOn));
+  }
+
+  /** For work that begins now. */
+  private BooleanSupplier isCut(BooleanSupplier mayGoOn) {
+    Cuts.Work work = cuts.begin();
+    return () -> work.isCut() || !mayGoOn.getAsBoolean();
   }
 
   /** The endpoint makes trading programs take turns with the daemon. */

@@ -15,6 +15,7 @@ import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
@@ -169,7 +170,13 @@ class IbGatewayDriverTest {
     IbGatewayDriver driver = loggedIn();
     assertThat(driver.probe().session()).isEqualTo(SessionState.ESTABLISHED);
     assertThat(driver.positions())
-        .containsExactly(new Position(PlayedDesktop.ACCOUNT, "265598", "STK", new BigDecimal(100)));
+        .containsExactly(
+            new Position(
+                PlayedDesktop.ACCOUNT,
+                "265598",
+                "STK",
+                new BigDecimal(100),
+                new Instrument("AAPL", "STK", "USD", "", "", "")));
     assertThat(driver.openOrders(() -> true)).isEmpty();
     assertThat(driver.account(() -> true).accounts()).hasSize(1);
     assertThat(IbGatewayDriver.picture(directory, "live")).startsWith(0x89, 'P', 'N', 'G');

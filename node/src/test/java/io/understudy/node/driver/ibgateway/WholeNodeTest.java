@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.twsapi.TextClient;
 import io.understudy.node.driver.twsapi.TwsClient;
@@ -85,7 +86,13 @@ class WholeNodeTest {
     try (TwsClient client = TextClient.connect(relay, 5, Duration.ofSeconds(5))) {
       return client
           .positions()
-          .contains(new Position(PlayedDesktop.ACCOUNT, "265598", "STK", new BigDecimal(100)));
+          .contains(
+              new Position(
+                  PlayedDesktop.ACCOUNT,
+                  "265598",
+                  "STK",
+                  new BigDecimal(100),
+                  new Instrument("AAPL", "STK", "USD", "", "", "")));
     } catch (DriverException _) {
       return false;
     }

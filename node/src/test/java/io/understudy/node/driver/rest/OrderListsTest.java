@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +55,10 @@ final class OrderListsTest {
   void anEmptyListThatMayStillBeLoadingIsAskedForAgain() throws Exception {
     orders("U1", COLD, COLD, COLD, listOf("Submitted", "Filled", "PreSubmitted"));
 
-    assertThat(new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1")))
+    assertThat(
+            new OrderLists(FOR_EVER, _ -> {})
+                .orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of())
+                .open())
         .hasSize(2);
   }
 
@@ -64,7 +69,10 @@ final class OrderListsTest {
         "{'orders': [{'orderId': 1, 'status': 'Inactive', 'order_ccp_status': 'Pending Submit'},"
             + " {'orderId': 2, 'status': 'Inactive'}]}");
 
-    assertThat(new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1")))
+    assertThat(
+            new OrderLists(FOR_EVER, _ -> {})
+                .orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of())
+                .open())
         .hasSize(1);
   }
 
@@ -75,7 +83,9 @@ final class OrderListsTest {
     orders("U3", listOf("Submitted", "Submitted"));
 
     assertThat(
-            new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1", "U2", "U3")))
+            new OrderLists(FOR_EVER, _ -> {})
+                .orders(ibkr.pages(), ImmutableSet.of("U1", "U2", "U3"), ImmutableSet.of())
+                .open())
         .hasSize(2);
     assertThat(ibkr.calls).hasSize(4);
   }
@@ -86,12 +96,14 @@ final class OrderListsTest {
     orders("U1", COLD);
 
     long before = System.nanoTime();
-    assertThat(lists.open(ibkr.pages(), ImmutableSet.of("U1"))).isEmpty();
+    assertThat(lists.orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of()).open())
+        .isEmpty();
     assertThat(Duration.ofNanos(System.nanoTime() - before))
         .isGreaterThanOrEqualTo(Duration.ofMillis(50));
 
     int asked = ibkr.calls.size();
-    assertThat(lists.open(ibkr.pages(), ImmutableSet.of("U1"))).isEmpty();
+    assertThat(lists.orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of()).open())
+        .isEmpty();
     assertThat(ibkr.calls).hasSize(asked + 1);
   }
 
@@ -99,7 +111,8 @@ final class OrderListsTest {
   void aNewSessionBeginsWithListsThatAreNotLoaded() throws Exception {
     OrderLists lists = new OrderLists(Duration.ofMillis(300), _ -> {});
     orders("U1", COLD);
-    assertThat(lists.open(ibkr.pages(), ImmutableSet.of("U1"))).isEmpty();
+    assertThat(lists.orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of()).open())
+        .isEmpty();
     assertThat(lists.read(ibkr.pages(), "U1")).isPresent();
 
     lists.beginSession();
@@ -113,8 +126,33 @@ final class OrderListsTest {
         "{'orders': [{'account': 'U1', 'conid': 756733, 'orderId': 473740665, 'totalSize': 1.5,"
             + " 'side': 'BUY', 'status': 'Submitted', 'order_ref': 'mine-7'}]}");
 
-    assertThat(new OrderLists(FOR_EVER, _ -> {}).open(ibkr.pages(), ImmutableSet.of("U1")))
+    assertThat(
+            new OrderLists(FOR_EVER, _ -> {})
+                .orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of())
+                .open())
         .containsExactly(
             new WorkingOrder("473740665", "U1", "756733", "BUY", "1.5", "Submitted", "mine-7"));
+  }
+
+  @Test
+  void anEmptyListIsDoubtedUnlessIbkrMarksItComplete() throws Exception {
+    OrderLists lists = new OrderLists(Duration.ZERO, _ -> {});
+    orders("U1", COLD, COMPLETE);
+
+    assertThat(lists.orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of()).doubt())
+        .contains("does not say that it is complete");
+    assertThat(lists.orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of()).doubt())
+        .isEmpty();
+  }
+
+  @Test
+  void theEndsOfTheFollowedOrdersAreTold() throws Exception {
+    orders("U1", listOf("Filled", "Cancelled", "PendingCancel", "Filled"));
+
+    assertThat(
+            new OrderLists(FOR_EVER, _ -> {})
+                .orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of("0", "1", "2"))
+                .ended())
+        .isEqualTo(Map.of("0", Orders.Ending.FILLED, "1", Orders.Ending.CANCELLED));
   }
 }

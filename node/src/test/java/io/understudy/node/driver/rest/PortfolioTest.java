@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
@@ -38,7 +39,12 @@ final class PortfolioTest {
   }
 
   private static Position position(String account, String contract, String quantity) {
-    return new Position(account, contract, "STK", new BigDecimal(quantity));
+    return new Position(
+        account,
+        contract,
+        "STK",
+        new BigDecimal(quantity),
+        new Instrument("", "STK", "", "", "", ""));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
@@ -39,18 +40,18 @@ final class RecordedMessagesTest {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The last column counts the kinds that this client never asks for: executions, commissions… */
+  /** The last column counts the kinds that this client never asks for, such as commissions. */
   @ParameterizedTest
   @CsvSource({
     "tws-151-derived,           10, 0",
     "tws-165-handshake-advisor,  2, 0",
-    "tws-165-orders,             9, 2",
+    "tws-165-orders,             9, 1",
     "tws-166-notices,            5, 0",
     "tws-173-positions-summary,  9, 0",
-    "tws-173-session-order,     10, 1",
+    "tws-173-session-order,     10, 0",
     "tws-187-derived,           10, 0",
     "tws-193-derived,           10, 0",
-    "tws-200-session,           19, 6",
+    "tws-200-session,           19, 4",
   })
   void readsEveryMessageAtItsVersion(String name, int messages, int unasked) throws Exception {
     ImmutableList<Answer> answers = read(Recording.load(name));
@@ -66,7 +67,13 @@ final class RecordedMessagesTest {
             new Answer.Accounts(ImmutableSet.of("DU1234567")),
             new Answer.NextOrderId(1),
             new Answer.Told(new Notice(-1, 2104, "Market data farm connection is OK:usfarm")),
-            new Answer.Held(new Position("DU1234567", "3691937", "STK", new BigDecimal("15"))),
+            new Answer.Held(
+                new Position(
+                    "DU1234567",
+                    "3691937",
+                    "STK",
+                    new BigDecimal("15"),
+                    new Instrument("AMZN", "STK", "USD", "", "", ""))),
             new Answer.Ordered(
                 new OpenOrder(
                     OPTION,
@@ -74,7 +81,9 @@ final class RecordedMessagesTest {
                     "853200900",
                     "SELL",
                     Optional.of(BigDecimal.ONE),
-                    OpenOrder.Status.UNKNOWN)),
+                    OpenOrder.Status.UNKNOWN,
+                    "",
+                    new Instrument("OBDC", "OPT", "USD", "20261120", "10", "P"))),
             new Answer.OrderMoved(OPTION, OpenOrder.Status.PRE_SUBMITTED),
             new Answer.Summed(
                 1001, new AccountValue("DU1234567", "BuyingPower", "300000.00", "EUR")));
@@ -86,8 +95,18 @@ final class RecordedMessagesTest {
     assertThat(only(Answer.Held.class, answers))
         .extracting(Answer.Held::position)
         .containsExactly(
-            new Position("DU1234567", "265598", "STK", new BigDecimal("-110")),
-            new Position("DU1234567", "637533641", "FUT", BigDecimal.ONE));
+            new Position(
+                "DU1234567",
+                "265598",
+                "STK",
+                new BigDecimal("-110"),
+                new Instrument("AAPL", "STK", "USD", "", "", "")),
+            new Position(
+                "DU1234567",
+                "637533641",
+                "FUT",
+                BigDecimal.ONE,
+                new Instrument("ES", "FUT", "USD", "20250919", "", "")));
     assertThat(answers).contains(new Answer.Time(Instant.parse("2025-07-15T19:05:07Z")));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import io.understudy.testing.SystemTier;
@@ -37,8 +38,18 @@ final class TwsClientTest {
         assertThat(client.currentTime()).isEqualTo(Instant.parse("2025-07-15T19:05:07Z"));
         assertThat(client.positions())
             .containsExactly(
-                new Position(ACCOUNT, "265598", "STK", new BigDecimal("-110")),
-                new Position(ACCOUNT, "637533641", "FUT", BigDecimal.ONE));
+                new Position(
+                    ACCOUNT,
+                    "265598",
+                    "STK",
+                    new BigDecimal("-110"),
+                    new Instrument("AAPL", "STK", "USD", "", "", "")),
+                new Position(
+                    ACCOUNT,
+                    "637533641",
+                    "FUT",
+                    BigDecimal.ONE,
+                    new Instrument("ES", "FUT", "USD", "20250919", "", "")));
         assertThat(client.openOrders()).isEmpty();
         assertThat(client.accountSummary(ImmutableList.of("NetLiquidation", "TotalCashValue")))
             .contains(new AccountValue(ACCOUNT, "NetLiquidation", "246447.83", "USD"))

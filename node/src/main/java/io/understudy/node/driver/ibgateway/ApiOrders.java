@@ -1,0 +1,47 @@
+package io.understudy.node.driver.ibgateway;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Orders;
+import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.driver.twsapi.OpenOrder;
+import io.understudy.node.driver.twsapi.TwsClient;
+import io.understudy.node.spi.DriverException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The orders as the API lists them: the open ones in one list, and those that ended in another. */
+final class ApiOrders {
+  private ApiOrders() {}
+
+  /**
+   * Reads them.
+   *
+   * @param followed the second list is read only if one of these is missing in the first
+   */
+  static Orders read(TwsClient client, ImmutableSet<String> followed) throws DriverException {
+    ImmutableList<WorkingOrder> open =
+        client.openOrders().stream().map(OpenOrder::shown).collect(ImmutableList.toImmutableList());
+    Set<String> gone = new HashSet<>(followed);
+    open.forEach(order -> gone.remove(order.id()));
+    ImmutableMap.Builder<String, Orders.Ending> ended = ImmutableMap.builder();
+    if (!gone.isEmpty()) {
+      client
+          .completedOrders()
+          .forEach((id, status) -> {
+            if (status.isFinal() && gone.contains(id.toString())) {
+              ended.put(
+                  id.toString(),
+                  status == OpenOrder.Status.FILLED
+                      ? Orders.Ending.FILLED
+                      : Orders.Ending.CANCELLED);
+            }
+          });
+    }
+    return new Orders(
+        open,
+        ended.buildOrThrow(),
+        client.isBrokerConnected() ? "" : "IB Gateway has lost its connection to IBKR");
+  }
+}

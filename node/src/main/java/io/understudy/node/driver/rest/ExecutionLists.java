@@ -1,0 +1,86 @@
+package io.understudy.node.driver.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Execution;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.spi.DriverException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads the executions, account by account. For one thread.
+ *
+ * <p>IBKR documents the list for the selected account, which trading programs rely on and the
+ * daemon never changes. Common clients name another one in the query. Whether IBKR follows that was
+ * not verified, so an answer about other accounts makes the result incomplete.
+ */
+final class ExecutionLists {
+  private final Sessions sessions;
+
+  /** The session in which the list was last asked for. */
+  private long askedIn = -1;
+
+  ExecutionLists(Sessions sessions) {
+    this.sessions = sessions;
+  }
+
+  Executions read(Pages pages, ImmutableSet<String> accounts, Instant since, Instant now)
+      throws DriverException {
+    // IBKR does not say when its day begins: only the days before today are certainly whole.
+    int days =
+        Math.clamp(
+            Duration.between(since, now).toDays() + 2,
+            ExecutionList.DAYS_MIN,
+            ExecutionList.DAYS_MAX);
+    Instant completeSince = now.minus(Duration.ofDays(days - 1L));
+    boolean complete = true;
+    List<Execution> all = new ArrayList<>();
+    Set<String> answered = new HashSet<>();
+    for (String account : accounts) {
+      if (answered.contains(account)) {
+        continue;
+      }
+      String target = ExecutionList.target(days);
+      ExecutionList list =
+          loaded(pages, account, accounts.size() == 1 ? target : target + "&accountId=" + account);
+      for (JsonNode row : list.rows()) {
+        answered.add(list.accountOf(row));
+        if (ExecutionList.isCombination(row)) {
+          continue;
+        }
+        Optional<Execution> execution = list.execution(row);
+        execution.ifPresent(all::add);
+        if (execution.isEmpty()) {
+          Optional<Instant> time = ExecutionList.time(row);
+          complete &= time.isPresent();
+          completeSince = Comparators.max(completeSince, time.orElse(now).plusSeconds(1));
+        }
+      }
+      complete &= list.rows().isEmpty() || answered.contains(account);
+    }
+    return Executions.of(all, complete ? Optional.of(completeSince) : Optional.empty());
+  }
+
+  /** The first answer of a session may be empty in error. */
+  private ExecutionList loaded(Pages pages, String account, String target) throws DriverException {
+    long session = sessions.number();
+    ExecutionList list = ask(pages, account, target);
+    boolean first = askedIn != session;
+    askedIn = session;
+    return first && list.rows().isEmpty() ? ask(pages, account, target) : list;
+  }
+
+  private ExecutionList ask(Pages pages, String account, String target) throws DriverException {
+    ExecutionList list =
+        new ExecutionList(account, pages.list(target, "the executions of " + account));
+    sessions.listed(list);
+    return list;
+  }
+}

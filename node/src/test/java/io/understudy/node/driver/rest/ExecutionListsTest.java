@@ -1,0 +1,112 @@
+package io.understudy.node.driver.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.positions.Execution;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.spi.DriverException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ExecutionListsTest {
+  private static final String TRADES = "/iserver/account/trades?days=2";
+  private static final Instant THEN = Instant.ofEpochSecond(1_702_317_649);
+  private static final Instant NOW = THEN.plusSeconds(60);
+  private static final String SOLD =
+      "{'execution_id': 'e0d5.6576.01.01', 'symbol': 'AAPL', 'side': 'S', 'size': 5.0,"
+          + " 'trade_time_r': 1702317649000, 'price': '192.26', 'order_ref': 'mine-7',"
+          + " 'account': 'My alias', 'accountCode': 'U1', 'sec_type': 'STK', 'conid': 265598,"
+          + " 'liquidation_trade': '0', 'order_id': 17437897932}";
+
+  private final PlayedPages ibkr = new PlayedPages();
+  private final Sessions sessions = new Sessions();
+  private final ExecutionLists lists = new ExecutionLists(sessions);
+
+  private Executions read(String... accounts) throws DriverException {
+    return lists.read(ibkr.pages(), ImmutableSet.copyOf(accounts), THEN, NOW);
+  }
+
+  @Test
+  void theEmptyFirstAnswerOfASessionIsNotBelieved() throws Exception {
+    ibkr.answer(TRADES, "[]", "[" + SOLD + "]");
+
+    Executions read = read("U1");
+
+    assertThat(read.all())
+        .containsExactly(
+            new Execution(
+                "e0d5.6576.01.01",
+                THEN,
+                "U1",
+                "265598",
+                "STK",
+                new BigDecimal("-5"),
+                new BigDecimal("192.26"),
+                "17437897932",
+                "mine-7",
+                Execution.Origin.API,
+                new Instrument("AAPL", "STK", "", "", "", "")));
+    assertThat(read.covers(THEN)).isTrue();
+  }
+
+  @Test
+  void aLaterEmptyAnswerCountsUntilTheNextSession() throws Exception {
+    ibkr.answer(TRADES, "[]");
+    var _ = read("U1");
+
+    assertThat(read("U1").covers(THEN)).isTrue();
+    assertThat(ibkr.calls).hasSize(3);
+    sessions.begin();
+    var _ = read("U1");
+    assertThat(ibkr.calls).hasSize(5);
+  }
+
+  @Test
+  void ibkrKeepsAWeek() throws Exception {
+    ibkr.answer("/iserver/account/trades?days=7", "[" + SOLD + "]");
+
+    assertThat(
+            lists
+                .read(ibkr.pages(), ImmutableSet.of("U1"), NOW.minus(Duration.ofDays(30)), NOW)
+                .completeSince())
+        .contains(NOW.minus(Duration.ofDays(6)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {"mine-7, OptTrader, OTHER", "mine-7, \"\", UNKNOWN", "\"'0'\", \"'1'\", OTHER"})
+  void onlyTheIdOfAProgramShowsAnApiOrder(String text, String instead, Execution.Origin origin)
+      throws Exception {
+    ibkr.answer(TRADES, "[" + SOLD.replace(text, instead) + "]");
+
+    assertThat(read("U1").all().getFirst().origin()).isEqualTo(origin);
+  }
+
+  @Test
+  void theListIsCompleteOnlyAfterARowThatIsNotUnderstood() throws Exception {
+    ibkr.answer(TRADES, "[" + SOLD.replace("'S'", "'X'") + "]");
+
+    assertThat(read("U1").completeSince()).contains(THEN.plusSeconds(1));
+  }
+
+  @Test
+  void eachAccountIsAskedAndAnAnswerAboutAnotherOneIsNoProof() throws Exception {
+    ibkr.answer(TRADES + "&accountId=U1", "[" + SOLD + "]");
+    ibkr.answer(TRADES + "&accountId=U2", "[" + SOLD.replace("U1", "U2") + "]", "[" + SOLD + "]");
+
+    Executions followed = read("U1", "U2");
+    Executions ignored = read("U1", "U2");
+
+    assertThat(followed.all()).extracting(Execution::account).containsExactly("U1", "U2");
+    assertThat(followed.covers(THEN)).isTrue();
+    assertThat(ignored.all()).hasSize(1);
+    assertThat(ignored.completeSince()).isEmpty();
+  }
+}
