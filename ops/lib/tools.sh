@@ -184,3 +184,10 @@ provide_build_tools() {
   find_jdk
   find_maven
 }
+
+# A client of the TWS API that others wrote. What needs it says so if it is missing.
+fetch_foreign_client() {
+  [ -z "$(missing npm)" ] || return 0
+  npm install --prefix "$ROOT/target/clients" --prefer-offline --ignore-scripts --no-audit --no-fund --no-update-notifier --fetch-retries=1 \
+    --loglevel=error @stoqey/ib@1.6.10 || :
+}

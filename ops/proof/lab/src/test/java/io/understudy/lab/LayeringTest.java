@@ -26,6 +26,7 @@ final class LayeringTest {
           .put("cluster", ImmutableList.of("process"))
           .put("trading", ImmutableList.of("process", "cluster"))
           .put("fault", BASE)
+          .put("week", ImmutableList.of("process", "cluster", "trading", "fault"))
           .put("hosts", BASE)
           .put("runbook", BASE)
           .put("upgrade", BASE)

@@ -68,6 +68,10 @@ final class InstalledCluster {
     return file(host, "etc/understudy-zookeeper/zoo.cfg");
   }
 
+  Path alertRules(String node) {
+    return file(node, "etc/understudy/prometheus/understudy.rules.yml");
+  }
+
   Duration sessionTimeout() {
     String text = daemonConfig(node(0)).get(SESSION_TIMEOUT).orElse("nothing");
     Matcher seconds = SECONDS.matcher(text);

@@ -138,6 +138,21 @@ public final class LabCluster implements AutoCloseable {
     return world.expectedPositions();
   }
 
+  /** The file in which that node reads them. */
+  public Path expectedPositions(LabNode node) {
+    return world.expectedPositions(node.id());
+  }
+
+  /** The certificate of the cluster's authority. */
+  public Path authority() {
+    return world.identity(nodes.getFirst().id()).authority();
+  }
+
+  /** The alert rules in the bundle of that node. */
+  public Path alertRules(LabNode node) {
+    return world.installed().alertRules(node.id());
+  }
+
   public LabProcesses processes() {
     return world.processes();
   }

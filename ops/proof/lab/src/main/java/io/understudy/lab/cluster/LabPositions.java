@@ -3,14 +3,23 @@ package io.understudy.lab.cluster;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.understudy.lab.process.PrivateFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.IntStream;
 
 /** What the lab's account holds, as the broker reports it and as the trading engine expects it. */
 public final class LabPositions {
   private static final JsonMapper JSON = new JsonMapper();
-  private static final int AAPL = 265598;
+  public static final int AAPL = 265598;
   private static final int ES = 495512563;
   private static final int EXPECTED_SHARES = 100;
+  private static final int OUTDATED_SHARES = 63;
   private static final int FIRST_OF_MANY = 100_000_000;
 
   private LabPositions() {}
@@ -90,6 +99,17 @@ public final class LabPositions {
   /** The trading engine's own books. */
   public static String expected() {
     return expected(EXPECTED_SHARES);
+  }
+
+  /** Books that were right a week ago, with their time. */
+  static void writeOutdated(Path file) {
+    try {
+      Files.setLastModifiedTime(
+          PrivateFiles.write(file, expected(OUTDATED_SHARES)),
+          FileTime.from(Instant.now().minus(Duration.ofDays(7))));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot set the time of " + file, e);
+    }
   }
 
   /** The same with another number of shares. */

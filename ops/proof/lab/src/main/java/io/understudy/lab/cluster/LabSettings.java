@@ -35,6 +35,7 @@ public record LabSettings(
     ImmutableList<Driver> drivers,
     DrillMeans drillMeans,
     Shortcuts shortcuts,
+    Books books,
     ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
   /** Long enough to keep the lead on a busy machine. */
@@ -73,6 +74,14 @@ public record LabSettings(
   public enum Shortcuts {
     NONE,
     ALL
+  }
+
+  /** Where the nodes read the expected positions. */
+  public enum Books {
+    /** In one file, as on a shared disk. */
+    SHARED,
+    /** Each in a file of its own. At first, only that of the first node is current. */
+    ON_EACH_NODE
   }
 
   /** How the nodes are started. */
@@ -163,6 +172,7 @@ public record LabSettings(
         drivers,
         DrillMeans.OWN,
         shortcuts,
+        Books.SHARED,
         ImmutableList.of(),
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));
   }

@@ -66,7 +66,13 @@ public final class LabWorld {
             settings.gateways(),
             settings.secondFactor(),
             new SecureRandom());
-    PrivateFiles.write(expectedPositions(), LabPositions.expected());
+    for (Host node : settings.nodes()) {
+      if (node.equals(settings.nodes().getFirst())) {
+        PrivateFiles.write(expectedPositions(node.name()), LabPositions.expected());
+      } else if (settings.books() == LabSettings.Books.ON_EACH_NODE) {
+        LabPositions.writeOutdated(expectedPositions(node.name()));
+      }
+    }
     // All at once, since each takes seconds.
     broker =
         SimulatedBroker.launch(
@@ -209,6 +215,14 @@ public final class LabWorld {
   /** The file that stands for the trading engine's own books. */
   Path expectedPositions() {
     return directory.resolve("expected-positions.json");
+  }
+
+  /** The file in which that node reads them. */
+  Path expectedPositions(String node) {
+    return switch (settings.books()) {
+      case SHARED -> expectedPositions();
+      case ON_EACH_NODE -> home(node).resolve(expectedPositions().getFileName());
+    };
   }
 
   /** Writes a file of contexts for the command line: one with all nodes, and one for each alone. */

@@ -106,6 +106,39 @@ public final class SimulatedBroker {
                 order -> order.path("orderId").asText()));
   }
 
+  /** The user's {@code positions}, {@code orders} and {@code executions}, at one moment. */
+  public JsonNode book(String user) {
+    return call("GET", "book/" + user, "");
+  }
+
+  /** Fills so much of the order with that permanent id. */
+  public void fill(String user, long order, int quantity) {
+    var _ =
+        call(
+            "POST",
+            "fills/" + user,
+            "{\"orderId\": %d, \"quantity\": %d}".formatted(order, quantity));
+  }
+
+  /** The account's owner sells without a trading program. */
+  public void sellByHand(String user, int conid, int quantity) {
+    var _ =
+        call(
+            "POST",
+            "manual-trades/" + user,
+            "{\"conid\": %d, \"quantity\": %d}".formatted(conid, -quantity));
+  }
+
+  /** The user's logins to the Web API end, and IB Gateway's next restart needs a whole login. */
+  public void endWeek(String user) {
+    var _ = call("POST", "end-of-week/" + user, "{}");
+    var _ = call("POST", "end-of-day/" + user, "{}");
+  }
+
+  public boolean hasLockedAnyUser() {
+    return call("GET", "users", "").findValuesAsText("locked").contains("true");
+  }
+
   /** Replaces the positions of an account; the body is a JSON array as in the users file. */
   public void setPositions(String user, String account, String positions) {
     var _ = call("POST", "positions/" + user + "/" + account, positions);
@@ -140,6 +173,10 @@ public final class SimulatedBroker {
   /** Whether a fault of that kind is in force, and not used up. */
   public boolean hasFault(String kind) {
     return call("GET", "faults", "").findValuesAsText("kind").contains(kind);
+  }
+
+  public void removeFaults(String kind) {
+    var _ = call("DELETE", "faults/" + kind, "");
   }
 
   public void removeFaults() {

@@ -53,7 +53,7 @@ final class Drilling {
    * whose API the drill's client does not speak.
    */
   void passes(String kind) {
-    LabNode origin = world.awaitService();
+    LabNode origin = world.hosts().awaitService();
     long begun = System.nanoTime();
     JsonNode report = run(kind, PASSED);
     expect(report.path("verdict").path("passed").asBoolean(), "The report says that it failed");
@@ -86,7 +86,7 @@ final class Drilling {
 
   /** It misses an impossible objective, and the cluster is as whole as after any other drill. */
   void missed(String kind, Duration objective) {
-    LabNode origin = world.awaitService();
+    LabNode origin = world.hosts().awaitService();
     JsonNode report = run(kind, FAILED, "--rto", objective.toSeconds() + "s");
     expect(
         !report.path("verdict").path("passed").asBoolean(true), "The report says that it passed");
@@ -126,7 +126,7 @@ final class Drilling {
    * with any driver, so the drill is still under way however slowly the command starts.
    */
   private void abort(String kind, Consumer<LabNode> awaitMoment) {
-    LabNode origin = world.awaitService();
+    LabNode origin = world.hosts().awaitService();
     Path books = world.cluster().expectedPositions();
     Path away = books.resolveSibling(books.getFileName() + ".away");
     move(books, away);
@@ -143,12 +143,13 @@ final class Drilling {
     String stage = awaitEnd();
     expect(stage.equals("DRILL_STAGE_ABORTED"), "The drill ended as " + stage);
     expectBack(origin);
-    expectations.note("drill " + kind + " aborted, then " + world.awaitService().id() + " serves");
+    expectations.note(
+        "drill " + kind + " aborted, then " + world.hosts().awaitService().id() + " serves");
   }
 
   /** Its operator disconnects; the cluster completes it all the same. */
   void disconnected(String kind) {
-    LabNode origin = world.awaitService();
+    LabNode origin = world.hosts().awaitService();
     LabProcess operator =
         world
             .cluster()

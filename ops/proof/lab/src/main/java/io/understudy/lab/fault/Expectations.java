@@ -138,7 +138,7 @@ final class Expectations {
   /** All ZooKeeper servers are there, one node serves, and the other one could take over. */
   void whole() {
     servers.awaitAll();
-    var _ = world.awaitService();
+    var _ = world.hosts().awaitService();
   }
 
   /** A scenario takes the ZooKeeper server of that host away. */
@@ -147,7 +147,7 @@ final class Expectations {
   }
 
   void service() {
-    world.awaitLeader();
+    world.hosts().awaitLeader();
     var _ =
         world
             .operator()

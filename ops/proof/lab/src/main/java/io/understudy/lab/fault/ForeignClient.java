@@ -15,22 +15,33 @@ import java.nio.file.Path;
  * A trading program with the client library {@code @stoqey/ib}, which others made for the real IB
  * Gateway. It knows the relays of both nodes, and nothing of Understudy.
  */
-record ForeignClient(LabProcess process) {
+public record ForeignClient(LabProcess process) {
   private static final String LIBRARY = "@stoqey/ib";
   private static final String VERSION = "1.6.10";
+  private static final String CLIENTS = "target/clients";
   private static final String SCRIPT = "foreign-client.js";
 
-  static ForeignClient start(LabCluster cluster, Path root) {
-    Path clients = root.resolve("target/clients");
-    Path modules = clients.resolve("node_modules");
-    if (!Files.isDirectory(modules.resolve(LIBRARY))) {
+  /** Says how to install the library if it is missing. */
+  public static void checkInstalled(Path root) {
+    if (!Files.isDirectory(root.resolve(CLIENTS).resolve("node_modules").resolve(LIBRARY))) {
       throw new LabException(
           "The client %s is missing; install Node.js, then: npm install --prefix %s %s@%s"
-              .formatted(LIBRARY, clients, LIBRARY, VERSION));
+              .formatted(LIBRARY, root.resolve(CLIENTS), LIBRARY, VERSION));
     }
+  }
+
+  /** The command that runs a script among the resources of a class, with the library at hand. */
+  public static ImmutableList<String> node(Path root, Class<?> owner, String script) {
+    Path modules = root.resolve(CLIENTS).resolve("node_modules");
+    return ImmutableList.of(
+        "env", "NODE_PATH=" + modules, "node", script(owner, script).toString());
+  }
+
+  static ForeignClient start(LabCluster cluster, Path root) {
+    checkInstalled(root);
     ImmutableList<String> command =
         ImmutableList.<String>builder()
-            .add("env", "NODE_PATH=" + modules, "node", script().toString())
+            .addAll(node(root, ForeignClient.class, SCRIPT))
             .addAll(cluster.nodes().stream().map(node -> node.endpoints().relayAddress()).toList())
             .build();
     return new ForeignClient(
@@ -49,10 +60,10 @@ record ForeignClient(LabProcess process) {
     }
   }
 
-  private static Path script() {
-    URL script = ForeignClient.class.getResource(SCRIPT);
+  private static Path script(Class<?> owner, String name) {
+    URL script = owner.getResource(name);
     if (script == null) {
-      throw new LabException("The script of the foreign client is not built; run ops/lab");
+      throw new LabException("The script " + name + " is not built; run ops/lab");
     }
     try {
       return Path.of(script.toURI());

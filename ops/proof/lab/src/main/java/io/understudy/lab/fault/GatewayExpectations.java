@@ -18,7 +18,7 @@ final class GatewayExpectations {
 
   /** The program ends, by whatever means. */
   void ends(String host) {
-    if (!Waiting.until(Waiting.PATIENCE, () -> world.pids(host, false, true).isEmpty())) {
+    if (!Waiting.until(Waiting.PATIENCE, () -> world.hosts().pids(host, false, true).isEmpty())) {
       throw new LabException("The gateway program of " + host + " still runs");
     }
   }

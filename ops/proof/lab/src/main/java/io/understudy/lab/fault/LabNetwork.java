@@ -27,11 +27,11 @@ import java.util.Optional;
  * takes them, which is as silent as a broken line and needs no packet filter.
  */
 public final class LabNetwork {
-  static final String PRIMARY = "primary";
-  static final String STANDBY = "standby";
-  static final String WITNESS = "witness";
+  public static final String PRIMARY = "primary";
+  public static final String STANDBY = "standby";
+  public static final String WITNESS = "witness";
   static final String OPERATOR = "operator";
-  static final String BROKER = "broker";
+  public static final String BROKER = "broker";
 
   private static final ImmutableList<String> NAMES =
       ImmutableList.of(PRIMARY, STANDBY, WITNESS, OPERATOR, BROKER);
@@ -49,7 +49,7 @@ public final class LabNetwork {
     this.hosts = hosts;
   }
 
-  static LabNetwork create() {
+  public static LabNetwork create() {
     ip("netns add " + SWITCH);
     ip("-n " + SWITCH + " link add br0 type bridge");
     ip("-n " + SWITCH + " link set br0 up");
@@ -60,7 +60,7 @@ public final class LabNetwork {
     return new LabNetwork(hosts.buildOrThrow());
   }
 
-  Host host(String name) {
+  public Host host(String name) {
     Host host = hosts.get(name);
     if (host == null) {
       throw new LabException("There is no host " + name + ", only " + hosts.keySet());

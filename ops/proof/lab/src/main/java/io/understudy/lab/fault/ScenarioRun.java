@@ -78,7 +78,7 @@ final class ScenarioRun {
           }
         }
         current = "the cluster is whole afterwards";
-        LabNode serving = world.awaitService();
+        LabNode serving = world.hosts().awaitService();
         world.expectTradingOnlyAt(serving);
         leader = Optional.of(serving.id());
       } finally {

@@ -111,8 +111,8 @@ final class ScenarioSteps {
         fault("kill PART of HOST", (lab, m) -> Signals.send("KILL", lab.pids(m))),
         fault("freeze PART of HOST", (lab, m) -> lab.world.freeze(m.group(2), lab.pids(m))),
         step("thaw PART of HOST", (lab, m) -> Signals.send("CONT", lab.pids(m))),
-        fault("power off HOST", (lab, m) -> lab.world.powerOff(m.group(1))),
-        step("power on HOST", (lab, m) -> lab.world.powerOn(m.group(1))),
+        fault("power off HOST", (lab, m) -> lab.world.hosts().powerOff(m.group(1))),
+        step("power on HOST", (lab, m) -> lab.world.hosts().powerOn(m.group(1))),
         fault(
             "kill the ZooKeeper server of HOST",
             (lab, m) -> lab.ensemble().server(m.group(1)).kill()),
@@ -204,8 +204,12 @@ final class ScenarioSteps {
         fault(
             "the gateway of HOST restarts itself",
             (lab, m) -> lab.ibkr().restartGateway(m.group(1))),
-        step("stop the supervisor of HOST", (lab, m) -> lab.world.stopSupervisor(m.group(1))),
-        step("start the supervisor of HOST", (lab, m) -> lab.world.startSupervisor(m.group(1))),
+        step(
+            "stop the supervisor of HOST",
+            (lab, m) -> lab.world.hosts().stopSupervisor(m.group(1))),
+        step(
+            "start the supervisor of HOST",
+            (lab, m) -> lab.world.hosts().startSupervisor(m.group(1))),
         step("expect the gateway of HOST to end", (lab, m) -> lab.gateways.ends(m.group(1))),
         step(
             "expect no click for the session on HOST",
@@ -345,7 +349,7 @@ final class ScenarioSteps {
   private ImmutableList<Long> pids(MatchResult match) {
     String part = match.group(1);
     ImmutableList<Long> pids =
-        world.pids(match.group(2), part.contains("daemon"), part.contains("gateway"));
+        world.hosts().pids(match.group(2), part.contains("daemon"), part.contains("gateway"));
     if (pids.size() != part.split(" and ", -1).length) {
       throw new LabException(
           "Not every " + part + " is there on " + match.group(2) + ", only " + pids);

@@ -4,8 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
-import io.understudy.lab.cluster.ClusterView;
-import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.LabSettings;
@@ -15,15 +13,12 @@ import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabDirectory;
 import io.understudy.lab.process.LabException;
-import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Signals;
 import io.understudy.lab.process.Waiting;
 import io.understudy.lab.trading.TradingClients;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +36,6 @@ import java.util.stream.IntStream;
 final class ScenarioWorld implements AutoCloseable {
   private static final ImmutableSet<String> NODES =
       ImmutableSet.of(LabNetwork.PRIMARY, LabNetwork.STANDBY);
-  private static final Duration LOOK_PAUSE = Duration.ofMillis(200);
 
   /** Often enough to meet each moment that matters; each request passes four programs. */
   private static final Duration CLIENTS_PAUSE = Duration.ofMillis(25);
@@ -53,7 +47,7 @@ final class ScenarioWorld implements AutoCloseable {
   private final ImmutableList<Path> disks;
   private final ImmutableMap<String, StandInTunnels> tunnels;
   private final LabCluster cluster;
-  private final ImmutableMap<String, Supervisor> supervisors;
+  private final SupervisedHosts hosts;
   private final ImmutableList<TradingClients> clients;
   private final Operator operator;
   private final Map<String, Long> frozenAt = new ConcurrentHashMap<>();
@@ -84,9 +78,7 @@ final class ScenarioWorld implements AutoCloseable {
         IntStream.range(0, settings.gateways())
             .mapToObj(gateway -> TradingClients.start(cluster, gateway, CLIENTS_PAUSE))
             .collect(ImmutableList.toImmutableList());
-    var _ = awaitService();
-    this.supervisors =
-        cluster.nodes().stream().collect(ImmutableMap.toImmutableMap(LabNode::id, this::supervise));
+    this.hosts = new SupervisedHosts(network, cluster);
   }
 
   private static LabSettings settings(Scenario scenario, LabNetwork network, Path directory) {
@@ -103,6 +95,7 @@ final class ScenarioWorld implements AutoCloseable {
         scenario.drivers(),
         LabSettings.DrillMeans.ALL,
         LabSettings.Shortcuts.ALL,
+        LabSettings.Books.SHARED,
         scenario.switchedOn(),
         scenario.stepsClocks() ? clocks(directory) : ImmutableMap.of());
   }
@@ -117,6 +110,10 @@ final class ScenarioWorld implements AutoCloseable {
 
   LabNetwork network() {
     return network;
+  }
+
+  SupervisedHosts hosts() {
+    return hosts;
   }
 
   LabCluster cluster() {
@@ -155,28 +152,6 @@ final class ScenarioWorld implements AutoCloseable {
     ClockAgent.step(clock(cluster.directory(), node(host).id()), seconds);
   }
 
-  /** The daemon on that host, its gateway program, or both, as far as they live. */
-  ImmutableList<Long> pids(String host, boolean daemon, boolean gateway) {
-    long own = node(host).daemon().pid();
-    return group(host).stream()
-        .filter(pid -> pid == own ? daemon : gateway && isGateway(pid))
-        .collect(ImmutableList.toImmutableList());
-  }
-
-  /**
-   * What stands for the daemon's control group: every process on its host but those that the lab
-   * itself started there, such as the ZooKeeper server. The gateway leads a session of its own.
-   */
-  private ImmutableList<Long> group(String host) {
-    long daemon = node(host).daemon().pid();
-    ImmutableSet<Long> started = cluster.processes().pids();
-    return network.processes(host).stream()
-        .filter(LabProcess::acts)
-        .map(ProcessHandle::pid)
-        .filter(pid -> pid == daemon || !started.contains(pid))
-        .collect(ImmutableList.toImmutableList());
-  }
-
   /** Stops processes of that host, and takes the time. */
   void freeze(String host, ImmutableList<Long> pids) {
     Signals.send("STOP", pids);
@@ -186,61 +161,6 @@ final class ScenarioWorld implements AutoCloseable {
   /** When processes of that host were stopped the last time, by {@link System#nanoTime}. */
   Optional<Long> frozenAt(String host) {
     return Optional.ofNullable(frozenAt.get(host));
-  }
-
-  /** Nothing starts the daemon on that host when it ends, nor ends what it has started. */
-  void stopSupervisor(String host) {
-    supervisor(host).powerOff();
-  }
-
-  void startSupervisor(String host) {
-    supervisor(host).powerOn();
-  }
-
-  void powerOff(String host) {
-    supervisor(host).powerOff();
-    network.unplug(host);
-    Signals.send("KILL", network.processes(host).stream().map(ProcessHandle::pid).toList());
-    PrivateFiles.write(
-        cluster.directory().resolve("connections-of-" + host), network.dropConnections(host));
-  }
-
-  void powerOn(String host) {
-    network.plugIn(host);
-    cluster.zookeeper().restart(host);
-    supervisor(host).powerOn();
-  }
-
-  /** Waits until one node serves and the other could take over; returns the one that serves. */
-  LabNode awaitService() {
-    awaitLeader();
-    var _ =
-        Waiting.until(
-            Waiting.PATIENCE,
-            LOOK_PAUSE,
-            () -> cluster.nodes().stream().allMatch(node -> node.answers("/readyz")));
-    ClusterView view =
-        operator.waits(
-            Waiting.PATIENCE,
-            "A leader that serves with a standby that is ready",
-            each ->
-                each.leader().filter(each::serves).isPresent()
-                    && cluster.nodes().stream().anyMatch(node -> each.standsBy(node.id())));
-    return node(view.leader().orElseThrow());
-  }
-
-  /**
-   * Waits until a node says by plain HTTP that it serves. The command line, which has the last
-   * word, is a JVM of its own each time that it is asked.
-   */
-  void awaitLeader() {
-    var _ =
-        Waiting.until(
-            Waiting.PATIENCE,
-            LOOK_PAUSE,
-            () ->
-                cluster.nodes().stream()
-                    .anyMatch(node -> node.answers("/leader/" + LabCluster.GATEWAY)));
   }
 
   /** Trading clients are answered through this node and through no other. */
@@ -256,7 +176,7 @@ final class ScenarioWorld implements AutoCloseable {
 
   @Override
   public void close() {
-    supervisors.values().forEach(Supervisor::close);
+    hosts.close();
     clients.forEach(TradingClients::close);
     cluster.close();
     tunnels.values().forEach(StandInTunnels::close);
@@ -269,24 +189,6 @@ final class ScenarioWorld implements AutoCloseable {
       var _ =
           Finished.outputOf(
               List.of("bash", "-c", "! mountpoint -q " + disk + " || umount --lazy " + disk));
-    }
-  }
-
-  private Supervisor supervise(LabNode node) {
-    return Supervisor.start(
-        node, () -> group(node.id()), cluster.settings().drivers().contains(Driver.IB_GATEWAY));
-  }
-
-  private Supervisor supervisor(String host) {
-    return Objects.requireNonNull(supervisors.get(host));
-  }
-
-  private boolean isGateway(long pid) {
-    try {
-      String command = Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
-      return cluster.settings().drivers().stream().anyMatch(driver -> driver.runs(command));
-    } catch (IOException _) {
-      return false;
     }
   }
 }

@@ -1,9 +1,10 @@
 package io.understudy.lab.process;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Asks a node's plain HTTP. */
 public final class Probe {
@@ -11,8 +12,13 @@ public final class Probe {
 
   private Probe() {}
 
-  /** Whether the path is answered with 200; the answer is read to its end. */
+  /** Whether the path is answered with 200. */
   public static boolean answers(Host host, int port, String path) {
+    return read(host, port, path).isPresent();
+  }
+
+  /** The text of an answer with 200. */
+  public static Optional<String> read(Host host, int port, String path) {
     try {
       HttpURLConnection connection =
           (HttpURLConnection)
@@ -21,15 +27,15 @@ public final class Probe {
       connection.setReadTimeout(TIMEOUT_MILLIS);
       try {
         if (connection.getResponseCode() != 200) {
-          return false;
+          return Optional.empty();
         }
-        connection.getInputStream().transferTo(OutputStream.nullOutputStream());
-        return true;
+        return Optional.of(
+            new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
       } finally {
         connection.disconnect();
       }
     } catch (IOException _) {
-      return false;
+      return Optional.empty();
     }
   }
 }

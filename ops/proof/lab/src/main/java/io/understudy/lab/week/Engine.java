@@ -1,0 +1,76 @@
+package io.understudy.lab.week;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.common.collect.ImmutableList;
+import io.understudy.lab.cluster.Driver;
+import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
+import io.understudy.lab.cluster.LabPositions;
+import io.understudy.lab.fault.ForeignClient;
+import io.understudy.lab.process.Installation;
+import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.LabProcess;
+import io.understudy.lab.process.PrivateFiles;
+import io.understudy.lab.process.Signals;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The trading engine, {@code engine.cjs}, as a process on the operator's host. */
+record Engine(LabProcess process) {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** Fails before a cluster is started in vain. */
+  static void checkLibrary(Driver driver) {
+    if (driver == Driver.IB_GATEWAY) {
+      ForeignClient.checkInstalled(Installation.find().root());
+    }
+  }
+
+  static Engine start(LabCluster cluster, int seed) {
+    ObjectNode settings = JSON.createObjectNode();
+    settings.put("api", cluster.settings().drivers().contains(Driver.IB_GATEWAY) ? "tws" : "rest");
+    settings.put("account", LabCluster.ACCOUNT).put("seed", Math.abs((long) seed));
+    settings.put("authority", cluster.authority().toString());
+    settings.putRawValue("books", new RawValue(LabPositions.expected()));
+    for (LabNode node : cluster.nodes()) {
+      settings
+          .withArrayProperty("nodes")
+          .addObject()
+          .put("name", node.id())
+          .put("host", node.host().address())
+          .put("port", node.endpoints().relay())
+          .put("leader", "http://" + node.endpoints().httpAddress() + "/leader")
+          .put("books", cluster.expectedPositions(node).toString());
+    }
+    Path file = PrivateFiles.write(cluster.directory().resolve("engine.json"), settings.toString());
+    ImmutableList<String> command =
+        ImmutableList.<String>builder()
+            .addAll(ForeignClient.node(Installation.find().root(), Engine.class, "engine.cjs"))
+            .add(file.toString())
+            .build();
+    return new Engine(
+        cluster
+            .processes()
+            .start("the engine", command, cluster.directory().resolve("engine.log")));
+  }
+
+  /** What it has done so far. */
+  EngineLog log() {
+    if (!process.isAlive()) {
+      throw new LabException("The engine has ended" + process.last());
+    }
+    try {
+      return EngineLog.parse(Files.readString(process.log()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + process.log(), e);
+    }
+  }
+
+  void moveToNextRelay() {
+    Signals.send("USR2", ImmutableList.of(process.pid()));
+  }
+}

@@ -1,0 +1,85 @@
+package io.understudy.lab.week;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.collect.ImmutableList;
+import io.understudy.lab.process.LabException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the engine has printed, one object for each line. */
+record EngineLog(ImmutableList<JsonNode> lines) {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** A pause between two orders, changes or cancellations that IBKR confirmed. */
+  record Gap(Instant from, Instant until) {
+    Duration length() {
+      return Duration.between(from, until);
+    }
+
+    boolean contains(Instant moment) {
+      return moment.isAfter(from) && moment.isBefore(until);
+    }
+  }
+
+  /** Leaves out a line that is still being written, and what Node.js itself says. */
+  static EngineLog parse(String text) {
+    return new EngineLog(
+        text.substring(0, text.lastIndexOf('\n') + 1)
+            .lines()
+            .filter(line -> line.startsWith("{\"at\""))
+            .map(EngineLog::json)
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  ImmutableList<JsonNode> of(String... events) {
+    List<String> wanted = List.of(events);
+    return lines.stream()
+        .filter(line -> wanted.contains(line.path("event").asText()))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  Optional<JsonNode> last(String event) {
+    return of(event).reverse().stream().findFirst();
+  }
+
+  Optional<Instant> firstAfter(Instant moment, String event) {
+    return of(event).stream().map(EngineLog::at).filter(at -> !at.isBefore(moment)).findFirst();
+  }
+
+  /** When IBKR confirmed an order, a change or a cancellation. */
+  ImmutableList<Instant> trades() {
+    return of("placed", "changed", "cancelled").stream()
+        .map(EngineLog::at)
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  long tradesAfter(Instant moment) {
+    return trades().stream().filter(moment::isBefore).count();
+  }
+
+  /** Those that ended after the moment. */
+  Stream<Gap> gapsAfter(Instant moment) {
+    ImmutableList<Instant> times = trades();
+    return IntStream.range(1, times.size())
+        .mapToObj(i -> new Gap(times.get(i - 1), times.get(i)))
+        .filter(gap -> gap.until().isAfter(moment));
+  }
+
+  private static Instant at(JsonNode line) {
+    return Instant.ofEpochMilli(line.path("at").asLong());
+  }
+
+  private static JsonNode json(String line) {
+    try {
+      return JSON.readTree(line);
+    } catch (JsonProcessingException e) {
+      throw new LabException("The engine printed " + line, e);
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package io.understudy.lab.week;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.lab.cluster.Driver;
+import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
+import io.understudy.lab.cluster.SimulatedBroker;
+import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.Narrator;
+import io.understudy.lab.process.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The engine and the market, which go on whatever happens to the cluster, and the checks on both.
+ * The market moves and the pager listens while this class waits. One thread.
+ */
+final class Trading implements AutoCloseable {
+  private static final Duration LOOK_PAUSE = Duration.ofMillis(200);
+
+  /** So many confirmed requests in a row show that the engine trades. */
+  private static final int TRADES_MIN = 5;
+
+  private final LabCluster cluster;
+  private final SimulatedBroker broker;
+  private final Narrator narrator;
+  private final Engine engine;
+  private final Market market;
+  private final Pager pager;
+
+  /** Returns when the engine has resting orders, and has booked a fill. */
+  Trading(LabCluster cluster, int seed, Narrator narrator) {
+    this.cluster = cluster;
+    this.broker = cluster.broker();
+    this.narrator = narrator;
+    // Otherwise the broker would refuse an order that comes twice, which IBKR is not known to do.
+    broker.addFault("{\"kind\": \"forgetful-sessions\"}");
+    this.engine = Engine.start(cluster, seed);
+    this.market = new Market(broker, seed);
+    this.pager = new Pager(cluster);
+    awaitTrades(Instant.EPOCH, Waiting.PATIENCE);
+    await("the first fill", Waiting.PATIENCE, () -> !engine.log().of("booked").isEmpty());
+  }
+
+  Pager pager() {
+    return pager;
+  }
+
+  /** Waits for something that completes the sentence "Waited in vain for …". */
+  void await(String what, Duration limit, BooleanSupplier condition) {
+    if (!goOnUntil(limit, condition)) {
+      throw new LabException(
+          "Waited %d s in vain for %s; the engine last lost its connection with %s"
+              .formatted(limit.toSeconds(), what, engine.log().last("lost").orElse(null)));
+    }
+  }
+
+  void goOnFor(Duration time) {
+    var _ = goOnUntil(time, () -> false);
+  }
+
+  /** Waits until the engine trades again; its first request must be confirmed within the limit. */
+  void awaitTrades(Instant after, Duration limit) {
+    await("trading", limit, () -> tradesAfter(after) > 0);
+    await("more trading", Waiting.PATIENCE, () -> tradesAfter(after) >= TRADES_MIN);
+  }
+
+  long tradesAfter(Instant moment) {
+    return engine.log().tradesAfter(moment);
+  }
+
+  /**
+   * Stops the trading by that cause, and fills an order in the gap. Returns when the engine noticed
+   * it, which may be after the next node has compared positions.
+   */
+  Instant interrupt(Runnable cause) {
+    Instant begun = Instant.now();
+    cause.run();
+    market.fill();
+    await(
+        "the engine to lose its connection",
+        Waiting.PATIENCE,
+        () -> engine.log().firstAfter(begun, "lost").isPresent());
+    Instant noticed = engine.log().firstAfter(begun, "lost").orElseThrow();
+    if (tradesAfter(noticed) == 0) {
+      market.fill();
+    }
+    return noticed;
+  }
+
+  /** Fails unless the broker has filled an order in the gap around that moment. */
+  void expectFillInGap(Instant moment) {
+    EngineLog.Gap gap = engine.log().gapsAfter(moment).findFirst().orElseThrow();
+    if (fillsIn(gap) == 0) {
+      throw new LabException("No fill fell into the gap " + gap + ", so the event shows nothing");
+    }
+  }
+
+  /** Makes the engine trade through that node; with the TWS API, quotes stream there too. */
+  void connectThrough(LabNode node) {
+    for (int turn = 0; !isThrough(node, "connected"); turn++) {
+      if (turn > cluster.nodes().size()) {
+        throw new LabException("The engine cannot connect through " + node.id());
+      }
+      Instant moved = Instant.now();
+      engine.moveToNextRelay();
+      await(
+          "the engine's next connection",
+          Waiting.PATIENCE,
+          () -> engine.log().firstAfter(moved, "connected").isPresent());
+    }
+    awaitTrades(Instant.now(), Waiting.PATIENCE);
+    if (cluster.settings().drivers().contains(Driver.IB_GATEWAY)) {
+      await("market data", Waiting.PATIENCE, () -> isThrough(node, "quoted"));
+    }
+  }
+
+  /** The longest pause since the moment, and the fills in it. */
+  String longestGap(Instant after) {
+    EngineLog.Gap gap =
+        engine
+            .log()
+            .gapsAfter(after)
+            .max(Comparator.comparing(EngineLog.Gap::length))
+            .orElseThrow();
+    return "%9s, fills meanwhile: %d".formatted(Narrator.seconds(gap.length()), fillsIn(gap));
+  }
+
+  /** The market rests until the engine has booked all fills. Then everything must agree. */
+  void checkBooks() {
+    checkOrdersAndLogins();
+    Duration limit = cluster.pace().stretch(Duration.ofMinutes(1));
+    if (!Waiting.until(limit, LOOK_PAUSE, () -> audit().ofBooks().isEmpty())) {
+      expectNone(audit().ofBooks());
+    }
+    narrator.say("The engine's books equal the broker's.");
+  }
+
+  void checkOrdersAndLogins() {
+    expectNone(audit().ofOrders());
+    JsonNode report = broker.report();
+    expectNone(report.path("violationList").valueStream().map(JsonNode::toString).toList());
+    if (report.path("bans").asInt() > 0) {
+      throw new LabException("IBKR shut an address out: " + report.path("pacingAnswersByCaller"));
+    }
+    if (broker.hasLockedAnyUser()) {
+      throw new LabException("IBKR has locked the user");
+    }
+  }
+
+  String summary() {
+    EngineLog log = engine.log();
+    return "%d orders, %d changes, %d cancellations, %d fills booked, %d logins"
+        .formatted(
+            broker.book(LabCluster.USER).path("orders").size(),
+            log.of("changed").size(),
+            log.of("cancelled").size(),
+            log.of("booked").size(),
+            broker.report().at("/logins/total").asInt());
+  }
+
+  @Override
+  public void close() {
+    engine.process().kill();
+  }
+
+  private boolean goOnUntil(Duration limit, BooleanSupplier condition) {
+    return Waiting.until(
+        limit,
+        LOOK_PAUSE,
+        () -> {
+          market.move();
+          pager.listen();
+          return condition.getAsBoolean();
+        });
+  }
+
+  private boolean isThrough(LabNode node, String event) {
+    return engine
+        .log()
+        .last(event)
+        .filter(line -> line.path("node").asText().equals(node.id()))
+        .isPresent();
+  }
+
+  private long fillsIn(EngineLog.Gap gap) {
+    return broker
+        .book(LabCluster.USER)
+        .path("executions")
+        .valueStream()
+        .map(fill -> Instant.parse(fill.path("time").asText()))
+        .filter(gap::contains)
+        .count();
+  }
+
+  /** The engine is read first: the broker has whatever it had confirmed by then. */
+  private Audit audit() {
+    return new Audit(engine.log(), broker.book(LabCluster.USER));
+  }
+
+  private static void expectNone(List<String> findings) {
+    if (!findings.isEmpty()) {
+      throw new LabException(
+          "%d findings: %s"
+              .formatted(findings.size(), String.join("; ", findings.stream().limit(5).toList())));
+    }
+  }
+}

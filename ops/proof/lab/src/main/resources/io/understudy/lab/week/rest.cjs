@@ -1,0 +1,92 @@
+// The engine's connection to the REST endpoint.
+const fs = require('node:fs');
+const https = require('node:https');
+const { setTimeout: sleep } = require('node:timers/promises');
+
+const SILENCE_MAX = 10000;
+/** IBKR answers each list once in five seconds, and the daemon needs its turns too. */
+const LIST_PAUSE = 6000;
+const ENDED = ['Filled', 'Cancelled'];
+
+const refusal = answer => Object.assign(new Error(JSON.stringify(answer)), { refused: true });
+
+module.exports = class {
+  constructor(node, settings, engine) {
+    this.node = node;
+    this.account = settings.account;
+    this.engine = engine;
+    this.agent = new https.Agent({ keepAlive: true, ca: fs.readFileSync(settings.authority) });
+  }
+
+  async open() {
+    await this.ask('GET', '/iserver/accounts');
+    this.watchExecutions();
+  }
+
+  /** The first answer of a session may lack executions, and later fills come no other way, so it keeps asking. */
+  async watchExecutions() {
+    for (await sleep(LIST_PAUSE); !this.closed; await sleep(LIST_PAUSE)) {
+      (await this.executions().catch(() => [])).forEach(this.engine.book);
+    }
+  }
+
+  /** IBKR's first list of a session is empty, whatever was ordered. This engine always has resting orders, or has had them. */
+  async openOrders() {
+    for (;;) {
+      const { orders, snapshot } = await this.ask('GET', '/iserver/account/orders');
+      if (snapshot || orders.length > 0) {
+        return new Map(orders.filter(row => !ENDED.includes(row.status)).map(row => [row.order_ref, row.orderId]));
+      }
+    }
+  }
+
+  async executions() {
+    return (await this.ask('GET', '/iserver/account/trades')).map(row => ({
+      id: row.execution_id, reference: row.order_ref, conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
+    }));
+  }
+
+  /** With its cOID, the endpoint places an order once, however often it is sent. */
+  async place(order) {
+    const answer = await this.ask('POST', `/iserver/account/${this.account}/orders`, { orders: [{ ...this.fields(order), cOID: order.reference }] });
+    if (!answer[0]?.order_id) throw refusal(answer);
+    return answer[0].order_id;
+  }
+
+  async change(order) {
+    const answer = await this.ask('POST', `/iserver/account/${this.account}/order/${order.id}`, this.fields(order));
+    if (!answer[0]?.order_id) throw refusal(answer);
+  }
+
+  async cancel(order) {
+    const answer = await this.ask('DELETE', `/iserver/account/${this.account}/order/${order.id}`);
+    if (answer.error) throw refusal(answer);
+  }
+
+  close() {
+    this.closed = true;
+    this.agent.destroy();
+  }
+
+  fields({ conid, side, quantity, price }) {
+    return { acctId: this.account, conid, side, quantity, price, orderType: 'LMT', tif: 'GTC' };
+  }
+
+  ask(method, page, body) {
+    const { host, port } = this.node;
+    const headers = body ? { 'Content-Type': 'application/json' } : {};
+    return new Promise((resolve, reject) => {
+      const options = { host, port, method, path: '/v1/api' + page, headers, agent: this.agent, signal: AbortSignal.timeout(SILENCE_MAX) };
+      const request = https.request(options, async answer => {
+        try {
+          const text = Buffer.concat(await answer.toArray()).toString();
+          if (answer.statusCode === 200) resolve(JSON.parse(text));
+          else reject(Object.assign(new Error(`${page}: ${answer.statusCode} ${text}`), { refused: answer.statusCode === 400 }));
+        } catch (problem) {
+          reject(problem);
+        }
+      });
+      request.on('error', reject).end(body && JSON.stringify(body));
+    });
+  }
+};
