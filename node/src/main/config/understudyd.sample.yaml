@@ -380,7 +380,7 @@ gateways:
       # user-file: /etc/understudy/secrets/positions-user
       # Its password. Only with source postgresql. Required.
       # password-file: /etc/understudy/secrets/positions-password
-      # The query that selects the four columns. Only with source postgresql. Required.
+      # The query that selects the positions. Only with source postgresql. Required.
       # query: select account, instrument, instrument_class, quantity from positions
       # Which column holds what. Only with source csv-file or postgresql.
       # columns:
@@ -395,6 +395,18 @@ gateways:
       #   # The column with Long or Short, L or S, Buy or Sell. Default: a column side, where it
       #   # says Long or Short.
       #   side: direction
+      #   # The column with IBKR's symbol, for rows without a conid. Default: a column symbol, if
+      #   # there is one.
+      #   symbol: ticker
+      #   # The column with the currency of the symbol. Default: a column currency, if there is one.
+      #   currency: ccy
+      #   # The column with the last trading day, or its month. Default: a column expiry, if there
+      #   # is one.
+      #   expiry: last_day
+      #   # The column with the strike of an option. Default: a column strike, if there is one.
+      #   strike: strike_price
+      #   # The column with C or Call, P or Put. Default: a column right, if there is one.
+      #   right: put_call
       # The time for the source to answer. Values: 100ms to 1m.
       timeout: 5s
       # How far a holding may differ, by instrument class, such as {CASH: 0.01}. The name default

@@ -21,13 +21,19 @@ final class InputCheck {
 
   static ImmutableList<Finding> of(NodeConfig config) {
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
-    config
-        .missingPrograms()
-        .forEach((gateway, sentence) ->
-            findings.add(new Finding(new UnusableInput(gateway, sentence), /* awaited= */ false)));
+    programs(config).forEach(input -> findings.add(new Finding(input, /* awaited= */ false)));
     for (GatewayConfig gateway : config.gateways().values()) {
-      PositionFiles.check(gateway.id(), gateway.positions().source()).ifPresent(findings::add);
+      PositionSources.check(gateway.id(), gateway.positions().source()).ifPresent(findings::add);
     }
     return findings.build();
+  }
+
+  /** The gateway programs that are missing. */
+  static ImmutableList<UnusableInput> programs(NodeConfig config) {
+    ImmutableList.Builder<UnusableInput> missing = ImmutableList.builder();
+    config
+        .missingPrograms()
+        .forEach((gateway, sentence) -> missing.add(new UnusableInput(gateway, sentence)));
+    return missing.build();
   }
 }

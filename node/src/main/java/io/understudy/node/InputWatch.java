@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the inputs of a daemon when it starts, and again while one of them is unusable. It has a
- * virtual thread of its own, because a file may be large and its disk slow: nothing waits for it.
+ * Checks the programs and ports of a daemon when it starts, and again while one of them is
+ * unusable. It has a virtual thread of its own, because a disk may be slow: nothing waits for it.
  */
 final class InputWatch implements AutoCloseable {
   static final Duration PAUSE = Duration.ofSeconds(30);

@@ -1,5 +1,9 @@
 package io.understudy.node;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.core.model.GatewayId;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.api.ApiServer;
 import io.understudy.node.config.NodeConfig;
@@ -38,6 +42,7 @@ final class NodeDaemon {
   private Optional<HttpEndpoints> http = Optional.empty();
   private Optional<PageServer> page = Optional.empty();
   private Optional<InputWatch> inputs = Optional.empty();
+  private final List<BooksWatch> books = new CopyOnWriteArrayList<>();
   private final AtomicReference<ControlLoop.End> end = new AtomicReference<>(ControlLoop.End.BUG);
 
   private NodeDaemon(Wiring wiring) {
@@ -72,6 +77,7 @@ final class NodeDaemon {
     inputs =
         Optional.of(
             InputWatch.start(() -> unusable(config), loop::inputsChecked, InputWatch.PAUSE));
+    config.gateways().values().forEach(this::watchBooks);
     CoordinationDriver coordination = wiring.coordination();
     api = Optional.of(wiring.startApi());
     http = Optional.of(wiring.startHttp());
@@ -79,10 +85,21 @@ final class NodeDaemon {
     coordination.start(loop.self(), loop.listener(), config.coordination().startTimeout());
   }
 
+  private void watchBooks(GatewayConfig gateway) {
+    GatewayId id = gateway.id();
+    PositionSources.of(gateway.positions())
+        .ifPresent(source -> {
+          BooksWatch watch =
+              new BooksWatch(id, source, found -> loop.booksRead(id, found), System::nanoTime);
+          books.add(watch);
+          watch.start();
+        });
+  }
+
   private ImmutableList<UnusableInput> unusable(NodeConfig config) {
     return ImmutableList.<UnusableInput>builder()
         .addAll(RelayPorts.taken(config, wiring::relayListens))
-        .addAll(InputCheck.of(config).stream().map(InputCheck.Finding::input).iterator())
+        .addAll(InputCheck.programs(config))
         .build();
   }
 
@@ -137,6 +154,7 @@ final class NodeDaemon {
     }
     closed = true;
     inputs.ifPresent(InputWatch::close);
+    books.forEach(BooksWatch::close);
     api.ifPresent(ApiServer::close);
     http.ifPresent(HttpEndpoints::close);
     page.ifPresent(PageServer::close);

@@ -1,10 +1,14 @@
 package io.understudy.node;
 
+import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.config.PositionsConfig;
+import io.understudy.node.spi.WatchedSource;
+import io.understudy.node.spi.ExpectedRows;
+import java.util.stream.Stream;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.config.NodeConfig;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.driver.file.FilePositionSource;
-import io.understudy.node.driver.file.PositionsSummary;
 import io.understudy.node.driver.totp.TotpVerify;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.ConfigException;
@@ -26,12 +30,12 @@ import picocli.CommandLine.Spec;
     subcommands = PositionsCommand.Verify.class)
 final class PositionsCommand extends CommandGroup {
 
-  /** Prints what a node understands of a file. */
+  /** Prints what a node understands of a file or a query. */
   @Command(
       name = "verify",
       description =
-          "Prints what a node understands of FILE: accounts, how many positions, the first of"
-              + " them.",
+          "Prints what a node understands of FILE, or of the file or query that CONFIG names:"
+              + " accounts, how many positions, the first of them.",
       mixinStandardHelpOptions = true)
   static final class Verify implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -39,22 +43,25 @@ final class PositionsCommand extends CommandGroup {
     @Option(
         names = "--config",
         paramLabel = "CONFIG",
-        description = "A node's configuration, whose positions.columns apply.")
+        description = "A node's configuration, whose source and positions.columns apply.")
     private @Nullable Path config;
 
     @Option(
         names = "--gateway",
         paramLabel = "NAME",
-        description = "The gateway whose columns apply, where those of CONFIG differ.")
+        description = "The gateway whose source and columns apply, where those of CONFIG differ.")
     private @Nullable String gateway;
 
-    @Parameters(paramLabel = "FILE", description = "CSV, JSON, or a Flex query of IBKR.")
-    private Path file = Path.of("");
+    @Parameters(
+        paramLabel = "FILE",
+        arity = "0..1",
+        description = "CSV, JSON, or a Flex query of IBKR (default: the source that CONFIG names).")
+    private @Nullable Path file;
 
     @Override
     public Integer call() {
-      try {
-        PositionsSummary.of(new FilePositionSource(file, columns()).read())
+      try (WatchedSource source = file == null ? configured() : new FilePositionSource(file, columns())) {
+        PositionsSummary.of(source.read(ExpectedRows.all()))
             .forEach(spec.commandLine().getOut()::println);
         return 0;
       } catch (ConfigException | DriverException e) {
@@ -63,24 +70,44 @@ final class PositionsCommand extends CommandGroup {
       }
     }
 
-    private Columns columns() throws ConfigException {
+    private WatchedSource configured() throws ConfigException {
       if (config == null) {
-        return Columns.DEFAULT;
+        throw new ParameterException(spec.commandLine(), "Missing FILE or --config=CONFIG");
       }
-      ImmutableSet<Columns> columns =
-          NodeConfig.load(config, TotpVerify::remark).gateways().values().stream()
-              .filter(one -> gateway == null || one.id().value().equals(gateway))
-              .flatMap(one -> PositionFiles.columns(one.positions().source()).stream())
-              .collect(ImmutableSet.toImmutableSet());
-      if (columns.size() != 1) {
+      PositionsConfig positions =
+          only(
+              chosen(config).filter(one -> !(one.source() instanceof PositionsConfig.Unchecked)),
+              "compares positions",
+              "positions");
+      return PositionSources.of(positions).orElseThrow();
+    }
+
+    private Columns columns() throws ConfigException {
+      return config == null
+          ? Columns.DEFAULT
+          : only(
+              chosen(config).flatMap(one -> PositionSources.columns(one.source()).stream()),
+              "reads a positions file",
+              "positions.columns");
+    }
+
+    private Stream<PositionsConfig> chosen(Path configuration) throws ConfigException {
+      return NodeConfig.load(configuration, TotpVerify::remark).gateways().values().stream()
+          .filter(one -> gateway == null || one.id().value().equals(gateway))
+          .map(GatewayConfig::positions);
+    }
+
+    /** The one value that the chosen gateways have under the key. */
+    private <T> T only(Stream<T> values, String wanted, String key) {
+      ImmutableSet<T> different = values.collect(ImmutableSet.toImmutableSet());
+      if (different.size() != 1) {
         throw new ParameterException(
             spec.commandLine(),
-            columns.isEmpty()
-                ? config + ": no such gateway, or none that reads a positions file"
-                : config
-                    + ": gateways with different positions.columns (choose one with --gateway)");
+            different.isEmpty()
+                ? config + ": no such gateway, or none that " + wanted
+                : config + ": gateways with different " + key + " (choose one with --gateway)");
       }
-      return columns.iterator().next();
+      return different.iterator().next();
     }
   }
 }

@@ -435,22 +435,12 @@ final class Wiring {
         gatewayDrivers.driver(gateway, guard, relayTls.getOrDefault(gateway.id(), apiTls)),
         gateway.secondFactor(),
         codes,
-        positions(gateway.positions()),
+        PositionSources.of(gateway.positions()).map(source -> source),
         gateway.positions().tolerances(),
         relay,
         gateway.get(GatewayKeys.LOGOUT_TIMEOUT),
         gateway.get(GatewayKeys.FENCE_TIMEOUT),
         faults(config),
         new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()));
-  }
-
-  private static Optional<PositionSource> positions(PositionsConfig positions) {
-    return switch (positions.source()) {
-      case PositionsConfig.Unchecked _ -> Optional.empty();
-      case PositionsConfig.JsonFile _, PositionsConfig.CsvFile _ ->
-          PositionFiles.source(positions.source()).map(source -> source);
-      case PositionsConfig.Postgresql database ->
-          Optional.of(new PostgresqlPositionSource(database, positions.timeout()));
-    };
   }
 }

@@ -2,6 +2,8 @@ package io.understudy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -37,17 +39,33 @@ final class PositionsCommandTest {
       text.append("U%d,%d,STK,%d\n".formatted(conid % 50, conid, conid * 1000));
     }
     Files.writeString(file, text);
+    Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2026-03-02T10:00:00.5Z")));
 
     assertThat(verify("verify", file.toString())).isZero();
     assertThat(out.toString().lines())
-        .hasSize(25)
+        .hasSize(26)
         .startsWith(
             "Usable: CSV; positions: 500, accounts: 50, open orders: not said",
+            "Written: 2026-03-02T10:00:00Z",
             "  ACCOUNT          POSITIONS",
             "  U1               10")
         .contains("  and 40 more", "  U1               1            STK      1000")
         .endsWith("  and 490 more");
     assertThat(err.toString()).isEmpty();
+  }
+
+  @Test
+  void symbolsArePrintedAsTheyWereUnderstood() throws Exception {
+    Files.writeString(file, "account,symbol,instrument_class,expiry,quantity\nU1,es,fut,2026-12,-2\n");
+
+    assertThat(verify("verify", file.toString())).isZero();
+    assertThat(out.toString()).containsPattern("INSTRUMENT .*\n  U1 +ES \\(FUT 202612\\) +FUT +-2\n");
+  }
+
+  @Test
+  void aFileOrAConfigurationIsNeeded() {
+    assertThat(verify("verify")).isNotZero();
+    assertThat(err.toString()).startsWith("Missing FILE or --config");
   }
 
   @Test
@@ -60,7 +78,7 @@ final class PositionsCommandTest {
             "understudyd: "
                 + file
                 + ", line 2: 'AAPL' is not a valid conid (expected: IBKR's number of the contract,"
-                + " like 265598)\n");
+                + " like 265598; or none, and a symbol under 'symbol')\n");
     assertThat(out.toString()).isEmpty();
   }
 }

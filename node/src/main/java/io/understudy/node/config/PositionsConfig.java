@@ -1,5 +1,6 @@
 package io.understudy.node.config;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.positions.Tolerances;
@@ -85,34 +86,74 @@ public record PositionsConfig(Source source, Duration timeout, Tolerances tolera
       String instrument,
       String instrumentClass,
       String quantity,
-      Optional<String> side) {
+      Optional<String> side,
+      SymbolColumns symbols) {
     /**
      * A column of this name gives the sign where it says Long or Short, unless another is named.
      */
     public static final String USUAL_SIDE = "side";
 
-    public static final Columns DEFAULT = of(Key::standard, Optional.empty());
+    public static final Columns DEFAULT = of(Key::standard, Optional.empty(), SymbolColumns.USUAL);
 
     public Columns(String account, String instrument, String instrumentClass, String quantity) {
-      this(account, instrument, instrumentClass, quantity, Optional.empty());
+      this(account, instrument, instrumentClass, quantity, Optional.empty(), SymbolColumns.USUAL);
     }
 
     private static Columns of(GatewayConfig gateway) {
-      return of(gateway::get, gateway.find(GatewayKeys.COLUMN_SIDE));
+      return of(gateway::get, gateway.find(GatewayKeys.COLUMN_SIDE), SymbolColumns.of(gateway));
     }
 
-    private static Columns of(Function<Key<String>, String> value, Optional<String> side) {
+    private static Columns of(Function<Key<String>, String> value, Optional<String> side, SymbolColumns symbols) {
       return new Columns(
           value.apply(GatewayKeys.COLUMN_ACCOUNT),
           value.apply(GatewayKeys.COLUMN_INSTRUMENT),
           value.apply(GatewayKeys.COLUMN_INSTRUMENT_CLASS),
           value.apply(GatewayKeys.COLUMN_QUANTITY),
-          side);
+          side,
+ symbols);
     }
 
-    /** The same four columns, whatever gives the side. */
+    /** The same columns, whatever gives the side. */
     public Columns withoutSide() {
-      return new Columns(account, instrument, instrumentClass, quantity);
+      return new Columns(account, instrument, instrumentClass, quantity, Optional.empty(), symbols);
+    }
+
+    /** Whether the conids may be missing: they may not if the configuration names their column. */
+    public boolean conidsOptional() {
+      return instrument.equals(DEFAULT.instrument());
+    }
+
+    /** Whether the configuration says that the usual column of the conids holds symbols. */
+    public boolean symbolsInInstrument() {
+      return conidsOptional() && instrument.equalsIgnoreCase(symbols.symbol());
+    }
+  }
+
+  /** The columns that name the instrument of a row without a conid. */
+  @Immutable
+  public record SymbolColumns(
+      String symbol, String currency, String expiry, String strike, String right) {
+    public static final SymbolColumns USUAL =
+        new SymbolColumns("symbol", "currency", "expiry", "strike", "right");
+
+    private static SymbolColumns of(GatewayConfig gateway) {
+      return new SymbolColumns(
+          gateway.find(GatewayKeys.COLUMN_SYMBOL).orElse(USUAL.symbol),
+          gateway.find(GatewayKeys.COLUMN_CURRENCY).orElse(USUAL.currency),
+          gateway.find(GatewayKeys.COLUMN_EXPIRY).orElse(USUAL.expiry),
+          gateway.find(GatewayKeys.COLUMN_STRIKE).orElse(USUAL.strike),
+          gateway.find(GatewayKeys.COLUMN_RIGHT).orElse(USUAL.right));
+    }
+
+    /** Those that the configuration names, which must exist. The usual ones may be missing. */
+    public ImmutableList<String> named() {
+      return all().stream()
+          .filter(name -> !USUAL.all().contains(name))
+          .collect(ImmutableList.toImmutableList());
+    }
+
+    private ImmutableList<String> all() {
+      return ImmutableList.of(symbol, currency, expiry, strike, right);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.positions.InstrumentName;
 import com.google.common.base.CharMatcher;
 import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.positions.Position;
@@ -17,9 +18,10 @@ import java.util.regex.Pattern;
  *     keep numbers as fractions
  * @param quantity signed, unless {@code side} says whether it is long or short
  * @param side empty where the source has no such column
+ * @param symbol counts only if the row {@linkplain #lacksConid lacks a conid}
  */
 public record ExpectedRow(
-    String account, String conid, String instrumentClass, String quantity, String side) {
+    String account, String conid, String instrumentClass, String quantity, String side, ExpectedSymbol symbol) {
   private static final int SHOWN_MAX = 40;
   private static final int NUMBER_MAX = 100;
   private static final int DIGITS_MAX = 40;
@@ -38,6 +40,9 @@ public record ExpectedRow(
   private static final Pattern CLASS = Pattern.compile("[^\\p{Cc}\uFFFD]*");
   private static final Pattern CONID = Pattern.compile("([1-9][0-9]{0,11})([.,]0{1,20})?");
 
+  /** The TWS API's libraries have 0 in a contract that they have not looked up. */
+  private static final Pattern NO_CONID = Pattern.compile("|0([.,]0{1,20})?");
+
   /** 265000 in groups of three digits; without them it would be read as 265. */
   private static final Pattern GROUPED = Pattern.compile("[0-9]{1,3}[.,]000");
 
@@ -55,6 +60,12 @@ public record ExpectedRow(
     side = BLANK.trimFrom(side);
   }
 
+  /** A row of a source that has only conids. */
+  public ExpectedRow(
+      String account, String conid, String instrumentClass, String quantity, String side) {
+    this(account, conid, instrumentClass, quantity, side, ExpectedSymbol.NONE);
+  }
+
   /**
    * Whether a column that happens to be called {@code side} gives the sign with this value. With
    * other values it may be the side of the last trade.
@@ -64,27 +75,16 @@ public record ExpectedRow(
     return word.equalsIgnoreCase("Long") || word.equalsIgnoreCase("Short");
   }
 
-  /** Makes sentences of what is wrong with a row. */
-  private record Refusal(String where, Values values) {
-    /** The value is missing, or is none of the kind that the noun names. */
-    DriverException invalid(String value, String noun, String expected) {
-      String subject = subject(value);
-      return says(subject.isEmpty() ? "no " + noun : subject + "not a valid " + noun, expected);
-    }
+  /**
+   * Whether the row needs its symbol. Only then may a source look at those columns: beside a conid
+   * they may hold anything.
+   */
+  public static boolean lacksConid(String conid) {
+    return NO_CONID.matcher(trimmed(conid)).matches();
+  }
 
-    /** The value contradicts another one. */
-    DriverException contradictory(String value, String verdict, String expected) {
-      return says(subject(value) + verdict, expected);
-    }
-
-    private String subject(String value) {
-      return values == Values.HIDDEN || value.isEmpty() ? "" : "'" + shown(value) + "' is ";
-    }
-
-    private DriverException says(String sentence, String expected) {
-      return DriverException.permanentError(
-          where + ": " + sentence + " (expected: " + expected + ")");
-    }
+  static String trimmed(String text) {
+    return BLANK.trimFrom(text);
   }
 
   /**
@@ -94,7 +94,7 @@ public record ExpectedRow(
    * @throws DriverException with what is wrong and what is expected
    */
   public Position position(String where, Values values) throws DriverException {
-    Refusal refusal = new Refusal(where, values);
+    RowRefusal refusal = new RowRefusal(where, values);
     if (!ACCOUNT.matcher(account).matches()) {
       throw refusal.invalid(account, "account", "one like U1234567");
     }
@@ -107,16 +107,24 @@ public record ExpectedRow(
     return new Position(account.intern(), contract, kind, signed(refusal));
   }
 
-  private String contract(Refusal refusal) throws DriverException {
+  private String contract(RowRefusal refusal) throws DriverException {
+    if (lacksConid(conid) && !symbol.symbol().isEmpty()) {
+      return InstrumentName.of(symbol.instrument(instrumentClass, refusal));
+    }
     Matcher matcher = CONID.matcher(conid);
     if (!matcher.matches() || GROUPED.matcher(conid).matches()) {
-      throw refusal.invalid(conid, "conid", "IBKR's number of the contract, like 265598");
+      boolean number = !conid.isEmpty() && !Character.isLetter(conid.charAt(0));
+      throw refusal.invalid(
+          conid,
+          "conid",
+          "IBKR's number of the contract, like 265598"
+              + (number ? "" : "; or none, and a symbol under 'symbol'"));
     }
     return matcher.group(1);
   }
 
   /** A sign says it already; without one, the side counts. */
-  private BigDecimal signed(Refusal refusal) throws DriverException {
+  private BigDecimal signed(RowRefusal refusal) throws DriverException {
     BigDecimal value = number(refusal);
     String word = side.toUpperCase(Locale.ROOT);
     if (value.signum() < 0 && word.equals("LONG")) {
@@ -132,7 +140,7 @@ public record ExpectedRow(
     };
   }
 
-  private BigDecimal number(Refusal refusal) throws DriverException {
+  private BigDecimal number(RowRefusal refusal) throws DriverException {
     try {
       // Millions of digits would take minutes to parse.
       if (quantity.length() <= NUMBER_MAX) {

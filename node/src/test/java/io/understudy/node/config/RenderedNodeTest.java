@@ -99,7 +99,8 @@ class RenderedNodeTest {
             query: |
               select "account", 'a\\b'
                 from positions
-            columns: {account: "no", instrument: conid, instrument-class: class, quantity: "1e3", side: way}
+            columns: {account: "no", instrument: conid, instrument-class: class, quantity: "1e3", side: way,
+              symbol: ticker, currency: ccy, expiry: ends, strike: level, right: kind}
             tolerance: {CASH: 0.01}
             explained: open
         desktop:

@@ -3,6 +3,7 @@ package io.understudy.node.loop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.spi.ExpectedRows;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.failover.Effect;
@@ -70,6 +71,12 @@ final class HeavyPositionsTest {
         i ->
             "{\"acctId\":\"U%d\",\"conid\":2,\"position\":1,\"assetClass\":\"\",\"model\":\"%d\"},"
                 .formatted(i, i));
+    write(
+        DIFFER,
+        "account,symbol,instrument_class,currency,expiry,strike,right,quantity\n",
+        ROWS_MAX,
+        "",
+        i -> "U%d,S%025d,OPT,USD,20261218,%d.5,C,1%019d.5\n".formatted(i, i, i, i));
     write(
         "unknown field 'account'",
         "{\"account\":{",
@@ -169,7 +176,11 @@ final class HeavyPositionsTest {
       Effect.ComparePositions compare =
           new Effect.ComparePositions(new EffectId(1), live, false, ImmutableList.of());
       try {
-        return comparer.report(compare, _ -> true).differing() + DIFFER;
+        String outcome = comparer.report(compare, _ -> true).differing() + DIFFER;
+        // The regular try runs while the differences are kept.
+        var _ = source.read(ExpectedRows.few());
+        Reference.reachabilityFence(comparer);
+        return outcome;
       } catch (DriverException e) {
         return String.valueOf(e.getMessage());
       }

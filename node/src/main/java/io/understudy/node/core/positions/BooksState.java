@@ -33,15 +33,7 @@ public sealed interface BooksState {
    * @param digest changes with the rows and the number of open orders, but not with the order of
    *     the rows
    * @param writtenAt empty if the source cannot know
-   * @param positions empty if there are more than {@link #POSITIONS_MAX}
    */
   @Immutable
-  record Read(
-      long digest,
-      Optional<Instant> writtenAt,
-      OptionalInt openOrders,
-      Optional<ImmutableList<Position>> positions)
-      implements BooksState {
-    public static final int POSITIONS_MAX = 2_000;
-  }
+  record Read(long digest, Optional<Instant> writtenAt) implements BooksState {}
 }

@@ -1,8 +1,12 @@
 package io.understudy.node.driver.file;
 
+import io.understudy.node.spi.WatchedSource;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
+import java.io.IOException;
+import java.nio.file.Files;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.spi.PositionSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +21,7 @@ import java.util.Optional;
  * just changed may still be being written: it is read again until it is complete or no longer
  * changes.
  */
-public final class FilePositionSource implements PositionSource {
+public final class FilePositionSource implements WatchedSource {
   /** A program that is writing does not pause for this long. */
   private static final Duration REST = Duration.ofSeconds(1);
 
@@ -51,15 +55,26 @@ public final class FilePositionSource implements PositionSource {
   }
 
   @Override
-  public Expected expected() throws DriverException {
+  public PositionsReading read(ExpectedRows rows) throws DriverException {
     FileText text = text();
-    PositionsReading reading = read(text);
-    return new Expected(reading.positions(), reading.openOrders(), Optional.of(text.changedAt()));
+    Holdings holdings = new Holdings(file, rows, text.changedAt(), clock.instant());
+    return switch (text.first()) {
+      case '[', '{' -> new JsonPositions(file, text, holdings).read();
+      case '<' -> new FlexXml(file, holdings).read(text);
+      case '\0' ->
+          throw DriverException.permanentError(
+              file + ": empty (expected: a first line with the names of the columns, or JSON)");
+      default -> new TablePositions(file, columns, holdings).read(text);
+    };
   }
 
-  /** The file's contents with its format. */
-  public PositionsReading read() throws DriverException {
-    return read(text());
+  @Override
+  public Optional<String> stamp() {
+    try {
+      return Optional.of(FileText.stamp(file) + " " + Files.isReadable(file));
+    } catch (IOException e) {
+      return Optional.of(e.getClass().getName());
+    }
   }
 
   private FileText text() throws DriverException {
@@ -69,17 +84,6 @@ public final class FilePositionSource implements PositionSource {
       text = FileText.read(file);
     }
     return text;
-  }
-
-  private PositionsReading read(FileText text) throws DriverException {
-    return switch (text.first()) {
-      case '[', '{' -> new JsonPositions(file, text).read();
-      case '<' -> new FlexXml(file).read(text);
-      case '\0' ->
-          throw DriverException.permanentError(
-              file + ": empty (expected: a first line with the names of the columns, or JSON)");
-      default -> new TablePositions(file, columns).read(text);
-    };
   }
 
   private boolean changedJustNow(FileText text) {

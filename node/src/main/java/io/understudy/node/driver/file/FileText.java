@@ -27,6 +27,7 @@ import java.time.Instant;
 final class FileText {
   static final int BYTES_MAX = 8 << 20;
 
+  private static final int TRIES_MAX = 3;
   private static final int MARK = '\uFEFF';
 
   /** Not decoded as a whole: that would take up to three times the memory. */
@@ -48,11 +49,7 @@ final class FileText {
   /** All errors here are transient: the next attempt may succeed. */
   static FileText read(Path file) throws DriverException {
     try {
-      BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
-      if (!found.isRegularFile()) {
-        throw DriverException.permanentError(file + ": not a regular file (check positions.path)");
-      }
-      FileText text = new FileText(bytes(file), found.lastModifiedTime().toInstant());
+      FileText text = withItsTime(file);
       text.scan(file);
       return text;
     } catch (NoSuchFileException e) {
@@ -64,6 +61,29 @@ final class FileText {
     } catch (IOException e) {
       throw DriverException.transientError(file + ": cannot be read (check its disk)", e);
     }
+  }
+
+  /** Reads again if the file was replaced meanwhile, because the time was then another file's. */
+  private static FileText withItsTime(Path file) throws IOException, DriverException {
+    for (int tries = 1; ; tries++) {
+      BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+      if (!found.isRegularFile()) {
+        throw DriverException.permanentError(file + ": not a regular file (check positions.path)");
+      }
+      byte[] bytes = bytes(file);
+      if (tries == TRIES_MAX || stamp(found).equals(stamp(file))) {
+        return new FileText(bytes, found.lastModifiedTime().toInstant());
+      }
+    }
+  }
+
+  /** Changes when the file is written or replaced. */
+  static String stamp(Path file) throws IOException {
+    return stamp(Files.readAttributes(file, BasicFileAttributes.class));
+  }
+
+  private static String stamp(BasicFileAttributes file) {
+    return file.fileKey() + " " + file.lastModifiedTime() + " " + file.size();
   }
 
   private static byte[] bytes(Path file) throws IOException, DriverException {

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.file;
 
+import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import java.nio.file.Path;
@@ -30,9 +31,9 @@ final class FlexXml {
   private final Set<String> names = new HashSet<>();
   private int namesLength;
 
-  FlexXml(Path file) {
+  FlexXml(Path file, Holdings holdings) {
     this.file = file;
-    this.holdings = new Holdings(file);
+    this.holdings = holdings;
   }
 
   PositionsReading read(FileText text) throws DriverException {

@@ -1,5 +1,10 @@
 package io.understudy.node.driver.file;
 
+import io.understudy.node.spi.WatchedSource;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
+import java.time.Instant;
+import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
@@ -44,7 +49,8 @@ final class Holdings {
   private record InModel(String account, String instrument, String model) {}
 
   private final Path file;
-  private final ImmutableList.Builder<Position> positions = ImmutableList.builder();
+  private final ExpectedRows positions;
+  private final Instant now;
   private final Set<String> remarks = new LinkedHashSet<>();
   private final List<Position> lots = new ArrayList<>();
   private final Set<Holding> summaries = new HashSet<>();
@@ -52,9 +58,20 @@ final class Holdings {
   private final Map<InModel, Integer> inPortfolio = new HashMap<>();
   private final Map<String, String> days = new HashMap<>();
   private int rows;
+  private Instant writtenAt;
 
-  Holdings(Path file) {
+  Holdings(Path file, ExpectedRows positions, Instant changedAt, Instant now) {
     this.file = file;
+    this.positions = positions;
+    this.writtenAt = changedAt;
+    this.now = now;
+  }
+
+  /** Takes the time that the file itself names. The books cannot be newer than their file. */
+  void writtenAt(Instant said) {
+    if (said.isBefore(writtenAt)) {
+      writtenAt = said;
+    }
   }
 
   /**
@@ -145,7 +162,12 @@ final class Holdings {
     if (lots.size() < before) {
       remark("left out lots whose sum is there: " + (before - lots.size()));
     }
+    lots.forEach(positions::add);
+    Optional<Instant> time = Optional.of(writtenAt).filter(at -> WatchedSource.plausible(at, now));
+    if (time.isEmpty()) {
+      remark("ignored the time of the file, " + writtenAt + " (check the clock that set it)");
+    }
     return new PositionsReading(
-        format, positions.addAll(lots).build(), openOrders, ImmutableList.copyOf(remarks));
+        format, positions.kept(), openOrders, time, ImmutableList.copyOf(remarks));
   }
 }

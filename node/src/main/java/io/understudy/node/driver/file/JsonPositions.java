@@ -1,5 +1,13 @@
 package io.understudy.node.driver.file;
 
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.Locale;
+import io.understudy.node.spi.PositionsReading;
+import io.understudy.node.spi.ExpectedSymbol;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -23,12 +31,12 @@ import java.util.regex.Pattern;
 
 /**
  * Positions as JSON: an array of {@code {"account", "instrument", "class", "quantity"}}, or an
- * object {@code {"positions": […], "openOrders": n}}. The positions may also have the format of
- * IBKR's portfolio endpoint.
+ * object {@code {"positions": […], "openOrders": n, "writtenAt": time}}. A position may have a
+ * symbol instead of the instrument, or the format of IBKR's portfolio endpoint.
  */
 final class JsonPositions {
   private static final ImmutableSet<String> FIELDS =
-      ImmutableSet.of("account", "instrument", "class", "quantity", "side");
+      ImmutableSet.of("account", "instrument", "class", "quantity", "side", "symbol", "currency", "expiry", "strike", "right");
   private static final String FORMS = "[...] or {\"positions\": [...], \"openOrders\": 3}";
 
   /** More zeros than a conid or a count has. */
@@ -36,6 +44,18 @@ final class JsonPositions {
 
   /** Some programs write 3 as 3.0 or as text. */
   private static final Pattern COUNT = Pattern.compile("([0-9]{1,9})(\\.0{1,20})?");
+
+  /** Seconds, or with three more digits milliseconds. */
+  private static final Pattern SINCE_1970 = Pattern.compile("([0-9]{10}([0-9]{3})?)(\\.[0-9]{1,20})?");
+
+  /** The zone may be Z, +01, +0100 or +01:00. */
+  private static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+          .parseLenient()
+          .appendOffset("+HH", "Z")
+          .toFormatter(Locale.ROOT);
 
   /** IBKR returns this many at a time. */
   private static final int PAGE = 100;
@@ -57,10 +77,10 @@ final class JsonPositions {
   private int count;
   private boolean fromIbkr;
 
-  JsonPositions(Path file, FileText text) {
+  JsonPositions(Path file, FileText text, Holdings holdings) {
     this.entries = new EntryReader(text.open());
     this.file = file;
-    this.holdings = new Holdings(file);
+    this.holdings = holdings;
   }
 
   PositionsReading read() throws DriverException {
@@ -104,6 +124,11 @@ final class JsonPositions {
       JsonToken value = parser.nextToken();
       if (field.equals("openOrders")) {
         openOrders = openOrders(tree(parser, place));
+      } else if (field.equals("writtenAt")) {
+        JsonNode time = tree(parser, place);
+        if (!time.isNull()) {
+          holdings.writtenAt(instant(time));
+        }
       } else if (!field.equals("positions")) {
         throw refused(
             place, "unknown field '%s' (expected: %s)".formatted(ExpectedRow.shown(field), FORMS));
@@ -131,6 +156,24 @@ final class JsonPositions {
     return OptionalInt.of(Integer.parseInt(count.group(1)));
   }
 
+  /** A time without its zone could be wrong by hours, and so explain the wrong fills. */
+  private Instant instant(JsonNode value) throws DriverException {
+    String text = plain(value).strip();
+    Matcher since1970 = SINCE_1970.matcher(text);
+    if (since1970.matches()) {
+      long number = Long.parseLong(since1970.group(1));
+      return since1970.group(2) == null ? Instant.ofEpochSecond(number) : Instant.ofEpochMilli(number);
+    }
+    try {
+      return OffsetDateTime.parse(text.replaceFirst(" ", "T"), TIME).toInstant();
+    } catch (DateTimeParseException _) {
+      throw refused(
+          "writtenAt",
+          "'%s' is not a time with its zone (expected: one like 2026-12-18T14:30:00Z, or seconds since 1970)"
+              .formatted(ExpectedRow.shown(value.isValueNode() ? text : "[…]")));
+    }
+  }
+
   private void positions(JsonParser parser) throws IOException, DriverException {
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       count++;
@@ -146,7 +189,7 @@ final class JsonPositions {
         holdings.portfolio(place, row, entry.path("model").asText(""));
       } else {
         refuseUnknown(place, entry);
-        holdings.line(place, row(place, entry, "account", "instrument", "class", "quantity"));
+        holdings.line(place, entry.hasNonNull("symbol") ? rowWithSymbol(place, entry) : row(place, entry, "account", "instrument", "class", "quantity"));
       }
     }
   }
@@ -174,6 +217,25 @@ final class JsonPositions {
         text(place, entry, instrumentClass),
         text(place, entry, quantity),
         entry.has("side") ? text(place, entry, "side") : "");
+  }
+
+  private ExpectedRow rowWithSymbol(String place, JsonNode entry) throws DriverException {
+    return new ExpectedRow(
+        text(place, entry, "account"),
+        optional(place, entry, "instrument"),
+        text(place, entry, "class"),
+        text(place, entry, "quantity"),
+        optional(place, entry, "side"),
+        new ExpectedSymbol(
+            text(place, entry, "symbol"),
+            optional(place, entry, "currency"),
+            optional(place, entry, "expiry"),
+            optional(place, entry, "strike"),
+            optional(place, entry, "right")));
+  }
+
+  private String optional(String place, JsonNode entry, String field) throws DriverException {
+    return entry.hasNonNull(field) ? text(place, entry, field) : "";
   }
 
   private String text(String place, JsonNode entry, String field) throws DriverException {

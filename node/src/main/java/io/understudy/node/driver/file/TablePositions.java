@@ -1,5 +1,9 @@
 package io.understudy.node.driver.file;
 
+import io.understudy.node.spi.PositionsReading;
+import io.understudy.node.spi.ExpectedSymbol;
+import io.understudy.node.config.PositionsConfig.SymbolColumns;
+import org.jspecify.annotations.Nullable;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.driver.file.CsvTable.Row;
@@ -33,15 +37,20 @@ final class TablePositions {
   private final Path file;
   private final Columns columns;
   private final Holdings holdings;
+  private @Nullable SymbolPlaces symbolPlaces;
 
-  TablePositions(Path file, Columns columns) {
+  TablePositions(Path file, Columns columns, Holdings holdings) {
     this.file = file;
     this.columns = columns;
-    this.holdings = new Holdings(file);
+    this.holdings = holdings;
   }
 
-  /** The indexes of the columns; the last three are optional. */
+  /** The indexes of the columns that name an instrument without a conid; all are optional. */
+  private record SymbolPlaces(int symbol, int currency, int expiry, int strike, int right) {}
+
+  /** The indexes of the columns; the instrument and the last three are optional. */
   private record Places(
+      boolean flexNames,
       int account,
       int instrument,
       int instrumentClass,
@@ -69,7 +78,7 @@ final class TablePositions {
       if (!row.fields().equals(first.fields())) {
         requireWidth(row, first.fields().size());
         String place = "line " + row.line();
-        ExpectedRow expected = row(row, places, place, table.separator() != ',');
+        ExpectedRow expected = row(header, row, places, place, table.separator() != ',');
         if (flex) {
           holdings.report(place, expected, detail(row, places));
         } else {
@@ -88,20 +97,51 @@ final class TablePositions {
             && header.find(columns.instrumentClass()) == TableHeader.NOWHERE;
     Columns used = flexNames ? FLEX : columns;
     String remedy = used.equals(FLEX) ? FLEX_REMEDY : COLUMNS_REMEDY;
+    for (String name : columns.symbols().named()) {
+      var _ = header.require(name, COLUMNS_REMEDY);
+    }
+    boolean onlySymbols = !flexNames && onlySymbols(header);
     if (!flex
+        && !onlySymbols
         && header.find(used.instrument()) == TableHeader.NOWHERE
         && !header.mentions("conid")) {
       // This applies to exports of TWS and to activity statements.
-      throw header.refused("no column with conids", CONID_REMEDY);
+      throw header.refused("no column with conids or symbols", CONID_REMEDY);
+    }
+    if (onlySymbols && header.mentions("conid")) {
+      holdings.remark("read the symbols, not the conids (name their column in positions.columns.instrument)");
     }
     return new Places(
+        flexNames,
         header.require(used.account(), remedy),
-        header.require(used.instrument(), remedy),
+        onlySymbols ? TableHeader.NOWHERE : header.require(used.instrument(), remedy),
         header.require(used.instrumentClass(), remedy),
         header.require(used.quantity(), remedy),
         sideColumn(header),
         flex ? header.find("LevelOfDetail") : TableHeader.NOWHERE,
         flex ? header.find("ReportDate") : TableHeader.NOWHERE);
+  }
+
+  private boolean onlySymbols(TableHeader header) throws DriverException {
+    return columns.symbolsInInstrument()
+        || (columns.conidsOptional()
+            && header.find(columns.instrument()) == TableHeader.NOWHERE
+            && header.find(columns.symbols().symbol()) != TableHeader.NOWHERE);
+  }
+
+  /** Looked for by the first row that needs them: a table of conids may have such names twice. */
+  private SymbolPlaces symbolPlaces(TableHeader header) throws DriverException {
+    if (symbolPlaces == null) {
+      SymbolColumns names = columns.symbols();
+      symbolPlaces =
+          new SymbolPlaces(
+              header.find(names.symbol()),
+              header.find(names.currency()),
+              header.find(names.expiry()),
+              header.find(names.strike()),
+              header.find(names.right()));
+    }
+    return symbolPlaces;
   }
 
   private int sideColumn(TableHeader header) throws DriverException {
@@ -125,15 +165,31 @@ final class TablePositions {
     }
   }
 
-  private ExpectedRow row(Row row, Places places, String place, boolean decimalCommas)
+  private ExpectedRow row(TableHeader header, Row row, Places places, String place, boolean decimalCommas)
       throws DriverException {
     String quantity = row.field(places.quantity());
+    String conid = row.field(places.instrument());
     return new ExpectedRow(
         row.field(places.account()),
-        row.field(places.instrument()),
+        conid,
         row.field(places.instrumentClass()),
         decimalCommas ? withPoint(quantity, place) : quantity,
-        side(row.field(places.side())));
+        side(row.field(places.side())),
+        // The symbol of an option or future in a Flex query is not its underlying's.
+        ExpectedRow.lacksConid(conid) && !places.flexNames()
+            ? symbol(row, symbolPlaces(header), place, decimalCommas)
+            : ExpectedSymbol.NONE);
+  }
+
+  private ExpectedSymbol symbol(Row row, SymbolPlaces places, String place, boolean decimalCommas)
+      throws DriverException {
+    String strike = row.field(places.strike());
+    return new ExpectedSymbol(
+        row.field(places.symbol()),
+        row.field(places.currency()),
+        row.field(places.expiry()),
+        decimalCommas ? withPoint(strike, place) : strike,
+        row.field(places.right()));
   }
 
   private String side(String word) {
@@ -150,12 +206,12 @@ final class TablePositions {
   }
 
   /** Tables with semicolons or tabs may have decimal commas. */
-  private String withPoint(String quantity, String place) throws DriverException {
-    if (AMBIGUOUS.matcher(quantity.strip()).matches()) {
+  private String withPoint(String number, String place) throws DriverException {
+    if (AMBIGUOUS.matcher(number.strip()).matches()) {
       throw DriverException.permanentError(
           "%s, %s: '%s' may have decimals or thousands (expected: commas between the columns, and a point before decimals)"
-              .formatted(file, place, ExpectedRow.shown(quantity)));
+              .formatted(file, place, ExpectedRow.shown(number)));
     }
-    return quantity.replace(',', '.');
+    return number.replace(',', '.');
   }
 }

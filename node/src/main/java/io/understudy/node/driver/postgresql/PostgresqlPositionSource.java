@@ -1,5 +1,9 @@
 package io.understudy.node.driver.postgresql;
 
+import io.understudy.node.spi.WatchedSource;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
+import java.util.Optional;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.zaxxer.hikari.HikariConfig;
@@ -29,10 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For one thread at a time. Does not return open orders.
  */
-public final class PostgresqlPositionSource implements PositionSource {
+public final class PostgresqlPositionSource implements WatchedSource {
   private static final int CONNECTIONS_MAX = 2;
-  private static final int ROWS_MAX = 100_000;
-  private static final int NAMES_SHOWN_MAX = 100;
   private static final Duration STATEMENT_MIN = Duration.ofMillis(50);
   private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
@@ -53,11 +55,11 @@ public final class PostgresqlPositionSource implements PositionSource {
   }
 
   @Override
-  public Expected expected() throws DriverException {
+  public PositionsReading read(ExpectedRows rows) throws DriverException {
     long deadline = System.nanoTime() + timeout.toNanos();
     try (Connection connection = pool().getConnection()) {
       try {
-        return new Expected(read(connection, deadline), OptionalInt.empty());
+        return read(connection, deadline, rows);
       } finally {
         connection.rollback();
       }
@@ -66,6 +68,11 @@ public final class PostgresqlPositionSource implements PositionSource {
     } catch (FileCredentials.UnusableException e) {
       throw e.reason();
     }
+  }
+
+  @Override
+  public Optional<String> stamp() {
+    return Optional.empty();
   }
 
   @Override
@@ -105,14 +112,15 @@ public final class PostgresqlPositionSource implements PositionSource {
     return settings;
   }
 
-  private ImmutableList<Position> read(Connection connection, long deadline)
+  private PositionsReading read(Connection connection, long deadline, ExpectedRows rows)
       throws SQLException, DriverException {
     limitStatements(connection, Duration.ofNanos(deadline - System.nanoTime()));
     // Not a prepared one: its "?" is a parameter, and PostgreSQL has operators with that character.
     try (Statement statement = connection.createStatement()) {
-      statement.setMaxRows(ROWS_MAX + 1);
-      try (ResultSet rows = statement.executeQuery(config.query())) {
-        return positions(rows);
+      statement.setMaxRows(QueryAnswer.ROWS_MAX + 1);
+      statement.setFetchSize(QueryAnswer.ROWS_AT_ONCE);
+      try (ResultSet answer = statement.executeQuery(config.query())) {
+        return new QueryAnswer(answer, config.columns(), errors).read(rows, deadline);
       }
     }
   }
@@ -122,72 +130,5 @@ public final class PostgresqlPositionSource implements PositionSource {
     try (Statement statement = connection.createStatement()) {
       statement.execute("SET LOCAL statement_timeout = " + millis);
     }
-  }
-
-  private ImmutableList<Position> positions(ResultSet rows) throws SQLException, DriverException {
-    Columns columns = config.columns();
-    int account = column(rows, columns.account());
-    int instrument = column(rows, columns.instrument());
-    int instrumentClass = column(rows, columns.instrumentClass());
-    int quantity = column(rows, columns.quantity());
-    int side =
-        columns.side().isPresent()
-            ? column(rows, columns.side().get())
-            : find(rows.getMetaData(), Columns.USUAL_SIDE);
-    ImmutableList.Builder<Position> positions = ImmutableList.builder();
-    int number = 0;
-    while (rows.next()) {
-      number++;
-      if (number > ROWS_MAX) {
-        throw errors.permanent("the query returns more than " + ROWS_MAX + " rows (narrow it)");
-      }
-      String word = side == 0 ? "" : text(rows, side);
-      ExpectedRow row =
-          new ExpectedRow(
-              text(rows, account),
-              text(rows, instrument),
-              text(rows, instrumentClass),
-              text(rows, quantity),
-              columns.side().isPresent() || ExpectedRow.isLongOrShort(word) ? word : "");
-      positions.add(row.position(errors.at(number), ExpectedRow.Values.HIDDEN));
-    }
-    return positions.build();
-  }
-
-  private int column(ResultSet rows, String name) throws SQLException, DriverException {
-    ResultSetMetaData found = rows.getMetaData();
-    int column = find(found, name);
-    if (column > 0) {
-      return column;
-    }
-    List<String> names = new ArrayList<>();
-    for (int i = 1; i <= found.getColumnCount(); i++) {
-      names.add(found.getColumnLabel(i));
-    }
-    throw errors.permanent(
-        "the query returns no column '"
-            + name
-            + "' (found: "
-            + Sentence.cut(String.join(", ", names), NAMES_SHOWN_MAX)
-            + "; positions.columns says which one to use)");
-  }
-
-  /** Counted from 1; 0 if there is none. PostgreSQL lowers the names that are not quoted. */
-  private static int find(ResultSetMetaData found, String name) throws SQLException {
-    int alike = 0;
-    for (int i = 1; i <= found.getColumnCount(); i++) {
-      String label = found.getColumnLabel(i);
-      if (label.equals(name)) {
-        return i;
-      }
-      if (alike == 0 && label.equalsIgnoreCase(name)) {
-        alike = i;
-      }
-    }
-    return alike;
-  }
-
-  private static String text(ResultSet rows, int column) throws SQLException {
-    return Strings.nullToEmpty(rows.getString(column));
   }
 }

@@ -16,6 +16,9 @@ record SqlErrors(String url, Duration timeout) {
   private static final String QUERY_CANCELED = "57014";
   private static final String READ_ONLY = "25006";
 
+  /** A wrong password is 28P01. */
+  private static final String NOT_ADMITTED = "28000";
+
   /** Host, port and database. */
   String database() {
     String rest = url.startsWith(PREFIX) ? url.substring(PREFIX.length()) : url;
@@ -25,6 +28,11 @@ record SqlErrors(String url, Duration timeout) {
 
   DriverException permanent(String sentence) {
     return DriverException.permanentError(subject() + ": " + sentence);
+  }
+
+  DriverException tooSlow() {
+    return transientError(
+        "the query took longer than " + timeout.toMillis() + " ms (see positions.timeout)");
   }
 
   /** The beginning of a message about a row. */
@@ -45,8 +53,11 @@ record SqlErrors(String url, Duration timeout) {
     SQLException root = innermost(thrown);
     String state = root.getSQLState() == null ? "" : root.getSQLState();
     if (state.equals(QUERY_CANCELED)) {
-      return transientError(
-          "the query took longer than " + timeout.toMillis() + " ms (see positions.timeout)");
+      return tooSlow();
+    }
+    if (state.equals(NOT_ADMITTED)) {
+      return permanent(
+          "the server does not let this node in (check that pg_hba.conf has a line for its address, the user and the database, and that the user may log in)");
     }
     if (state.equals(READ_ONLY)) {
       return permanent("the query wants to write (expected: it only reads)");

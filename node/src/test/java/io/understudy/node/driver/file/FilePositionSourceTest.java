@@ -4,6 +4,8 @@ import static io.understudy.node.driver.file.PositionFile.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.understudy.node.spi.PositionsReading;
+import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.spi.DriverException;
 import java.io.RandomAccessFile;
@@ -47,7 +49,42 @@ final class FilePositionSourceTest {
   }
 
   private PositionsReading readWhileWritten() throws DriverException {
-    return new FilePositionSource(path, Columns.DEFAULT, () -> now, this::pause).read();
+    return new FilePositionSource(path, Columns.DEFAULT, () -> now, this::pause).read(ExpectedRows.all());
+  }
+
+  @Test
+  void theBooksAreAsOldAsTheirFileUnlessThatIsFromTheFuture() throws Exception {
+    write(HEADER);
+    assertThat(readWhileWritten().expected().writtenAt()).contains(now);
+
+    now = now.minus(Duration.ofHours(1));
+    assertThat(readWhileWritten().writtenAt()).isEmpty();
+    assertThat(readWhileWritten().remarks()).singleElement().asString().contains("check the clock");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\"2026-12-17T20:00:00Z\"",
+        "\"2026-12-17 15:00:00.000000-05:00\"",
+        "\"2026-12-17T21:00:00+0100\"",
+        "\"2026-12-17 20:00:00+00\"",
+        "1797537600.25",
+        "1797537600000"
+      })
+  void jsonMaySayAnEarlierTime(String time) throws Exception {
+    write("{\"positions\": [], \"writtenAt\": " + time + "}");
+
+    assertThat(readWhileWritten().writtenAt()).contains(Instant.parse("2026-12-17T20:00:00Z"));
+  }
+
+  @Test
+  void butNoLaterOneAndNoneWithoutItsZone() throws Exception {
+    write("{\"writtenAt\": \"2026-12-17T22:00:00Z\", \"positions\": []}");
+    assertThat(readWhileWritten().writtenAt()).contains(now);
+
+    assertThat(file.holds("{\"writtenAt\": \"2026-12-17T20:00:00\", \"positions\": []}").refusal())
+        .startsWith(", writtenAt: '2026-12-17T20:00:00' is not a time with its zone");
   }
 
   private void pause(Duration length) {

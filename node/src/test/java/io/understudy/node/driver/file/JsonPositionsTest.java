@@ -3,6 +3,7 @@ package io.understudy.node.driver.file;
 import static io.understudy.node.driver.file.PositionFile.position;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.spi.PositionsReading;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,7 @@ final class JsonPositionsTest {
           {"openOrders":1e99999999999,"positions":[]}                           | , line 1: a number out of range
           [{"account":"U1","instrument":"1","class":"c","quantity":null}]        | , position 1: quantity is neither text nor a number
           [{"account":" ","instrument":"1","class":"c","quantity":1}]           | , position 1: no account
-          [{"account":"U1","instrument":"AAPL","class":"c","quantity":1}]        | , position 1: 'AAPL' is not a valid conid (expected: IBKR's number of the contract, like 265598)
+          [{"account":"U1","instrument":"AAPL","class":"c","quantity":1}]        | , position 1: 'AAPL' is not a valid conid (expected: IBKR's number of the contract, like 265598; or none, and a symbol under 'symbol')
           [{"account":"U1","instrument":"1","class":"c","quantity":1,"sde":1}]   | , position 1: unknown field 'sde'
           [{"conid":1,"position":1,"assetClass":"STK"}]                         | , position 1: no acctId
           """)

@@ -3,6 +3,8 @@ package io.understudy.node.driver.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
@@ -36,7 +38,7 @@ record PositionFile(Path file) {
   }
 
   PositionsReading read(Columns columns) throws DriverException {
-    return new FilePositionSource(file, columns).read();
+    return new FilePositionSource(file, columns).read(ExpectedRows.all());
   }
 
   /** The refusal without the name of the file, with which each begins. */

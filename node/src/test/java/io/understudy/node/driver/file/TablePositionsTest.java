@@ -3,6 +3,7 @@ package io.understudy.node.driver.file;
 import static io.understudy.node.driver.file.PositionFile.position;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import io.understudy.node.config.PositionsConfig.Columns;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class TablePositionsTest {
   private static final String WITH_SIDE =
       "account,instrument,instrument_class,quantity,side\nU1,1,STK,%s,%s\n";
   private static final Columns SIDE_NAMED =
-      new Columns("account", "instrument", "instrument_class", "quantity", Optional.of("side"));
+      new Columns("account", "instrument", "instrument_class", "quantity", Optional.of("side"), SymbolColumns.USUAL);
 
   @TempDir private Path directory;
   private PositionFile file;
@@ -83,7 +84,7 @@ final class TablePositionsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          U1,AAPL,STK,100      | 'AAPL' is not a valid conid (expected: IBKR's number of the contract, like 265598)
+          U1,AAPL,STK,100      | 'AAPL' is not a valid conid (expected: IBKR's number of the contract, like 265598; or none, and a symbol under 'symbol')
           U1,265.000,STK,100   | '265.000' is not a valid conid
           U1,4.95513E+08,STK,1 | '4.95513E+08' is not a valid conid
           U1,="756733",STK,1   | '="756733"' is not a valid conid
@@ -190,7 +191,7 @@ final class TablePositionsTest {
           account,instrument,quantity                                    | no column 'instrument_class' (found: account, instrument, quantity; positions.columns says which one to use)
           account,account,instrument,instrument_class,quantity           | two columns 'account'
           Account,ACCOUNT,instrument,instrument_class,quantity           | two columns 'account'
-          Financial Instrument,Position,Last                             | no column with conids (found: Financial Instrument, Position, Last; name it in positions.columns, or use a Flex query with ClientAccountID, Conid, AssetClass, Quantity)
+          Financial Instrument,Position,Last                             | no column with conids or symbols (found: Financial Instrument, Position, Last; name it in positions.columns, or use a Flex query with ClientAccountID, Conid, AssetClass, Quantity)
           Statement,Header,Field Name,Field Value                        | or use a Flex query with ClientAccountID
           ,account,conId,secType,position                                | no column 'instrument' (found: , account, conId, secType, position; positions.columns says which one to use)
           """)

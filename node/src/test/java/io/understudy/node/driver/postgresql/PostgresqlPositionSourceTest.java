@@ -3,6 +3,8 @@ package io.understudy.node.driver.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.time.Instant;
+import java.util.Optional;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.Postgresql;
 import io.understudy.node.core.positions.Position;
@@ -53,7 +55,7 @@ final class PostgresqlPositionSourceTest {
         "create role reader login password 'correct horse'",
         "grant select, insert on positions to reader");
     Path access = Path.of(query("show hba_file"));
-    Files.writeString(access, "host all reader all scram-sha-256\n" + Files.readString(access));
+    Files.writeString(access, "host all reader all scram-sha-256\nhost all postgres all trust\n");
     run("select pg_reload_conf()");
   }
 
@@ -93,6 +95,52 @@ final class PostgresqlPositionSourceTest {
 
     assertThat(source.expected().positions())
         .containsExactly(new Position("U1", "265598", "STK", new BigDecimal("7")));
+  }
+
+  @Test
+  void rowsMayNameSymbols() throws Exception {
+    assertThat(
+            source(
+                    "select 'U1' as account, 'aapl' as symbol, 'OPT' as instrument_class, 'USD'::char(5) as currency,"
+                        + " date '2026-12-18' as expiry, 150::numeric(9,3) as strike, 'Call' as right, 1 as quantity")
+                .expected()
+                .positions())
+        .containsExactly(new Position("U1", "AAPL (OPT 20261218 @150 C USD)", "OPT", BigDecimal.ONE));
+    assertThat(source(ALL.replace("account,", "account, '?' as symbol, '$' as currency,")).expected())
+        .isEqualTo(source(ALL).expected());
+  }
+
+  @Test
+  void theBooksAreAsOldAsTheirNewestRowIfThatHasAZone() throws Exception {
+    assertThat(source(ALL).expected().writtenAt()).isEmpty();
+    assertThat(writtenAt("timestamptz '2020-03-02 10:00+01' - instrument::int * interval '1 h'"))
+        .contains(Instant.parse("2020-03-02T08:00:00Z"));
+    assertThat(writtenAt("null::timestamptz")).isEmpty();
+    assertThat(writtenAt("timestamp '2020-03-02 10:00'")).isEmpty();
+    assertThat(writtenAt("timestamptz 'infinity'")).isEmpty();
+    assertThat(writtenAt("'yesterday'")).isEmpty();
+  }
+
+  private Optional<Instant> writtenAt(String value) throws DriverException {
+    return source(ALL.replace("account,", "account, " + value + " as written_at,")).expected().writtenAt();
+  }
+
+  @Test
+  void aLongAnswerIsReadWholeUpToTheLimit() throws Exception {
+    String rows =
+        "select 'U1' as account, i as instrument, '' as instrument_class, 1 as quantity from generate_series(1, %d) i";
+
+    assertThat(source(rows.formatted(12_000)).expected().positions()).hasSize(12_000);
+    assertThat(failureOf(source(rows.formatted(100_001)))).hasMessageContaining("more than 100000 rows");
+  }
+
+  @Test
+  void aMissingLineInTheServersAccessFileIsNoWrongPassword() throws Exception {
+    secret("user", "stranger");
+
+    assertThat(failureOf(source(url("postgres"), ALL, Columns.DEFAULT, Duration.ofSeconds(2))))
+        .hasMessageContaining("pg_hba.conf has a line")
+        .hasMessageNotContaining("stranger");
   }
 
   @Test

@@ -543,7 +543,7 @@ public final class GatewayKeys {
       secret("positions.password-file", FileKind.SECRET_LINE, "Its password.", "positions-password")
           .with(POSITIONS_SOURCE, PositionsSource.POSTGRESQL);
   public static final Key<String> POSITIONS_QUERY =
-      key("positions.query", TEXT, "The query that selects the four columns.")
+      key("positions.query", TEXT, "The query that selects the positions.")
           .mandatory()
           .shown("select account, instrument, instrument_class, quantity from positions")
           .with(POSITIONS_SOURCE, PositionsSource.POSTGRESQL);
@@ -568,6 +568,26 @@ public final class GatewayKeys {
       key("positions.columns.side", TEXT, "The column with Long or Short, L or S, Buy or Sell.")
           .unset("a column side, where it says Long or Short")
           .shown("direction");
+  public static final Key<String> COLUMN_SYMBOL =
+      key("positions.columns.symbol", TEXT, "The column with IBKR's symbol, for rows without a conid.")
+          .unset("a column symbol, if there is one")
+          .shown("ticker");
+  public static final Key<String> COLUMN_CURRENCY =
+      key("positions.columns.currency", TEXT, "The column with the currency of the symbol.")
+          .unset("a column currency, if there is one")
+          .shown("ccy");
+  public static final Key<String> COLUMN_EXPIRY =
+      key("positions.columns.expiry", TEXT, "The column with the last trading day, or its month.")
+          .unset("a column expiry, if there is one")
+          .shown("last_day");
+  public static final Key<String> COLUMN_STRIKE =
+      key("positions.columns.strike", TEXT, "The column with the strike of an option.")
+          .unset("a column strike, if there is one")
+          .shown("strike_price");
+  public static final Key<String> COLUMN_RIGHT =
+      key("positions.columns.right", TEXT, "The column with C or Call, P or Put.")
+          .unset("a column right, if there is one")
+          .shown("put_call");
   public static final Key<Duration> POSITIONS_TIMEOUT =
       key(
               "positions.timeout",

@@ -1,23 +1,29 @@
-package io.understudy.node.driver.file;
+package io.understudy.node;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableMultiset.toImmutableMultiset;
 
+import com.google.common.base.Strings;
+import io.understudy.node.spi.PositionsReading;
+import io.understudy.node.core.positions.InstrumentName;
+import java.time.temporal.ChronoUnit;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import io.understudy.node.core.positions.Position;
 import java.util.stream.Stream;
 
-/** Summarises for a user what was read from a file, in a limited number of lines. */
-public final class PositionsSummary {
+/** Summarises for a user what was read from a source, in a limited number of lines. */
+final class PositionsSummary {
   private static final int SHOWN_MAX = 10;
+  private static final int CONID_WIDTH = 12;
+  private static final int NAME_WIDTH = 34;
   private static final String ACCOUNT = "  %-16s %s";
-  private static final String ROW = "  %-16s %-12s %-8s %s";
+  private static final String ROW = "  %-16s %s %-8s %s";
 
   private PositionsSummary() {}
 
   /** The lines to print. */
-  public static ImmutableList<String> of(PositionsReading reading) {
+  static ImmutableList<String> of(PositionsReading reading) {
     ImmutableList<Position> positions = reading.positions();
     ImmutableMultiset<String> accounts =
         positions.stream().map(Position::account).collect(toImmutableMultiset());
@@ -29,16 +35,21 @@ public final class PositionsSummary {
                 positions.size(),
                 accounts.elementSet().size(),
                 reading.openOrders().isEmpty() ? "not said" : reading.openOrders().getAsInt()));
+    lines.add(
+        "Written: "
+            + reading.writtenAt().map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString()).orElse("not known"));
     lines.addAll(
         table(
             ACCOUNT.formatted("ACCOUNT", "POSITIONS"),
             accounts.entrySet().stream()
                 .map(account -> ACCOUNT.formatted(account.getElement(), account.getCount())),
             accounts.elementSet().size()));
+    boolean symbols = positions.stream().map(Position::instrument).anyMatch(InstrumentName::isName);
+    int width = symbols ? NAME_WIDTH : CONID_WIDTH;
     lines.addAll(
         table(
-            ROW.formatted("ACCOUNT", "CONID", "CLASS", "QUANTITY"),
-            positions.stream().map(PositionsSummary::row),
+            ROW.formatted("ACCOUNT", Strings.padEnd(symbols ? "INSTRUMENT" : "CONID", width, ' '), "CLASS", "QUANTITY"),
+            positions.stream().map(position -> row(position, width)),
             positions.size()));
     if (positions.isEmpty()) {
       lines.add("Note: every position that IBKR holds will differ");
@@ -59,10 +70,10 @@ public final class PositionsSummary {
     return lines.build();
   }
 
-  private static String row(Position position) {
+  private static String row(Position position, int width) {
     return ROW.formatted(
         position.account(),
-        position.instrument(),
+        Strings.padEnd(position.instrument(), width, ' '),
         position.instrumentClass(),
         position.quantity().toPlainString());
   }

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code understudyd config} says of the files in which engines say what they hold. */
-final class PositionFilesTest {
+final class PositionSourcesTest {
   private static final GatewayId LIVE = new GatewayId("live");
 
   @TempDir private Path directory;
 
   private Optional<InputCheck.Finding> check(String name) {
-    return PositionFiles.check(LIVE, new CsvFile(directory.resolve(name), Columns.DEFAULT));
+    return PositionSources.check(LIVE, new CsvFile(directory.resolve(name), Columns.DEFAULT));
   }
 
   @Test
@@ -43,6 +43,6 @@ final class PositionFilesTest {
   @Test
   void aFileThatTheEngineHasNotWrittenYetIsNoMistake() {
     assertThat(check("none.csv")).get().matches(InputCheck.Finding::awaited);
-    assertThat(PositionFiles.check(LIVE, new Unchecked())).isEmpty();
+    assertThat(PositionSources.check(LIVE, new Unchecked())).isEmpty();
   }
 }

@@ -1,0 +1,73 @@
+package io.understudy.node.spi;
+
+import java.util.OptionalInt;
+import com.google.common.collect.ImmutableList;
+import com.google.common.hash.Hashing;
+import io.understudy.node.core.positions.BooksState;
+import io.understudy.node.core.positions.Position;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes the positions of one reading of a source. */
+public final class ExpectedRows {
+  private static final int FEW = 2_000;
+
+  private final int keptMax;
+  private final List<Position> kept = new ArrayList<>();
+  private int count;
+  private long digest;
+
+  private ExpectedRows(int keptMax) {
+    this.keptMax = keptMax;
+  }
+
+  /** For a comparison. */
+  public static ExpectedRows all() {
+    return new ExpectedRows(Integer.MAX_VALUE);
+  }
+
+  /** For a regular try, which may run beside a comparison: both together must fit the heap. */
+  public static ExpectedRows few() {
+    return new ExpectedRows(FEW);
+  }
+
+  public void add(Position position) {
+    count++;
+    // A sum, because a query may return its rows in any order.
+    digest +=
+        Hashing.farmHashFingerprint64()
+            .hashUnencodedChars(
+                String.join(
+                    "\n",
+                    position.account(),
+                    position.instrument(),
+                    position.instrumentClass(),
+                    position.quantity().toString()))
+            .asLong();
+    if (count <= keptMax) {
+      kept.add(position);
+    }
+  }
+
+  public ImmutableList<Position> kept() {
+    return ImmutableList.copyOf(kept);
+  }
+
+  /** Whether it has kept all rows. */
+  public boolean whole() {
+    return count <= keptMax;
+  }
+
+  /** The digest of these rows and a number of open orders, which is the same on every host. */
+  public long digest(OptionalInt openOrders) {
+    return digest + openOrders.orElse(-1);
+  }
+
+  /** The same for books that were read whole. */
+  public static long digest(PositionSource.Expected books) {
+    ExpectedRows rows = new ExpectedRows(0);
+    books.positions().forEach(rows::add);
+    return rows.digest(books.openOrders());
+  }
+}
