@@ -61,7 +61,7 @@ final class StatusView {
   private static ImmutableList<UnusableInput> unusableInputs(
       Observations seen, NodeRecord self, Now now) {
     ImmutableList.Builder<UnusableInput> all = ImmutableList.builder();
-    all.addAll(seen.unusableInputs());
+    all.addAll(seen.allUnusableInputs());
     for (NodeRecord.CellRecord cell : self.cells()) {
       if (cell.phase() == Phase.SERVING) {
         seen.snapshot()

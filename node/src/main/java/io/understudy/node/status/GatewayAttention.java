@@ -1,5 +1,6 @@
 package io.understudy.node.status;
 
+import io.understudy.node.core.model.ReasonCode;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
@@ -152,6 +153,8 @@ final class GatewayAttention {
           : Stream.of();
     }
     return others.stream()
+        // That is a warning of the node already.
+        .filter(cell -> !cell.getWhy().getCode().equals(ReasonCode.UNUSABLE_INPUT.text()))
         .map(cell -> hindered(gateway, cell.getNode(), cell.getWhy().getSentence()));
   }
 

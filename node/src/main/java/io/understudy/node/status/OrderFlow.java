@@ -182,7 +182,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     if (directives.paused()) {
       return ordered(Level.CRITICAL, STOPPED, GivenDirective.PAUSED, directives);
     }
-    return leading.cell().ready()
+    return leading.cell().couldLogIn()
         ? byItself(leading, "%s is about to take over")
         : new OrderFlow(
             Level.CRITICAL,

@@ -178,7 +178,7 @@ final class CedingRules {
             .filter(at -> now.since(at).compareTo(HOUR) < 0)
             .collect(ImmutableList.toImmutableList());
     Optional<NodeId> other =
-        cell.elsewhere(NodeRecord.CellRecord::ready).filter(willDo).findFirst();
+        cell.elsewhere(NodeRecord.CellRecord::couldLogIn).filter(willDo).findFirst();
     if (other.isEmpty()
         || recent.size() >= cell.settings.cedesPerHourMax()
         || cell.directives().paused()) {

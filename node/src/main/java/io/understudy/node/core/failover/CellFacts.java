@@ -163,6 +163,11 @@ class CellFacts {
     return elsewhere(NodeRecord.CellRecord::ready).findFirst();
   }
 
+  /** The standby that a command means if it names none; its record says whether it is ready. */
+  Optional<NodeId> bestElsewhere() {
+    return readyElsewhere().or(() -> elsewhere(NodeRecord.CellRecord::couldLogIn).findFirst());
+  }
+
   /** The other nodes whose cell is like that, as they last wrote of themselves. */
   Stream<NodeId> elsewhere(Predicate<NodeRecord.CellRecord> cell) {
     return seen.snapshot().stream()

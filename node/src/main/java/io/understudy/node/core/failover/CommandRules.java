@@ -326,7 +326,10 @@ final class CommandRules {
             "node "
                 + target.orElseThrow()
                 + " is not ready: "
-                + there.map(c -> c.reason().sentence()).orElse("it does not run this gateway"));
+                + there.map(c -> c.reason().sentence()).orElse("it does not run this gateway")
+                + (there.filter(NodeRecord.CellRecord::couldLogIn).isPresent()
+                    ? "; fix that first, or use --force"
+                    : ""));
       }
       return budgetRefusal(cell);
     }
@@ -335,7 +338,7 @@ final class CommandRules {
 
   private static Optional<NodeId> target(CellPass cell, Command.Failover failover) {
     if (failover.target().isEmpty()) {
-      return cell.readyElsewhere();
+      return cell.bestElsewhere();
     }
     return failover
         .target()

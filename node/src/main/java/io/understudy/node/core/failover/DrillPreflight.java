@@ -124,7 +124,7 @@ final class DrillPreflight {
   }
 
   private static PreflightCheck standby(CellPass cell, DrillPlan plan) {
-    Optional<NodeId> target = plan.target().or(cell::readyElsewhere);
+    Optional<NodeId> target = plan.target().or(cell::bestElsewhere);
     boolean ready =
         target
             .filter(node -> !node.equals(cell.node.self()))

@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
@@ -83,8 +84,13 @@ final class GateRules {
     }
   }
 
-  /** A standby that could take over this moment. */
+  /** A standby that could take over this moment, and compare positions then. */
   static boolean ready(CellPass cell) {
+    return couldLogIn(cell) && !(cell.books() instanceof BooksState.Unusable);
+  }
+
+  /** A standby that could take the session over this moment, whatever becomes of its gate. */
+  static boolean couldLogIn(CellPass cell) {
     return cell.phase() == Phase.STANDBY
         && cell.harmless()
         && up(cell)

@@ -74,7 +74,7 @@ final class LeadershipRules {
     if (!cell.reason().is(ReasonCode.STANDBY)) {
       return;
     }
-    if (GateRules.ready(cell)) {
+    if (GateRules.couldLogIn(cell)) {
       explainUnusableInput(cell);
     } else if (!standby.startFailure().isEmpty()) {
       cell.explain(
@@ -104,7 +104,7 @@ final class LeadershipRules {
             ReasonCode.FIRST_LOGIN, cell.reason().sentence() + "; solve this first: " + sentence));
   }
 
-  /** It does not keep the node from taking over: a file may be there by then. */
+  /** It does not keep the node from leading when it must: the input may be usable by then. */
   private static void explainUnusableInput(CellPass cell) {
     unusableInput(cell)
         .ifPresent(input ->
@@ -114,7 +114,7 @@ final class LeadershipRules {
   }
 
   private static Optional<UnusableInput> unusableInput(CellPass cell) {
-    return cell.seen.unusableInputs().stream()
+    return cell.seen.allUnusableInputs().stream()
         .filter(input -> input.gateway().equals(cell.gateway()))
         .findFirst();
   }
@@ -181,7 +181,7 @@ final class LeadershipRules {
       return Stream.empty();
     }
     ImmutableList<NodeId> candidates = cell.records().orElseThrow().election().candidates();
-    return cell.elsewhere(NodeRecord.CellRecord::ready).filter(candidates::contains);
+    return cell.elsewhere(NodeRecord.CellRecord::couldLogIn).filter(candidates::contains);
   }
 
   private static Optional<Reason> directivesAgainst(CellPass cell) {

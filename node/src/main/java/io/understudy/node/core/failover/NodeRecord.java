@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.model.ReasonCode;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -85,6 +86,14 @@ public record NodeRecord(
           RelayRecord.LOCAL,
           Optional.empty(),
           Optional.of(Compliance.NONE));
+    }
+
+    /**
+     * Whether it is ready, or would be if its expected positions could be read. That is still
+     * better than a leader that cannot log in: the source may be back at any moment.
+     */
+    public boolean couldLogIn() {
+      return ready || reason.is(ReasonCode.UNUSABLE_INPUT);
     }
 
     /** The prohibitions that the cell has not yet seen in coordination. */

@@ -43,7 +43,7 @@ import java.util.function.Predicate;
  * @param commands waiting for an answer, oldest first
  * @param relinquishments waiting for an answer, oldest first
  * @param prohibitions learned since the last pass
- * @param unusableInputs what the last check of the configuration's files found
+ * @param unusableInputs what the last check of the configuration's programs and ports found
  */
 @Immutable
 public record Observations(
@@ -167,6 +167,17 @@ public record Observations(
     return relinquishments.stream()
         .filter(r -> !r.gateway().equals(newer.gateway()) || !r.epoch().equals(newer.epoch()))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** What this node cannot use: first the sources of expected positions that fail. */
+  public ImmutableList<UnusableInput> allUnusableInputs() {
+    ImmutableList.Builder<UnusableInput> all = ImmutableList.builder();
+    books.forEach((gateway, state) -> {
+      if (state instanceof BooksState.Unusable failure) {
+        all.add(new UnusableInput(gateway, failure.sentence()));
+      }
+    });
+    return all.addAll(unusableInputs).build();
   }
 
   /** What the next pass begins with: these observations after that decision on them. Pure. */

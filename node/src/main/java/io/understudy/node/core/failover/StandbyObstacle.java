@@ -21,6 +21,7 @@ public enum StandbyObstacle {
   GATEWAY_DOES_NOT_START("GatewayDoesNotStart"),
   GATEWAY_STARTING("GatewayStarting"),
   HANDED_OVER("HandedOver"),
+  POSITIONS_UNUSABLE(ReasonCode.UNUSABLE_INPUT.text()),
   /** Any other reason. */
   OTHER("");
 

@@ -8,7 +8,7 @@ package io.understudy.node.core.model;
 public enum ReasonCode {
   /** A standby that could take over, and waits. */
   STANDBY("Standby"),
-  /** A standby that could take over, and could not let orders pass afterwards. */
+  /** A standby that could log in, and could not let orders pass afterwards. */
   UNUSABLE_INPUT("UnusableInput"),
   /** The login waits for a one-time code from an operator. */
   CODE_AWAITED("CodeAwaited"),

@@ -2,6 +2,7 @@ package io.understudy.node.core.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.core.positions.BooksState;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -18,14 +19,17 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A standby whose files cannot be used can take over, and says that orders would not pass. */
+/** A standby that cannot use an input says that orders would not pass, and leads if it must. */
 final class UnusableInputTest {
   private static final UnusableInput MISSING =
       new UnusableInput(OneNode.LIVE, "p.csv: no such file");
+  private static final Observation DATABASE_AWAY =
+      new Observation.BooksRead(OneNode.LIVE, new BooksState.Unusable("not reachable", false));
 
-  private static OneNode standby() throws DriverException {
-    FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
-    FakeCoordination b = ensemble.driver();
+  private final FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
+  private final FakeCoordination b = ensemble.driver();
+
+  private OneNode standby() throws DriverException {
     b.start(
         new NodeRecord(
             new NodeId("b"),
@@ -59,6 +63,33 @@ final class UnusableInputTest {
 
     node.sees(new Observation.InputsChecked(ImmutableList.of()));
     assertThat(node.record().reason().code()).isEqualTo("Standby");
+  }
+
+  @Test
+  void aStandbyWhoseSourceOfPositionsFailsIsNotReadyUntilThatAnswers() throws DriverException {
+    OneNode node = standby();
+
+    node.sees(DATABASE_AWAY);
+    assertThat(StandbyObstacle.of(node.record())).contains(StandbyObstacle.POSITIONS_UNUSABLE);
+    assertThat(node.record().reason().sentence()).endsWith("after a takeover: not reachable");
+    assertThat(node.record().couldLogIn()).isTrue();
+
+    node.sees(new Observation.BooksRead(OneNode.LIVE, new BooksState.Read(1, Optional.empty())));
+    assertThat(node.record().ready()).isTrue();
+    assertThat(node.record().reason().code()).isEqualTo("Standby");
+  }
+
+  @Test
+  void itStillLogsInWhenTheLeaderIsLost() throws DriverException {
+    OneNode node = standby();
+    node.sees(DATABASE_AWAY);
+
+    b.close();
+    node.waits(Duration.ofSeconds(2));
+    node.ends(Effect.StartGateway.class);
+    node.waits(Duration.ofSeconds(2));
+
+    assertThat(node.asks(Effect.Login.class)).isTrue();
   }
 
   @Test
