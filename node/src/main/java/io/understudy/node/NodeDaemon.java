@@ -1,13 +1,11 @@
 package io.understudy.node;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.understudy.node.config.GatewayConfig;
-import io.understudy.node.core.model.GatewayId;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.api.ApiServer;
+import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.NodeConfig;
 import io.understudy.node.core.failover.UnusableInput;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.http.HttpEndpoints;
 import io.understudy.node.loop.ControlLoop;
 import io.understudy.node.loop.NodeControl;
@@ -17,7 +15,9 @@ import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Supervisor;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;

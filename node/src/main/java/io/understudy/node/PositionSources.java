@@ -1,6 +1,5 @@
 package io.understudy.node;
 
-import io.understudy.node.spi.PositionSource.Expected;
 import io.understudy.node.config.PositionsConfig;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.failover.UnusableInput;
@@ -10,6 +9,7 @@ import io.understudy.node.driver.file.FilePositionSource;
 import io.understudy.node.driver.postgresql.PostgresqlPositionSource;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionSource.Expected;
 import io.understudy.node.spi.WatchedSource;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;

@@ -1,19 +1,19 @@
 package io.understudy.node;
 
-import io.understudy.node.config.GatewayConfig;
-import io.understudy.node.config.PositionsConfig;
-import io.understudy.node.spi.WatchedSource;
-import io.understudy.node.spi.ExpectedRows;
-import java.util.stream.Stream;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.NodeConfig;
+import io.understudy.node.config.PositionsConfig;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.driver.file.FilePositionSource;
 import io.understudy.node.driver.totp.TotpVerify;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.WatchedSource;
 import io.understudy.settings.ConfigException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,7 +60,8 @@ final class PositionsCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (WatchedSource source = file == null ? configured() : new FilePositionSource(file, columns())) {
+      try (WatchedSource source =
+          file == null ? configured() : new FilePositionSource(file, columns())) {
         PositionsSummary.of(source.read(ExpectedRows.all()))
             .forEach(spec.commandLine().getOut()::println);
         return 0;

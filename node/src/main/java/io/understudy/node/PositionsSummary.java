@@ -4,12 +4,12 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableMultiset.toImmutableMultiset;
 
 import com.google.common.base.Strings;
-import io.understudy.node.spi.PositionsReading;
-import io.understudy.node.core.positions.InstrumentName;
-import java.time.temporal.ChronoUnit;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
+import io.understudy.node.core.positions.InstrumentName;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.spi.PositionsReading;
+import java.time.temporal.ChronoUnit;
 import java.util.stream.Stream;
 
 /** Summarises for a user what was read from a source, in a limited number of lines. */
@@ -37,7 +37,10 @@ final class PositionsSummary {
                 reading.openOrders().isEmpty() ? "not said" : reading.openOrders().getAsInt()));
     lines.add(
         "Written: "
-            + reading.writtenAt().map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString()).orElse("not known"));
+            + reading
+                .writtenAt()
+                .map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString())
+                .orElse("not known"));
     lines.addAll(
         table(
             ACCOUNT.formatted("ACCOUNT", "POSITIONS"),
@@ -48,7 +51,11 @@ final class PositionsSummary {
     int width = symbols ? NAME_WIDTH : CONID_WIDTH;
     lines.addAll(
         table(
-            ROW.formatted("ACCOUNT", Strings.padEnd(symbols ? "INSTRUMENT" : "CONID", width, ' '), "CLASS", "QUANTITY"),
+            ROW.formatted(
+                "ACCOUNT",
+                Strings.padEnd(symbols ? "INSTRUMENT" : "CONID", width, ' '),
+                "CLASS",
+                "QUANTITY"),
             positions.stream().map(position -> row(position, width)),
             positions.size()));
     if (positions.isEmpty()) {

@@ -2,12 +2,12 @@ package io.understudy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,10 +56,12 @@ final class PositionsCommandTest {
 
   @Test
   void symbolsArePrintedAsTheyWereUnderstood() throws Exception {
-    Files.writeString(file, "account,symbol,instrument_class,expiry,quantity\nU1,es,fut,2026-12,-2\n");
+    Files.writeString(
+        file, "account,symbol,instrument_class,expiry,quantity\nU1,es,fut,2026-12,-2\n");
 
     assertThat(verify("verify", file.toString())).isZero();
-    assertThat(out.toString()).containsPattern("INSTRUMENT .*\n  U1 +ES \\(FUT 202612\\) +FUT +-2\n");
+    assertThat(out.toString())
+        .containsPattern("INSTRUMENT .*\n  U1 +ES \\(FUT 202612\\) +FUT +-2\n");
   }
 
   @Test

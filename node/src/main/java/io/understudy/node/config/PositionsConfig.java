@@ -103,14 +103,15 @@ public record PositionsConfig(Source source, Duration timeout, Tolerances tolera
       return of(gateway::get, gateway.find(GatewayKeys.COLUMN_SIDE), SymbolColumns.of(gateway));
     }
 
-    private static Columns of(Function<Key<String>, String> value, Optional<String> side, SymbolColumns symbols) {
+    private static Columns of(
+        Function<Key<String>, String> value, Optional<String> side, SymbolColumns symbols) {
       return new Columns(
           value.apply(GatewayKeys.COLUMN_ACCOUNT),
           value.apply(GatewayKeys.COLUMN_INSTRUMENT),
           value.apply(GatewayKeys.COLUMN_INSTRUMENT_CLASS),
           value.apply(GatewayKeys.COLUMN_QUANTITY),
           side,
- symbols);
+          symbols);
     }
 
     /** The same columns, whatever gives the side. */

@@ -1,8 +1,8 @@
 package io.understudy.node.spi;
 
-import io.understudy.node.core.positions.InstrumentName;
 import com.google.common.base.CharMatcher;
 import io.understudy.node.core.model.Sentence;
+import io.understudy.node.core.positions.InstrumentName;
 import io.understudy.node.core.positions.Position;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -21,7 +21,12 @@ import java.util.regex.Pattern;
  * @param symbol counts only if the row {@linkplain #lacksConid lacks a conid}
  */
 public record ExpectedRow(
-    String account, String conid, String instrumentClass, String quantity, String side, ExpectedSymbol symbol) {
+    String account,
+    String conid,
+    String instrumentClass,
+    String quantity,
+    String side,
+    ExpectedSymbol symbol) {
   private static final int SHOWN_MAX = 40;
   private static final int NUMBER_MAX = 100;
   private static final int DIGITS_MAX = 40;

@@ -1,13 +1,11 @@
 package io.understudy.node.spi;
 
-import java.util.OptionalInt;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
-import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.Position;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Takes the positions of one reading of a source. */
 public final class ExpectedRows {

@@ -3,7 +3,6 @@ package io.understudy.node.loop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.spi.ExpectedRows;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.failover.Effect;
@@ -14,6 +13,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.driver.file.FilePositionSource;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.ExpectedRows;
 import io.understudy.testing.LongTier;
 import java.io.IOException;
 import java.lang.ref.Reference;
@@ -179,10 +179,11 @@ final class HeavyPositionsTest {
         String outcome = comparer.report(compare, _ -> true).differing() + DIFFER;
         // The regular try runs while the differences are kept.
         var _ = source.read(ExpectedRows.few());
-        Reference.reachabilityFence(comparer);
         return outcome;
       } catch (DriverException e) {
         return String.valueOf(e.getMessage());
+      } finally {
+        Reference.reachabilityFence(comparer);
       }
     }
   }

@@ -1,10 +1,10 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.positions.BooksState;
 import java.time.Duration;
 
 /**

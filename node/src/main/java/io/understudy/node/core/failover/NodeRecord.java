@@ -1,6 +1,5 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.model.ReasonCode;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -11,6 +10,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.time.Duration;
 import java.time.Instant;

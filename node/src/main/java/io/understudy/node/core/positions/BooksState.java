@@ -1,11 +1,9 @@
 package io.understudy.node.core.positions;
 
-import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Sentence;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** What a node found when it last tried its source of expected positions. */
 @Immutable

@@ -7,7 +7,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +52,7 @@ public final class Symbols {
     Contracts held =
         Contracts.of(
             holdings.stream().filter(one -> one.quantity().signum() != 0).map(Contract::held));
-    Contracts traded = Contracts.of(executions.stream().map(Contract::traded));
+    Contracts closed = Contracts.of(closed(holdings, executions));
     ImmutableList.Builder<Position> resolved =
         ImmutableList.builderWithExpectedSize(expected.size());
     for (int i = 0; i < expected.size(); i++) {
@@ -66,11 +69,27 @@ public final class Symbols {
         return ambiguous(i + 1, row, fitting);
       }
       if (fitting.isEmpty()) {
-        fitting = traded.fitting(row.account(), name.orElseThrow());
+        fitting = closed.fitting(row.account(), name.orElseThrow());
       }
       resolved.add(fitting.size() == 1 ? byConid(row, fitting.getFirst()) : row);
     }
     return new Resolved(resolved.build());
+  }
+
+  /**
+   * The contracts that were traded and are not held. A holding describes them better than a fill.
+   */
+  private static Stream<Contract> closed(
+      ImmutableList<Position> holdings, ImmutableList<Execution> executions) {
+    Map<List<String>, Contract> traded = new LinkedHashMap<>();
+    executions.forEach(
+        fill -> traded.put(List.of(fill.account(), fill.instrument()), Contract.traded(fill)));
+    for (Position holding : holdings) {
+      traded.computeIfPresent(
+          List.of(holding.account(), holding.instrument()),
+          (_, _) -> holding.quantity().signum() == 0 ? Contract.held(holding) : null);
+    }
+    return traded.values().stream();
   }
 
   private static Position byConid(Position row, Contract contract) {

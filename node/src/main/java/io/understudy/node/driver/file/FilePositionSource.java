@@ -1,12 +1,12 @@
 package io.understudy.node.driver.file;
 
-import io.understudy.node.spi.WatchedSource;
-import io.understudy.node.spi.ExpectedRows;
-import io.understudy.node.spi.PositionsReading;
-import java.io.IOException;
-import java.nio.file.Files;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
+import io.understudy.node.spi.WatchedSource;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.understudy.node.driver.file;
 
-import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
+import io.understudy.node.spi.PositionsReading;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.OptionalInt;

@@ -1,15 +1,14 @@
 package io.understudy.node.driver.file;
 
-import io.understudy.node.spi.WatchedSource;
-import io.understudy.node.spi.ExpectedRows;
-import io.understudy.node.spi.PositionsReading;
-import java.time.Instant;
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
+import io.understudy.node.spi.WatchedSource;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 

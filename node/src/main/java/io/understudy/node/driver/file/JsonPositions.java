@@ -1,13 +1,5 @@
 package io.understudy.node.driver.file;
 
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.util.Locale;
-import io.understudy.node.spi.PositionsReading;
-import io.understudy.node.spi.ExpectedSymbol;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -20,10 +12,18 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
+import io.understudy.node.spi.ExpectedSymbol;
+import io.understudy.node.spi.PositionsReading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
@@ -36,7 +36,17 @@ import java.util.regex.Pattern;
  */
 final class JsonPositions {
   private static final ImmutableSet<String> FIELDS =
-      ImmutableSet.of("account", "instrument", "class", "quantity", "side", "symbol", "currency", "expiry", "strike", "right");
+      ImmutableSet.of(
+          "account",
+          "instrument",
+          "class",
+          "quantity",
+          "side",
+          "symbol",
+          "currency",
+          "expiry",
+          "strike",
+          "right");
   private static final String FORMS = "[...] or {\"positions\": [...], \"openOrders\": 3}";
 
   /** More zeros than a conid or a count has. */
@@ -46,7 +56,8 @@ final class JsonPositions {
   private static final Pattern COUNT = Pattern.compile("([0-9]{1,9})(\\.0{1,20})?");
 
   /** Seconds, or with three more digits milliseconds. */
-  private static final Pattern SINCE_1970 = Pattern.compile("([0-9]{10}([0-9]{3})?)(\\.[0-9]{1,20})?");
+  private static final Pattern SINCE_1970 =
+      Pattern.compile("([0-9]{10}([0-9]{3})?)(\\.[0-9]{1,20})?");
 
   /** The zone may be Z, +01, +0100 or +01:00. */
   private static final DateTimeFormatter TIME =
@@ -162,7 +173,9 @@ final class JsonPositions {
     Matcher since1970 = SINCE_1970.matcher(text);
     if (since1970.matches()) {
       long number = Long.parseLong(since1970.group(1));
-      return since1970.group(2) == null ? Instant.ofEpochSecond(number) : Instant.ofEpochMilli(number);
+      return since1970.group(2) == null
+          ? Instant.ofEpochSecond(number)
+          : Instant.ofEpochMilli(number);
     }
     try {
       return OffsetDateTime.parse(text.replaceFirst(" ", "T"), TIME).toInstant();
@@ -189,7 +202,11 @@ final class JsonPositions {
         holdings.portfolio(place, row, entry.path("model").asText(""));
       } else {
         refuseUnknown(place, entry);
-        holdings.line(place, entry.hasNonNull("symbol") ? rowWithSymbol(place, entry) : row(place, entry, "account", "instrument", "class", "quantity"));
+        holdings.line(
+            place,
+            entry.hasNonNull("symbol")
+                ? rowWithSymbol(place, entry)
+                : row(place, entry, "account", "instrument", "class", "quantity"));
       }
     }
   }

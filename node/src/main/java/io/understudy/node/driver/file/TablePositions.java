@@ -1,20 +1,20 @@
 package io.understudy.node.driver.file;
 
-import io.understudy.node.spi.PositionsReading;
-import io.understudy.node.spi.ExpectedSymbol;
-import io.understudy.node.config.PositionsConfig.SymbolColumns;
-import org.jspecify.annotations.Nullable;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
+import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import io.understudy.node.driver.file.CsvTable.Row;
 import io.understudy.node.driver.file.Holdings.Detail;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
+import io.understudy.node.spi.ExpectedSymbol;
+import io.understudy.node.spi.PositionsReading;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads positions from a table whose first line names the columns; other columns are ignored. Does
@@ -109,7 +109,8 @@ final class TablePositions {
       throw header.refused("no column with conids or symbols", CONID_REMEDY);
     }
     if (onlySymbols && header.mentions("conid")) {
-      holdings.remark("read the symbols, not the conids (name their column in positions.columns.instrument)");
+      holdings.remark(
+          "read the symbols, not the conids (name their column in positions.columns.instrument)");
     }
     return new Places(
         flexNames,
@@ -165,7 +166,8 @@ final class TablePositions {
     }
   }
 
-  private ExpectedRow row(TableHeader header, Row row, Places places, String place, boolean decimalCommas)
+  private ExpectedRow row(
+      TableHeader header, Row row, Places places, String place, boolean decimalCommas)
       throws DriverException {
     String quantity = row.field(places.quantity());
     String conid = row.field(places.instrument());

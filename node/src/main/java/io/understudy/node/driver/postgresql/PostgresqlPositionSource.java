@@ -1,29 +1,18 @@
 package io.understudy.node.driver.postgresql;
 
-import io.understudy.node.spi.WatchedSource;
-import io.understudy.node.spi.ExpectedRows;
-import io.understudy.node.spi.PositionsReading;
-import java.util.Optional;
-import com.google.common.base.Strings;
-import com.google.common.collect.ImmutableList;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.Postgresql;
-import io.understudy.node.core.model.Sentence;
-import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.spi.ExpectedRow;
-import io.understudy.node.spi.PositionSource;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
+import io.understudy.node.spi.WatchedSource;
 import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**

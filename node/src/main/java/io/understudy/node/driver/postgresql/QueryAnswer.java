@@ -62,7 +62,8 @@ final class QueryAnswer {
   /**
    * Reads all rows.
    *
-   * @param deadline by {@link System#nanoTime}; the server's limit holds for each part of the answer
+   * @param deadline by {@link System#nanoTime}; the server's limit holds for each part of the
+   *     answer
    */
   PositionsReading read(ExpectedRows rows, long deadline) throws SQLException, DriverException {
     Places places = places();
@@ -83,7 +84,10 @@ final class QueryAnswer {
     }
     Optional<Instant> writtenAt = newest.filter(at -> WatchedSource.plausible(at, Instant.now()));
     if (!writtenAt.equals(newest)) {
-      remarks.add("ignored the column " + WRITTEN_AT + ", whose time cannot be right (check the clock that set it)");
+      remarks.add(
+          "ignored the column "
+              + WRITTEN_AT
+              + ", whose time cannot be right (check the clock that set it)");
     }
     return new PositionsReading(
         "PostgreSQL", rows.kept(), OptionalInt.empty(), writtenAt, remarks.build());

@@ -2,7 +2,6 @@ package io.understudy.node.core.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.positions.BooksState;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -11,6 +10,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;

@@ -114,7 +114,12 @@ final class SymbolsTest {
 
     assertThat(
             Reconciliation.compare(
-                    resolved(rows, none), OptionalInt.empty(), none, 0, Tolerances.EXACT, ImmutableList.of())
+                    resolved(rows, none),
+                    OptionalInt.empty(),
+                    none,
+                    0,
+                    Tolerances.EXACT,
+                    ImmutableList.of())
                 .discrepancies())
         .extracting(Discrepancy::instrument)
         .containsExactly("SPY (CFD)", "SPY (STK)");
@@ -124,7 +129,9 @@ final class SymbolsTest {
   void aRowThatFitsSeveralHoldingsIsRefusedWithThem() {
     assertThat(
             Symbols.resolve(
-                ImmutableList.of(row("AAPL (STK)", 1), row("SHOP (STK)", 1)), HELD, ImmutableList.of()))
+                ImmutableList.of(row("AAPL (STK)", 1), row("SHOP (STK)", 1)),
+                HELD,
+                ImmutableList.of()))
         .isEqualTo(
             new Symbols.Ambiguous(
                 "expected position 2, SHOP (STK), fits several holdings: 10 = SHOP (STK CAD), 9 = SHOP (STK USD) (add what tells them apart, or write the conid)"));
@@ -144,6 +151,12 @@ final class SymbolsTest {
 
     assertThat(meant("TSLA (STK USD)", closing, closing)).isEqualTo("20");
     assertThat(meant("ES (FUT 202612)", sold("6", "ES (FUT 20261218)"))).isEqualTo("6");
+  }
+
+  @Test
+  void aHoldingSaysWhatAFillLeavesOut() {
+    assertThat(meant("ES (FUT 202612)", sold("6", "ES (FUT)"))).isEqualTo("6");
+    assertThat(meant("AAPL (STK EUR)", sold("1", "AAPL (STK)"))).isEqualTo("AAPL (STK EUR)");
   }
 
   @Test

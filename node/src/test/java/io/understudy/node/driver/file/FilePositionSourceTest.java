@@ -4,10 +4,10 @@ import static io.understudy.node.driver.file.PositionFile.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.understudy.node.spi.PositionsReading;
-import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +49,8 @@ final class FilePositionSourceTest {
   }
 
   private PositionsReading readWhileWritten() throws DriverException {
-    return new FilePositionSource(path, Columns.DEFAULT, () -> now, this::pause).read(ExpectedRows.all());
+    return new FilePositionSource(path, Columns.DEFAULT, () -> now, this::pause)
+        .read(ExpectedRows.all());
   }
 
   @Test

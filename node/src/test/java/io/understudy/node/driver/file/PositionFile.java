@@ -3,11 +3,11 @@ package io.understudy.node.driver.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.understudy.node.spi.ExpectedRows;
-import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.PositionsReading;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;

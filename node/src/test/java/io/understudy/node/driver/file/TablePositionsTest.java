@@ -3,8 +3,8 @@ package io.understudy.node.driver.file;
 import static io.understudy.node.driver.file.PositionFile.position;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import io.understudy.node.config.PositionsConfig.Columns;
+import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,7 +21,13 @@ final class TablePositionsTest {
   private static final String WITH_SIDE =
       "account,instrument,instrument_class,quantity,side\nU1,1,STK,%s,%s\n";
   private static final Columns SIDE_NAMED =
-      new Columns("account", "instrument", "instrument_class", "quantity", Optional.of("side"), SymbolColumns.USUAL);
+      new Columns(
+          "account",
+          "instrument",
+          "instrument_class",
+          "quantity",
+          Optional.of("side"),
+          SymbolColumns.USUAL);
 
   @TempDir private Path directory;
   private PositionFile file;

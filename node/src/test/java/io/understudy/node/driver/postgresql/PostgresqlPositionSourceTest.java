@@ -3,8 +3,6 @@ package io.understudy.node.driver.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.time.Instant;
-import java.util.Optional;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.Postgresql;
 import io.understudy.node.core.positions.Position;
@@ -24,8 +22,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,8 +105,10 @@ final class PostgresqlPositionSourceTest {
                         + " date '2026-12-18' as expiry, 150::numeric(9,3) as strike, 'Call' as right, 1 as quantity")
                 .expected()
                 .positions())
-        .containsExactly(new Position("U1", "AAPL (OPT 20261218 @150 C USD)", "OPT", BigDecimal.ONE));
-    assertThat(source(ALL.replace("account,", "account, '?' as symbol, '$' as currency,")).expected())
+        .containsExactly(
+            new Position("U1", "AAPL (OPT 20261218 @150 C USD)", "OPT", BigDecimal.ONE));
+    assertThat(
+            source(ALL.replace("account,", "account, '?' as symbol, '$' as currency,")).expected())
         .isEqualTo(source(ALL).expected());
   }
 
@@ -122,7 +124,9 @@ final class PostgresqlPositionSourceTest {
   }
 
   private Optional<Instant> writtenAt(String value) throws DriverException {
-    return source(ALL.replace("account,", "account, " + value + " as written_at,")).expected().writtenAt();
+    return source(ALL.replace("account,", "account, " + value + " as written_at,"))
+        .expected()
+        .writtenAt();
   }
 
   @Test
@@ -131,7 +135,8 @@ final class PostgresqlPositionSourceTest {
         "select 'U1' as account, i as instrument, '' as instrument_class, 1 as quantity from generate_series(1, %d) i";
 
     assertThat(source(rows.formatted(12_000)).expected().positions()).hasSize(12_000);
-    assertThat(failureOf(source(rows.formatted(100_001)))).hasMessageContaining("more than 100000 rows");
+    assertThat(failureOf(source(rows.formatted(100_001))))
+        .hasMessageContaining("more than 100000 rows");
   }
 
   @Test

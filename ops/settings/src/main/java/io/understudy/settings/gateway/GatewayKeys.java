@@ -569,7 +569,10 @@ public final class GatewayKeys {
           .unset("a column side, where it says Long or Short")
           .shown("direction");
   public static final Key<String> COLUMN_SYMBOL =
-      key("positions.columns.symbol", TEXT, "The column with IBKR's symbol, for rows without a conid.")
+      key(
+              "positions.columns.symbol",
+              TEXT,
+              "The column with IBKR's symbol, for rows without a conid.")
           .unset("a column symbol, if there is one")
           .shown("ticker");
   public static final Key<String> COLUMN_CURRENCY =
