@@ -414,7 +414,8 @@ final class Wiring {
           made.relay(
               gateway,
               gatewayDrivers.relayTarget(gateway),
-              gatewayDrivers.tap(gateway, coordination.orderIds(gateway.id()), () -> false));
+              gatewayDrivers.tap(
+                  gateway, coordination.orderIds(gateway.id()), () -> guard.alone(gateway.id())));
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }
