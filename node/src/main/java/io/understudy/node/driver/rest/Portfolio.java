@@ -72,29 +72,7 @@ final class Portfolio {
   }
 
   private static Amount amount(JsonNode row) throws DriverException {
-    String kind = row.path("assetClass").asText(row.path("secType").asText(""));
-    return new Amount(
-        new Instrument(
-            symbol(row, kind),
-            kind,
-            row.path("currency").asText(""),
-            row.path("expiry").asText(""),
-            row.path("strike").asText(""),
-            row.path("putOrCall").asText("")),
-        quantity(row.path("position")));
-  }
-
-  /**
-   * A session's first answers have no ticker. The description of a share is its symbol; that of
-   * another contract begins with it, as in "ES DEC2025" and "EUR.USD".
-   */
-  private static String symbol(JsonNode row, String kind) {
-    String name = row.path("ticker").asText(row.path("contractDesc").asText(""));
-    return switch (kind) {
-      case "CASH" -> name.replaceFirst("\\..*", "");
-      case "STK" -> name;
-      default -> row.hasNonNull("ticker") ? name : name.replaceFirst(" .*", "");
-    };
+    return new Amount(PositionDescription.of(row), quantity(row.path("position")));
   }
 
   private static BigDecimal quantity(JsonNode node) throws DriverException {
