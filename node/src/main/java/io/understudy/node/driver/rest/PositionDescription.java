@@ -21,7 +21,8 @@ final class PositionDescription {
 
   private static final Pattern DERIVATIVE =
       Pattern.compile(
-          "(?<symbol>\\S{1,20}(?: \\S{1,3})?) +(?<month>%s)(?<year>[0-9]{4})".formatted(String.join("|", MONTHS))
+          "(?<symbol>\\S{1,20}(?: \\S{1,3})?) +(?<month>%s)(?<year>[0-9]{4})"
+                  .formatted(String.join("|", MONTHS))
               + "(?: +(?<strike>[0-9.]+) +(?<right>[CP]))?"
               + "(?: +\\[\\S+ +(?<day>[0-9]{6})[CP][0-9]{8} .*| .*)?");
 

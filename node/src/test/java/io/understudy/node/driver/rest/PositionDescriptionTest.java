@@ -37,7 +37,8 @@ final class PositionDescriptionTest {
 
   @Test
   void theFieldsOfALaterAnswerCount() {
-    ObjectNode row = firstAnswer("FUT", "CL       DEC2026").put("ticker", "CL").put("expiry", "20261120");
+    ObjectNode row =
+        firstAnswer("FUT", "CL       DEC2026").put("ticker", "CL").put("expiry", "20261120");
 
     assertThat(InstrumentName.of(PositionDescription.of(row))).isEqualTo("CL (FUT 20261120 USD)");
   }

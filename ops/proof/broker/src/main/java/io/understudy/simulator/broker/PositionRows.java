@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +72,7 @@ final class PositionRows {
     ObjectNode node = Json.object();
     node.put("acctId", account);
     node.put("conid", position.path("conid").asInt());
-    node.put("contractDesc", position.path("contractDesc").asText(ticker(position)));
+    node.put("contractDesc", position.path("contractDesc").asText(description(position)));
     node.put("position", quantity);
     node.put("mktPrice", price);
     node.put("mktValue", quantity.multiply(price));
@@ -81,10 +82,10 @@ final class PositionRows {
     node.put("realizedPnl", BigDecimal.ZERO);
     node.put("unrealizedPnl", quantity.multiply(price.subtract(cost)));
     node.putNull("exchs");
-    node.set("expiry", position.get("expiry"));
-    node.set("putOrCall", position.get("putOrCall"));
+    node.set("expiry", named ? position.get("expiry") : null);
+    node.set("putOrCall", named ? position.get("putOrCall") : null);
     node.put("multiplier", decimal(position, "multiplier"));
-    node.put("strike", decimal(position, "strike"));
+    node.put("strike", named ? decimal(position, "strike") : BigDecimal.ZERO);
     node.putNull("exerciseStyle");
     node.putArray("conExchMap");
     node.put("assetClass", position.path("assetClass").asText("STK"));
@@ -134,6 +135,33 @@ final class PositionRows {
   static BigDecimal decimal(JsonNode position, String field) {
     String text = position.path(field).asText("");
     return text.isEmpty() || text.equals("null") ? BigDecimal.ZERO : new BigDecimal(text);
+  }
+
+  /** The text that IBKR shows. It is all that a first answer says of a future or an option. */
+  private static String description(JsonNode position) {
+    String ticker = ticker(position);
+    String expiry = position.path("expiry").asText("");
+    if (!expiry.matches("[0-9]{8}")) {
+      return ticker;
+    }
+    String month =
+        Month.of(Integer.parseInt(expiry.substring(4, 6))).name().substring(0, 3)
+            + expiry.substring(0, 4);
+    String right = position.path("putOrCall").asText("");
+    if (right.isEmpty()) {
+      return "%-8s %s".formatted(ticker, month);
+    }
+    BigDecimal strike = decimal(position, "strike").stripTrailingZeros();
+    return "%-6s %s %s %s [%-6s%s%s%08d 100]"
+        .formatted(
+            ticker,
+            month,
+            strike.toPlainString(),
+            right,
+            ticker,
+            expiry.substring(2),
+            right,
+            strike.movePointRight(3).longValue());
   }
 
   private static String name(JsonNode position) {
