@@ -36,6 +36,12 @@ final class Cluster {
    */
   private static final double RENEWING_BY_DEFAULT = 1.0 / 3;
 
+  /** One seed in so many begins with a single node. */
+  private static final int ALONE_EVERY = 8;
+
+  /** The share of those runs in which a second node joins. */
+  private static final double GROWING = 0.75;
+
   private static final ImmutableList<String> GATEWAYS = ImmutableList.of("live", "paper", "test");
   private static final ImmutableList<SecondFactorKind> SECOND_FACTORS =
       ImmutableList.of(
@@ -57,7 +63,10 @@ final class Cluster {
   private final ImmutableList<CellSettings> cells;
   private final ImmutableMap<GatewayId, CellSettings> cellById;
   private final ImmutableMap<GatewayId, Username> usernames;
-  private final ImmutableList<Machine> machines;
+  private final boolean beganAlone;
+  private final Chance growth;
+  private final ImmutableList<Machine> hosts;
+  private ImmutableList<Machine> machines;
   private final ImmutableMap<NodeId, Machine> machineById;
   private int lives;
   private long transitions;
@@ -104,11 +113,41 @@ final class Cluster {
     if (plan.cells().isPresent() || !world.chance("new cluster", 0).of(NEW)) {
       ensemble.useBefore();
     }
-    machines =
-        IntStream.range(0, plan.nodes().orElse(nodes))
+    beganAlone = plan.nodes().isEmpty() && Math.floorMod(plan.seed() + 2, ALONE_EVERY) == 0;
+    growth = world.chance("growth", 0);
+    int grown = growth.of(GROWING) ? 2 : 1;
+    hosts =
+        IntStream.range(0, beganAlone ? grown : plan.nodes().orElse(nodes))
             .mapToObj(i -> newMachine(new NodeId("node-" + (char) ('a' + i)), i))
             .collect(ImmutableList.toImmutableList());
-    machineById = Maps.uniqueIndex(machines, Machine::id);
+    machines = beganAlone ? hosts.subList(0, 1) : hosts;
+    machineById = Maps.uniqueIndex(hosts, Machine::id);
+  }
+
+  /** A second node joins a single one, which is often cut off from the servers just then. */
+  void growWithin(long troubled, Nemesis nemesis) {
+    if (machines.size() == hosts.size()) {
+      return;
+    }
+    world.after(
+        growth.between(troubled / 20, troubled / 2),
+        () -> {
+          world.note(() -> "the cluster grows");
+          machines = hosts;
+          start(hosts.getLast());
+          if (growth.of(0.5)) {
+            nemesis.link(hosts.getFirst(), Link.CUT, growth);
+          }
+        });
+  }
+
+  boolean beganAlone() {
+    return beganAlone;
+  }
+
+  /** After the growth a daemon may still be told that it is alone, as after a rollback. */
+  private boolean configuredAlone() {
+    return beganAlone && (machines.size() == 1 || growth.of(0.4));
   }
 
   private static LeaseTimings renewingSeldom(LeaseTimings usual) {
@@ -232,6 +271,11 @@ final class Cluster {
     return usernames;
   }
 
+  /** The machines, and one that joins later. */
+  ImmutableList<Machine> hosts() {
+    return hosts;
+  }
+
   ImmutableList<Machine> machines() {
     return machines;
   }
@@ -255,7 +299,8 @@ final class Cluster {
             machine.id() + ":7443",
             "simulated",
             lease,
-            cells);
+            cells,
+            configuredAlone());
     machine.daemon(Optional.of(new Daemon(world, this, machine, settings)));
   }
 }

@@ -341,6 +341,10 @@ final class Daemon {
     return guard.permits(gateway, epoch);
   }
 
+  boolean alone(GatewayId gateway) {
+    return guard.alone(gateway);
+  }
+
   /** True time of the last instant at which the lease is known to have run. */
   long lastValidLease() {
     if (leaseRuns()) {

@@ -48,6 +48,7 @@ final class Judge {
   private final PaceJudge pace;
   private final SuccessionJudge succession;
   private final ProhibitionJudge prohibitions;
+  private final AloneJudge alone;
 
   Judge(World world, Cluster cluster) {
     this.world = world;
@@ -57,6 +58,11 @@ final class Judge {
     pace = new PaceJudge(world, cluster, this);
     succession = new SuccessionJudge(cluster, this);
     prohibitions = new ProhibitionJudge(world, cluster, this);
+    alone = new AloneJudge(cluster, this);
+  }
+
+  AloneJudge alone() {
+    return alone;
   }
 
   ProhibitionJudge prohibitions() {
@@ -109,6 +115,7 @@ final class Judge {
     for (Decision.Transition transition : decision.transitions()) {
       pace.decided(daemon, transition);
       succession.decided(daemon, transition);
+      alone.decided(daemon, transition);
       records.decided(daemon.id(), transition);
       switch (transition.signal()) {
         case FENCED -> mustBeFenced(daemon, transition.gateway());
@@ -187,7 +194,7 @@ final class Judge {
           Promise.FIRST_LOGIN_ON_REQUEST,
           daemon.id() + " submits to " + gateway + ", which no operator has let log in yet");
     }
-    if (!daemon.leaseRunsInTrueTime()) {
+    if (!daemon.leaseRunsInTrueTime() && !alone.onRecord(daemon, gateway)) {
       excused(daemon, "submits to " + gateway);
       return;
     }
@@ -221,7 +228,7 @@ final class Judge {
    * A gateway that the previous run logged in does not count: the session of that run has ended.
    */
   private static void mustBeOut(Daemon other, GatewayId gateway, Daemon submitter) {
-    if (!other.leaseRunsInTrueTime()) {
+    if (!other.leaseRunsInTrueTime() && !other.alone(gateway)) {
       return;
     }
     boolean entitled = other.permits(gateway, other.cell(gateway).epoch());
@@ -336,10 +343,11 @@ final class Judge {
       selfFencingHasBegun(machine, daemon);
     }
     for (Edges.Cell cell : daemon.edges().cells()) {
+      alone.check(daemon, cell.gateway);
       if (daemon.edges().forwards(cell)) {
         passes(daemon, cell, cell.relayOpen.orElseThrow());
       }
-      if (late && cell.program.ours()) {
+      if (late && cell.program.ours() && !alone.onRecord(daemon, cell.gateway)) {
         throw new PromiseBroken(
             Promise.SELF_FENCE, daemon.id() + " has no lease and its gateway is still logged in");
       }
@@ -354,7 +362,7 @@ final class Judge {
       return;
     }
     for (NodeRecord.CellRecord cell : daemon.self().cells()) {
-      if (cell.phase().mayAct()) {
+      if (cell.phase().mayAct() && !alone.onRecord(daemon, cell.gateway())) {
         throw new PromiseBroken(
             Promise.SELF_FENCE,
             daemon.id() + " is " + cell.phase() + " and has not begun to fence itself");
@@ -374,7 +382,7 @@ final class Judge {
   private void passes(Daemon daemon, Edges.Cell cell, Epoch epoch) {
     GatewayId gateway = cell.gateway;
     looks(Promise.GATE_AFTER_RECONCILE);
-    if (!daemon.leaseRunsInTrueTime()) {
+    if (!daemon.leaseRunsInTrueTime() && !alone.onRecord(daemon, gateway)) {
       excused(daemon, "lets a byte of " + gateway + " pass");
       return;
     }

@@ -125,7 +125,7 @@ final class Operators {
             : Epoch.NONE;
     Command.Meta meta = meta(gateway, epoch, chance.of(0.1));
     return switch (chance.below(14)) {
-      case 0, 1, 2, 3 -> new Command.Failover(meta, target(chance), chance.of(0.3));
+      case 0, 1, 2, 3 -> new Command.Failover(meta, target(chance), forces(chance));
       case 4 -> new Command.Logout(meta);
       case 5, 6 -> new Command.Login(meta);
       case 7 -> new Command.SetAutomation(meta, true);
@@ -136,6 +136,11 @@ final class Operators {
           new Command.Reconcile(meta, chance.of(0.5) ? ImmutableList.of("d1") : ImmutableList.of());
       default -> new Command.UnlockLogins(meta);
     };
+  }
+
+  /** Force can overrule a node that serves alone, and an operator must not use it blindly. */
+  private boolean forces(Chance chance) {
+    return chance.of(0.3) && !cluster.beganAlone();
   }
 
   private Command.Meta meta(GatewayId gateway, Epoch epoch, boolean dryRun) {

@@ -51,7 +51,7 @@ final class Passwords {
     if (!chance.of(CHANGING)) {
       return;
     }
-    cluster.machines().forEach(machine -> store(machine, right()));
+    cluster.hosts().forEach(machine -> store(machine, right()));
     for (int i = 0; i < CHANGES; i++) {
       world.after(chance.millis(5_000, 400_000), this::change);
     }
@@ -68,7 +68,7 @@ final class Passwords {
 
   private void change() {
     version++;
-    for (Machine machine : cluster.machines()) {
+    for (Machine machine : cluster.hosts()) {
       long delay = chance.millis(0, 120_000);
       if (chance.of(0.3)) {
         world.after(delay / 2, () -> store(machine, "mistyped " + world.now()));
@@ -80,7 +80,7 @@ final class Passwords {
   /** The operator does what the status of a node asks for. */
   private void followStatus() {
     GatewayId gateway = cluster.cells().getFirst().gateway();
-    for (Machine machine : cluster.machines()) {
+    for (Machine machine : cluster.hosts()) {
       if (machine
           .daemon()
           .filter(daemon -> daemon.cell(gateway).reason().code().equals("SecretOutdated"))

@@ -79,7 +79,7 @@ final class ProhibitionJudge {
     for (Given given : open.values()) {
       if (!given.certain && given.acceptedAt.containsKey(daemon)) {
         ImmutableList<NodeId> nodes =
-            cluster.machines().stream().map(Machine::id).collect(ImmutableList.toImmutableList());
+            cluster.hosts().stream().map(Machine::id).collect(ImmutableList.toImmutableList());
         Confirmations state = Confirmations.of(given.command, daemon.knowledge(), nodes);
         given.confirmed.addAll(state.in(Confirmations.State.CONFIRMED));
         if (state.certainByRecord() || given.confirmed.containsAll(nodes)) {

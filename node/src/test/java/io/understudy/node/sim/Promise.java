@@ -17,6 +17,8 @@ enum Promise {
   STOP_MEANS_STOP,
   /** A new gateway submits nothing before an operator's first login. */
   FIRST_LOGIN_ON_REQUEST,
+  /** The right to serve without a lease is on record while it is used, and keeps others out. */
+  ALONE_ON_RECORD,
   LIVENESS,
   /**
    * IBKR is asked no more often than it allows, nor again for what it has refused until an operator

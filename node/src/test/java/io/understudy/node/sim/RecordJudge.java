@@ -92,6 +92,7 @@ final class RecordJudge {
   }
 
   private void claimed(NodeId node, GatewayRecords before, Claim claim) {
+    judge.alone().claimed(node, before);
     judge.looks(Promise.MONOTONIC_EPOCH);
     Epoch highest = before.claim().value().map(Claim::epoch).orElse(Epoch.NONE);
     if (!claim.epoch().isAfter(highest) || !claim.node().equals(node)) {
@@ -107,6 +108,9 @@ final class RecordJudge {
       GatewayRecords after,
       Optional<Custody> custody) {
     judge.looks(Promise.FENCE_BEFORE_START);
+    if (AloneJudge.withdraws(node, before, custody)) {
+      return;
+    }
     Epoch epoch = holder(after, node, "custody");
     if (custody.isEmpty()) {
       judge.mustBeStopped(node, gateway, "custody was cleared");

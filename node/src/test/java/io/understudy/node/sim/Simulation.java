@@ -116,6 +116,7 @@ final class Simulation {
               machine -> world.after(begin.millis(0, 3_000), () -> startUnlessStarted(machine)));
       cluster.passwords().begin();
       nemesis.begin();
+      cluster.growWithin(troubled(), nemesis);
       operators.begin();
       drills.begin();
       new Outage(world, cluster, nemesis, operators).begin(troubled());

@@ -46,6 +46,7 @@ class WholeNodeTest {
     assumeTrue(
         Files.isExecutable(Path.of("/usr/bin/Xvfb")),
         "IB Gateway needs a display: install the package xvfb for this");
+    WholeNode node = new WholeNode(folder);
     TestAuthority authority = new TestAuthority(folder, "cluster");
     try (PlayedDesktop played = PlayedDesktop.install(folder);
         TlsZooKeeper zookeeper = TlsZooKeeper.start(folder, authority)) {
@@ -55,17 +56,17 @@ class WholeNodeTest {
       Path config =
           Files.writeString(
               folder.resolve("understudyd.yaml"),
-              config(played, authority, zookeeper, relay, api, operators));
-      Process daemon = start(config, played.settings().program().agent().orElseThrow());
+              node.config(played, authority, zookeeper, relay, api, operators));
+      Process daemon = node.start(config, played.settings().program().agent().orElseThrow());
       try {
         FirstLogin.order(api, operators.issue("olga", "operator"));
         await("a client is let through").atMost(PATIENCE).until(() -> sees(relay));
-        assertThat(gateways()).hasSize(2);
+        assertThat(node.gateways()).hasSize(2);
         assertThat(played.report().path("logins").path("succeeded").asInt()).isEqualTo(1);
 
         daemon.destroyForcibly();
         assertThat(bury()).contains("session closed by");
-        assertThat(gateways()).isEmpty();
+        assertThat(node.gateways()).isEmpty();
         assertThat(played.report().path("logouts").asInt())
             .as("the program had the time to end its session at IBKR")
             .isEqualTo(1);
@@ -74,7 +75,7 @@ class WholeNodeTest {
             .isZero();
       } finally {
         daemon.destroyForcibly();
-        gateways().forEach(ProcessHandle::destroyForcibly);
+        node.gateways().forEach(ProcessHandle::destroyForcibly);
         var _ = daemon.waitFor();
       }
     } catch (AssertionError | ConditionTimeoutException e) {
@@ -98,11 +99,6 @@ class WholeNodeTest {
     }
   }
 
-  private List<ProcessHandle> gateways() {
-    GatewayFolder gateway = new GatewayFolder(folder.resolve("state"), new GatewayId("live"));
-    return OwnProcesses.find(gateway.markers(), gateway.pidFile());
-  }
-
   /** What the undertaker says, which systemd runs after the daemon's death. */
   private String bury() throws Exception {
     Process undertaker =
@@ -118,88 +114,5 @@ class WholeNodeTest {
             .redirectErrorStream(true)
             .start();
     return new String(undertaker.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-  }
-
-  private Process start(Path config, Path agent) throws Exception {
-    // As it is called among the daemon's libraries.
-    Path library = Files.copy(agent, folder.resolve("understudy-gateway-agent-test.jar"));
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx96m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-cp",
-            library + ":" + System.getProperty("java.class.path"),
-            "io.understudy.node.Main",
-            "--config",
-            config.toString())
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("understudyd.log").toFile())
-        .start();
-  }
-
-  private String config(
-      PlayedDesktop played,
-      TestAuthority authority,
-      TlsZooKeeper zookeeper,
-      int relay,
-      int apiPort,
-      TestAuthority operators)
-      throws Exception {
-    PemFiles coordination = authority.issue("coordination", "coordination");
-    PemFiles api = operators.issue("a", "node").copiedTo(folder.resolve("tls"));
-    return """
-    cluster: main
-    node: a
-    state-directory: %s
-    coordination:
-      session-timeout: 10s
-      connect: %s
-      start-timeout: 40s
-      tls: {certificate: %s, key: %s, authority: %s}
-    api:
-      listen: 127.0.0.1:%d
-      certificate: %s
-      key: %s
-      authority: %s
-    gateways:
-      live:
-        driver: ib-gateway
-        mode: live
-        username-file: %s
-        password-file: %s
-        second-factor: {kind: totp, secret-file: %s}
-        relay: {listen: "127.0.0.1:%d"}
-        ib-gateway:
-          program: %s
-          listen-port: %d
-          account: %s
-          clock: %s
-    """
-        .formatted(
-            folder.resolve("state"),
-            zookeeper.connectString(),
-            coordination.certificate(),
-            coordination.key(),
-            coordination.authority(),
-            apiPort,
-            api.certificate(),
-            api.key(),
-            api.authority(),
-            secret("user", PlayedDesktop.USER),
-            secret("password", PlayedDesktop.PASSWORD),
-            secret("totp", PlayedDesktop.SECRET_TEXT),
-            relay,
-            folder.resolve("program"),
-            played.settings().port(),
-            PlayedDesktop.ACCOUNT,
-            played.brokerAddress());
-  }
-
-  private Path secret(String name, String text) throws Exception {
-    Path file = Files.writeString(folder.resolve("secret-" + name), text + "\n");
-    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
   }
 }
