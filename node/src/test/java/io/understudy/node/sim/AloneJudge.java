@@ -45,7 +45,8 @@ final class AloneJudge {
 
   void claimed(NodeId node, GatewayRecords before) {
     judge.looks(Promise.ALONE_ON_RECORD);
-    Optional<Custody> held = before.custody().value().filter(c -> c.alone() && !c.node().equals(node));
+    Optional<Custody> held =
+        before.custody().value().filter(c -> c.alone() && !c.node().equals(node));
     if (held.isPresent()) {
       throw broken(node + " claims despite " + held.orElseThrow());
     }

@@ -58,6 +58,15 @@ public final class TlsZooKeeper implements AutoCloseable {
         .start();
   }
 
+  /** Sends the server a signal, such as {@code STOP} or {@code CONT}. */
+  public void signal(String name) throws IOException, InterruptedException {
+    int status =
+        new ProcessBuilder("kill", "-" + name, Long.toString(server.pid())).start().waitFor();
+    if (status != 0) {
+      throw new IOException("kill -" + name + " ended with status " + status);
+    }
+  }
+
   public String connectString() {
     return "127.0.0.1:" + port;
   }

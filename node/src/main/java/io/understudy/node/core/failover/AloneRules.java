@@ -40,7 +40,7 @@ final class AloneRules {
           Stage.SelfFencing.from(cell.now.monotonic()),
           "CustodyLost",
           "coordination no longer records this node's custody; stopping the gateway");
-    } else if (cell.phase() == Phase.CEDING ? cell.harmless() : canDoWithout(cell)) {
+    } else if (canDoWithout(cell)) {
       cell.stopBeingAlone();
     }
   }

@@ -263,6 +263,11 @@ final class CedingRules {
   }
 
   private static void clearCustody(CellPass cell, Stage.Ceding stage) {
+    if (cell.alone()) {
+      // The right ends before its record does. Without a lease, the next pass leaves this phase.
+      cell.stopBeingAlone();
+      cell.wakeIn(Duration.ZERO);
+    }
     if (!cell.settled(stage.effect())) {
       return;
     }

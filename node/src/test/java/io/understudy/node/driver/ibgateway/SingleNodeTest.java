@@ -1,35 +1,26 @@
 package io.understudy.node.driver.ibgateway;
 
-import java.lang.ProcessBuilder.Redirect;
-import java.util.concurrent.Callable;
-import java.net.URI;
-import java.io.InputStream;
-import java.io.IOException;
-import io.understudy.testing.LongTier;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.twsapi.TextClient;
 import io.understudy.node.driver.twsapi.TwsClient;
-import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.testing.FirstLogin;
 import io.understudy.node.testing.TestAuthority;
-import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.testing.TlsZooKeeper;
 import io.understudy.simulator.ports.FreePorts;
-import io.understudy.testing.SystemTier;
-import java.math.BigDecimal;
+import io.understudy.testing.LongTier;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
+import java.util.concurrent.Callable;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,7 +70,10 @@ class SingleNodeTest {
       int api = FreePorts.next();
       String settings =
           node.config(played, authority, zookeeper, relay, api, operators)
-              .replace("coordination:", "http: {listen: [\"127.0.0.1:%d\"]}\ncoordination:\n  alone: true".formatted(http));
+              .replace(
+                  "coordination:",
+                  "http: {listen: [\"127.0.0.1:%d\"]}\ncoordination:\n  alone: true"
+                      .formatted(http));
       Path config = Files.writeString(disk.resolve("understudyd.yaml"), settings);
       Process daemon = node.start(config, played.settings().program().agent().orElseThrow());
       try {
@@ -149,6 +143,11 @@ class SingleNodeTest {
   }
 
   private static boolean succeeds(String... command) throws IOException, InterruptedException {
-    return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start().waitFor() == 0;
+    return new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.DISCARD)
+            .start()
+            .waitFor()
+        == 0;
   }
 }

@@ -1,33 +1,14 @@
 package io.understudy.node.driver.ibgateway;
 
-import static io.understudy.node.testing.DriverWaits.await;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.Position;
-import io.understudy.node.driver.twsapi.TextClient;
-import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.program.OwnProcesses;
-import io.understudy.node.spi.DriverException;
-import io.understudy.node.testing.FirstLogin;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.testing.TlsZooKeeper;
-import io.understudy.simulator.ports.FreePorts;
-import io.understudy.testing.SystemTier;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.core.ConditionTimeoutException;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A real understudyd with IB Gateway's stand-in, and all of its files in one folder. */
 record WholeNode(Path folder) {

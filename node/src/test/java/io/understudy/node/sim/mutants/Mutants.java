@@ -63,10 +63,26 @@ final class Mutants {
               "if (cell.leaseHeld() && !deposed && !asked) {",
               "if (!deposed && !asked) {"),
           // ---- a single node
-          new Mutant("a node that sees no other believes itself alone", ALONE, "return cell.node.alone()", "return true"),
-          new Mutant("a second node claims when the session of a single one has expired", ALONE, ".filter(_ -> !overruled)", ".filter(node -> registered(cell, node))"),
-          new Mutant("the right to serve alone is withdrawn while it is used", ALONE, "      cell.stopBeingAlone();", "      withdraw(cell, cell.records().orElseThrow());"),
-          new Mutant("a single node stops when its lease ends", CEDING, "if (cell.alone() && !asked) {", "if (cell.alone() && cell.leaseHeld() && !asked) {"),
+          new Mutant(
+              "a node that sees no other believes itself alone",
+              ALONE,
+              "return cell.node.alone()",
+              "return true"),
+          new Mutant(
+              "a second node claims when the session of a single one has expired",
+              ALONE,
+              ".filter(_ -> !overruled)",
+              ".filter(node -> registered(cell, node))"),
+          new Mutant(
+              "the right to serve alone is withdrawn while it is used",
+              ALONE,
+              "      cell.stopBeingAlone();",
+              "      withdraw(cell, cell.records().orElseThrow());"),
+          new Mutant(
+              "a single node stops when its lease ends",
+              CEDING,
+              "if (cell.alone() && !asked) {",
+              "if (cell.alone() && cell.leaseHeld() && !asked) {"),
           // ---- claim and custody
           new Mutant(
               "the epoch is not advanced",
