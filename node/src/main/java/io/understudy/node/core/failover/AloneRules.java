@@ -83,13 +83,9 @@ final class AloneRules {
     return cell.now.monotonic().plus(cell.node.lease().leftMin());
   }
 
-  /** Brings coordination up to date: the place in the election, or a right that has ended. */
-  static void record(CellPass cell) {
-    if (cell.alone()) {
-      LeadershipRules.standInElection(cell);
-    } else {
-      cell.freshRecords().ifPresent(records -> withdraw(cell, records));
-    }
+  /** Takes a right that is no longer used off the record, also one that an earlier run has left. */
+  static void withdraw(CellPass cell) {
+    cell.freshRecords().ifPresent(records -> withdraw(cell, records));
   }
 
   private static void withdraw(CellPass cell, GatewayRecords records) {

@@ -98,7 +98,12 @@ public final class NodeDecider {
     ProhibitionRules.keep(cell, pass);
     PeerRules.noticeOutlived(cell);
     byPhase(cell);
-    AloneRules.record(cell);
+    if (cell.alone()) {
+      // Its place in the election may have ended with a ZooKeeper session.
+      LeadershipRules.standInElection(cell);
+    } else {
+      AloneRules.withdraw(cell);
+    }
     relinquishments(cell, pass);
     GateRules.apply(cell);
     GateRules.probe(cell);
