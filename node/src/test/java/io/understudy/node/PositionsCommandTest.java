@@ -2,6 +2,9 @@ package io.understudy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.config.ConfigFixture;
+import io.understudy.simulator.ports.FreePorts;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -62,6 +65,38 @@ final class PositionsCommandTest {
     assertThat(verify("verify", file.toString())).isZero();
     assertThat(out.toString())
         .containsPattern("INSTRUMENT .*\n  U1 +ES \\(FUT 202612\\) +FUT +-2\n");
+  }
+
+  private int verifyConfigured(String positions) throws IOException {
+    ConfigFixture.create(directory).secret("db-secret", "reader");
+    Path config = directory.resolve("understudyd.yaml");
+    Files.writeString(config, ConfigFixture.MINIMAL + "    positions: {" + positions + "}\n");
+    return verify("verify", "--config", config.toString());
+  }
+
+  @Test
+  void withoutAFileTheConfiguredOneIsReadWithItsColumns() throws Exception {
+    Files.writeString(
+        file, "account,ticker,instrument_class,a,b,c,d,quantity\nU1,SPY,OPT,usd,202612,5,put,1\n");
+
+    assertThat(
+            verifyConfigured(
+                "source: csv-file, path: positions.csv, columns: {symbol: ticker, currency: a, expiry: b, strike: c, right: d}"))
+        .isZero();
+    assertThat(out.toString()).contains("SPY (OPT 202612 @5 P USD)");
+  }
+
+  @Test
+  void orTheConfiguredDatabaseIsAsked() throws Exception {
+    String database = "127.0.0.1:" + FreePorts.next() + "/trading";
+
+    assertThat(
+            verifyConfigured(
+                "source: postgresql, url: 'jdbc:postgresql://"
+                    + database
+                    + "', query: select 1, timeout: 100ms, user-file: db-secret, password-file: db-secret"))
+        .isEqualTo(Main.USAGE);
+    assertThat(err.toString()).contains(database + ": not reachable");
   }
 
   @Test

@@ -25,8 +25,8 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A directory with everything that a configuration file may name. */
-record ConfigFixture(Path directory) {
-  static final String MINIMAL =
+public record ConfigFixture(Path directory) {
+  public static final String MINIMAL =
       """
       cluster: main
       node: alpha
@@ -53,7 +53,7 @@ record ConfigFixture(Path directory) {
             program: gateway
       """;
 
-  static ConfigFixture create(Path directory) throws IOException {
+  public static ConfigFixture create(Path directory) throws IOException {
     ConfigFixture fixture = new ConfigFixture(directory);
     fixture.secrets("");
     fixture.certificates("node.crt", "node.key", Instant.now().plus(Duration.ofDays(1)));
@@ -69,7 +69,7 @@ record ConfigFixture(Path directory) {
     secret(folder + "live-totp", "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP\n");
   }
 
-  void secret(String name, String text) throws IOException {
+  public void secret(String name, String text) throws IOException {
     Path file = directory.resolve(name);
     Files.writeString(file, text, StandardCharsets.UTF_8);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));

@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
 
 /**
  * Reads expected positions by one query. Connects on first use, keeps at most two connections for a
@@ -27,6 +28,9 @@ public final class PostgresqlPositionSource implements WatchedSource {
   private static final Duration STATEMENT_MIN = Duration.ofMillis(50);
   private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
+  /** The pool refuses a shorter one. */
+  private static final Duration POOL_TIMEOUT_MIN = Duration.ofMillis(250);
+
   private final Postgresql config;
   private final Duration timeout;
   private final SqlErrors errors;
@@ -35,7 +39,7 @@ public final class PostgresqlPositionSource implements WatchedSource {
   /**
    * Does not connect yet.
    *
-   * @param timeout for one answer, at least 250 ms
+   * @param timeout for one answer
    */
   public PostgresqlPositionSource(Postgresql config, Duration timeout) {
     this.config = config;
@@ -72,8 +76,12 @@ public final class PostgresqlPositionSource implements WatchedSource {
     }
   }
 
-  private HikariDataSource pool() {
+  private HikariDataSource pool() throws DriverException {
     if (pool == null) {
+      if (!new Driver().acceptsURL(config.url())) {
+        throw errors.permanent(
+            "not a valid address (expected in positions.url: HOST:PORT/DATABASE)");
+      }
       pool = new HikariDataSource(poolConfig());
     }
     return pool;
@@ -88,8 +96,9 @@ public final class PostgresqlPositionSource implements WatchedSource {
     settings.setMinimumIdle(0);
     settings.setIdleTimeout(IDLE_MAX.toMillis());
     settings.setInitializationFailTimeout(-1);
-    settings.setConnectionTimeout(timeout.toMillis());
-    settings.setValidationTimeout(Math.min(timeout.toMillis(), 1_000));
+    long millis = Math.max(timeout.toMillis(), POOL_TIMEOUT_MIN.toMillis());
+    settings.setConnectionTimeout(millis);
+    settings.setValidationTimeout(Math.min(millis, 1_000));
     settings.setAutoCommit(false);
     settings.setReadOnly(true);
     // The driver's own limits have whole seconds, and only back up those of the server.

@@ -294,6 +294,14 @@ final class PostgresqlPositionSourceTest {
   }
 
   @Test
+  void anAddressThatTheDriverRefusesIsNamed() {
+    assertThat(
+            failureOf(
+                source("jdbc:postgresql://127.0.0.1:99999/trading", ALL, Columns.DEFAULT, TIMEOUT)))
+        .hasMessageContaining("127.0.0.1:99999/trading: not a valid address");
+  }
+
+  @Test
   void aSlowQueryIsCutOff() {
     PostgresqlPositionSource source =
         source(
