@@ -9,14 +9,18 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.understudy.v1.CancelOrdersRequest;
+import io.understudy.v1.Cancellation;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Event;
 import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.GetClusterRequest;
+import io.understudy.v1.GetHoldingsRequest;
 import io.understudy.v1.GetPictureRequest;
 import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
@@ -33,6 +37,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -55,6 +60,11 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
 
   /** Whether it lists discrepancies where there are none; else it is of an earlier version. */
   public volatile boolean listsNone;
+
+  /** Empty: the node's version does not know the call. */
+  public volatile Optional<Holdings> holdings = Optional.empty();
+
+  public volatile Optional<Cancellation> cancellation = Optional.empty();
 
   private final Deque<Consumer<StreamObserver<Progress>>> replies = new ArrayDeque<>();
   private volatile Cluster cluster;
@@ -239,6 +249,27 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
             .addAllDiscrepancies(discrepancies.subList(begin, end))
             .setNextPageToken(end < discrepancies.size() ? Integer.toString(end) : "")
             .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void getHoldings(GetHoldingsRequest request, StreamObserver<Holdings> observer) {
+    if (holdings.isEmpty()) {
+      super.getHoldings(request, observer);
+      return;
+    }
+    observer.onNext(holdings.get());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void cancelOrders(CancelOrdersRequest request, StreamObserver<Cancellation> observer) {
+    if (cancellation.isEmpty()) {
+      super.cancelOrders(request, observer);
+      return;
+    }
+    requests.add(request);
+    observer.onNext(cancellation.get());
     observer.onCompleted();
   }
 

@@ -3,13 +3,17 @@ package io.understudy.controller.client;
 import io.grpc.Deadline;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.understudy.v1.CancelOrdersRequest;
+import io.understudy.v1.Cancellation;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Event;
 import io.understudy.v1.GetClusterRequest;
+import io.understudy.v1.GetHoldingsRequest;
 import io.understudy.v1.GetPictureRequest;
 import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
@@ -26,6 +30,10 @@ import java.util.function.Consumer;
  * within its timeout, with {@link Failure} when it does not succeed.
  */
 public final class ClusterClient implements AutoCloseable {
+  // How long a node may take for what it asks of IBKR.
+  private static final Duration READING_MAX = Duration.ofMinutes(3);
+  private static final Duration CANCELLING_MAX = Duration.ofMinutes(6);
+
   private final Context context;
   private final Channels channels;
   private final Connections connections;
@@ -118,6 +126,29 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
+  /** Positions, open orders and executions, which the gateway's leader reads at IBKR. */
+  public Holdings holdings(Sighting sighting, String gateway) {
+    Endpoint leader = sighting.leaderOf(gateway);
+    try {
+      return stub(leader, timeout.plus(READING_MAX))
+          .getHoldings(GetHoldingsRequest.newBuilder().setGateway(gateway).build());
+    } catch (StatusException e) {
+      throw RpcError.of(e).toFailure(context, leader);
+    }
+  }
+
+  /** Has the leader of a halted gateway cancel the open orders at IBKR. */
+  public Cancellation cancelOrders(Sighting sighting, String gateway, String reason) {
+    Endpoint leader = sighting.leaderOf(gateway);
+    try {
+      return stub(leader, timeout.plus(CANCELLING_MAX))
+          .cancelOrders(
+              CancelOrdersRequest.newBuilder().setGateway(gateway).setReason(reason).build());
+    } catch (StatusException e) {
+      throw RpcError.of(e).toFailure(context, leader);
+    }
+  }
+
   /** The cluster as the same node sees it now. */
   public Cluster lookAgain(Sighting sighting) {
     try {
@@ -187,7 +218,11 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private ControlPlaneGrpc.ControlPlaneBlockingV2Stub stub(Endpoint endpoint) {
+    return stub(endpoint, timeout);
+  }
+
+  private ControlPlaneGrpc.ControlPlaneBlockingV2Stub stub(Endpoint endpoint, Duration limit) {
     return ControlPlaneGrpc.newBlockingV2Stub(connections.to(endpoint))
-        .withDeadline(Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        .withDeadline(Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS));
   }
 }

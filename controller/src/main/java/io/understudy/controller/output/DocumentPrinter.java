@@ -9,6 +9,7 @@ import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Drill;
 import io.understudy.v1.DrillPlan;
 import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListDrillsResponse;
 import io.understudy.v1.ListHistoryResponse;
@@ -70,6 +71,16 @@ public final class DocumentPrinter implements Printer {
   @Override
   public void discrepancies(String gateway, List<Discrepancy> discrepancies) {
     show(ListDiscrepanciesResponse.newBuilder().addAllDiscrepancies(discrepancies).build(), lines);
+  }
+
+  @Override
+  public void holdings(Holdings holdings) {
+    show(holdings, false);
+  }
+
+  @Override
+  public void cancellation(String gateway, Result halt) {
+    show(halt, false);
   }
 
   @Override

@@ -35,7 +35,7 @@ final class OrderLines {
 
   private static List<String> lines(String label, OrderListing orders, int shownMax) {
     if (!orders.getFailure().isEmpty()) {
-      return List.of(label + "not listed: " + orders.getFailure());
+      return List.of(label + "unknown: " + orders.getFailure());
     }
     List<String> lines = new ArrayList<>();
     lines.add(label + orders.getCount() + " open when positions were read");

@@ -6,6 +6,7 @@ import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Drill;
 import io.understudy.v1.DrillPlan;
 import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Holdings;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
@@ -20,6 +21,11 @@ public interface Printer {
 
   /** In the order given. */
   void discrepancies(String gateway, List<Discrepancy> discrepancies);
+
+  void holdings(Holdings holdings);
+
+  /** The end of a halt that also cancelled orders. People have been shown the halt before. */
+  void cancellation(String gateway, Result halt);
 
   /** One line of a stream. */
   void event(HistoryEntry entry);

@@ -7,6 +7,7 @@ import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Drill;
 import io.understudy.v1.DrillPlan;
 import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Holdings;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
@@ -71,6 +72,18 @@ public final class TablePrinter implements Printer {
               Table.Cell.number(discrepancy.getTolerance())));
     }
     table.print(canvas);
+  }
+
+  @Override
+  public void holdings(Holdings holdings) {
+    AccountTables.holdings(canvas, holdings);
+    canvas.stream().flush();
+  }
+
+  @Override
+  public void cancellation(String gateway, Result halt) {
+    AccountTables.cancellation(canvas, gateway, halt.getCancellation());
+    canvas.stream().flush();
   }
 
   @Override

@@ -24,6 +24,10 @@ abstract class ChangeVerb implements Callable<Integer>, Intent {
 
   @Override
   public final Integer call() {
-    return new Operation(root, options).run(this);
+    return run(options);
+  }
+
+  int run(MutationOptions given) {
+    return new Operation(root, given).run(this);
   }
 }

@@ -93,6 +93,7 @@ final class Commands {
     verbs.put("halt", () -> new HaltVerb(root));
     verbs.put("unhalt", () -> new UnhaltVerb(root));
     verbs.put("unlock", () -> new UnlockVerb(root));
+    verbs.put("positions", () -> new PositionsVerb(root));
     verbs.put("discrepancies", () -> new DiscrepanciesVerb(root));
     verbs.put("gateway", () -> GatewayVerb.line(root));
     verbs.put("history", () -> new HistoryVerb(root));

@@ -8,14 +8,27 @@ import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Shuts the trading gate. */
 @Command(
     name = "halt",
     description = "Halt trading: shut the trading gate at once; the login stays.")
 final class HaltVerb extends ChangeVerb {
+  @Option(
+      names = "--cancel-orders",
+      description =
+          "Then cancel every open order of the username at IBKR, in all its accounts: also stop"
+              + " orders, those of other programs and those entered by hand. Always waits.")
+  private boolean cancelOrders;
+
   HaltVerb(Understudy root) {
     super(root);
+  }
+
+  @Override
+  int run(MutationOptions options) {
+    return cancelOrders ? new CancellingHalt(root(), options).run(this) : super.run(options);
   }
 
   @Override
@@ -30,7 +43,10 @@ final class HaltVerb extends ChangeVerb {
             + gateway.getId()
             + " will be shut: its trading clients are cut off until "
             + Remedies.in(cluster).command("unhalt", gateway)
-            + ". The login stays.",
+            + ". The login stays."
+            + (cancelOrders
+                ? " Then every open order of the username will be cancelled, in all its accounts: also stop orders that protect a position, orders of other programs, and those entered by hand."
+                : ""),
         new Plan.YesNo(),
         true);
   }

@@ -173,7 +173,7 @@ final class Operation {
     };
   }
 
-  private static ExitCode exitCode(Result result) {
+  static ExitCode exitCode(Result result) {
     return switch (result.getOutcome()) {
       case OUTCOME_DONE, OUTCOME_DRY_RUN -> ExitCode.DONE;
       case OUTCOME_DEGRADED, OUTCOME_FAILED -> ExitCode.DEGRADED;

@@ -131,7 +131,7 @@ final class StatusVerbTest {
 
     orders.clear().setFailure("no answer");
     node.become(cluster.build());
-    assertThat(harness.run("status").out()).contains("not listed: no answer");
+    assertThat(harness.run("status").out()).contains("unknown: no answer");
   }
 
   @Test

@@ -37,13 +37,15 @@ final class AccessTable {
 
   private static ImmutableSet<CallerRole> controlPlane(String method) {
     return switch (method) {
-      case "GetCluster", "WatchEvents", "ListHistory", "ListDiscrepancies" -> EVERYBODY;
+      case "GetCluster", "WatchEvents", "ListHistory", "ListDiscrepancies", "GetHoldings" ->
+          EVERYBODY;
       case "Login",
           "Logout",
           "Failover",
           "Reconcile",
           "SetAutomation",
           "HaltTrading",
+          "CancelOrders",
           "ResumeTrading",
           "UnlockLogins",
           "GetPicture" ->

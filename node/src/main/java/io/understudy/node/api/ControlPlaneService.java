@@ -8,15 +8,21 @@ import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.Rejection;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.status.GatewayView;
+import io.understudy.node.wire.AccountMessages;
 import io.understudy.node.wire.ShownMessages;
+import io.understudy.v1.CancelOrdersRequest;
+import io.understudy.v1.Cancellation;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.Event;
 import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.GetClusterRequest;
+import io.understudy.v1.GetHoldingsRequest;
 import io.understudy.v1.GetPictureRequest;
+import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
@@ -168,6 +174,58 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
           Refusals.status(
               new Rejection.Precondition(
                   "NO_PICTURE", String.valueOf(e.getMessage()), Optional.empty())));
+    }
+  }
+
+  @Override
+  public void getHoldings(GetHoldingsRequest request, StreamObserver<Holdings> observer) {
+    askBroker(
+        observer,
+        "NO_SESSION",
+        () -> {
+          GatewayId gateway = requests().gateway(request.getGateway());
+          NodeControl control = services.control();
+          return AccountMessages.holdings(
+              gateway, control.status().self().node(), control.holdings(gateway));
+        });
+  }
+
+  @Override
+  public void cancelOrders(CancelOrdersRequest request, StreamObserver<Cancellation> observer) {
+    askBroker(
+        observer,
+        "NOT_CANCELLED",
+        () ->
+            AccountMessages.cancellation(
+                services
+                    .control()
+                    .cancelOrders(
+                        requests().gateway(request.getGateway()),
+                        Caller.current().name(),
+                        Requests.reason(request))));
+  }
+
+  private interface BrokerCall<T> {
+    T answer() throws RefusedException, DriverException;
+  }
+
+  /**
+   * Blocks the call's own thread.
+   *
+   * @param code of the refusal if the broker cannot be asked
+   */
+  private static <T> void askBroker(StreamObserver<T> observer, String code, BrokerCall<T> call) {
+    // With a handler, writing to a cancelled call is ignored instead of throwing.
+    ((ServerCallStreamObserver<T>) observer).setOnCancelHandler(() -> {});
+    try {
+      observer.onNext(call.answer());
+      observer.onCompleted();
+    } catch (RefusedException e) {
+      observer.onError(Refusals.status(e.rejection()));
+    } catch (DriverException e) {
+      String sentence = "IBKR was not asked: " + e.getMessage() + "; see `understudy status`";
+      observer.onError(
+          Refusals.status(new Rejection.Precondition(code, sentence, Optional.empty())));
     }
   }
 

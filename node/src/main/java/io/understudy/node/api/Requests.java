@@ -10,6 +10,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.wire.ProhibitionMessages;
+import io.understudy.v1.CancelOrdersRequest;
 import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.ReconcileRequest;
@@ -139,6 +140,11 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
         "seen",
         "seen: malformed (expected: at most " + ProhibitionMessages.LISTED_MAX + " request ids)");
     return request.hasSeen() ? Optional.of(ImmutableSet.copyOf(ids)) : Optional.empty();
+  }
+
+  static String reason(CancelOrdersRequest request) throws RefusedException {
+    return reason(
+        MutationRequest.newBuilder().setReason(request.getReason()).build(), ReasonRule.REQUIRED);
   }
 
   private static String reason(MutationRequest request, ReasonRule rule) throws RefusedException {

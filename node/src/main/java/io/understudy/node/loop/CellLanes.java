@@ -57,6 +57,7 @@ final class CellLanes implements AutoCloseable {
   private final Lane relay;
   private final Lane peer;
   private final Lane drill;
+  private final OrderDesk desk;
   private volatile @Nullable LoginTalk talk;
 
   /** What may keep the gateway busy; none once something else is asked of it. */
@@ -110,6 +111,7 @@ final class CellLanes implements AutoCloseable {
     relay = new Lane("relay-" + cell.id(), mailbox);
     peer = new Lane("peer-" + cell.id(), mailbox);
     drill = new Lane("drill-" + cell.id(), mailbox);
+    desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks);
   }
 
   /** What the lines of the effects that come from now on are about. */
@@ -276,6 +278,10 @@ final class CellLanes implements AutoCloseable {
 
   ImmutableList<Discrepancy> discrepancies() {
     return comparer.discrepancies();
+  }
+
+  OrderDesk desk() {
+    return desk;
   }
 
   /** On the caller's thread: an operator wants it above all when the lanes are stuck. */

@@ -16,6 +16,7 @@ import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.failover.Observations;
 import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -23,7 +24,9 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
 import io.understudy.node.core.positions.BooksState;
+import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Holdings;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.CoordinationServers;
 import io.understudy.node.spi.DriverException;
@@ -40,6 +43,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -428,6 +433,40 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   @Override
   public byte[] picture(GatewayId gateway) throws DriverException {
     return effects.picture(gateway);
+  }
+
+  @Override
+  public Holdings holdings(GatewayId gateway) throws DriverException {
+    return effects.desk(gateway).holdings(guard);
+  }
+
+  @Override
+  public Cancellation cancelOrders(GatewayId gateway, String operator, String reason)
+      throws DriverException {
+    BooleanSupplier isHalted =
+        () ->
+            status
+                .cluster()
+                .map(all -> all.gateways().get(gateway))
+                .filter(records -> records.directives().value().tradingHalted())
+                .isPresent();
+    BiConsumer<Epoch, String> history =
+        (epoch, line) ->
+            effects.record(
+                gateway,
+                new HistoryEntry(
+                    clocks.now().wall(),
+                    status.self().node(),
+                    epoch,
+                    HistoryKind.COMMAND.text(),
+                    operator,
+                    line));
+    return effects.desk(gateway).cancel(guard, isHalted, reason, history);
+  }
+
+  @Override
+  public long cancellations(GatewayId gateway, Cancellation.Outcome outcome) {
+    return effects.cancellations(gateway, outcome);
   }
 
   @Override

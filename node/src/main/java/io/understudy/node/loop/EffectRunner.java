@@ -8,10 +8,12 @@ import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.failover.Route;
+import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
@@ -208,11 +210,34 @@ final class EffectRunner implements AutoCloseable {
   }
 
   byte[] picture(GatewayId gateway) throws DriverException {
+    return own(gateway).picture();
+  }
+
+  OrderDesk desk(GatewayId gateway) throws DriverException {
+    return own(gateway).desk();
+  }
+
+  long cancellations(GatewayId gateway, Cancellation.Outcome outcome) {
+    return cell(gateway).desk().count(outcome);
+  }
+
+  /** Adds a line to the history that the core did not ask for. Any thread; best effort. */
+  void record(GatewayId gateway, HistoryEntry entry) {
+    coordinationLane.run(() -> {
+      try {
+        coordination.record(gateway, entry);
+      } catch (DriverException e) {
+        log.warn("Could not write the history gateway={} reason=\"{}\"", gateway, e.getMessage());
+      }
+    });
+  }
+
+  private CellLanes own(GatewayId gateway) throws DriverException {
     CellLanes cell = cells.get(gateway);
     if (cell == null) {
       throw DriverException.permanentError("This node does not run gateway " + gateway);
     }
-    return cell.picture();
+    return cell;
   }
 
   /**

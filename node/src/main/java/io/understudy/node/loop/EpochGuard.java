@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  */
 public final class EpochGuard implements LeaseGuard {
   private final Supplier<MonotonicTime> clock;
-  private volatile View view = new View(Optional.empty(), ImmutableMap.of(), ImmutableMap.of());
+  private volatile View view =
+      new View(Optional.empty(), ImmutableMap.of(), ImmutableMap.of(), Optional.empty());
 
   /**
    * Permits nothing before the first {@link #publish}.
@@ -39,7 +40,7 @@ public final class EpochGuard implements LeaseGuard {
         epochs.put(cell.gateway(), cell.epoch());
       }
     }
-    view = new View(leaseEnd, decision.ownLeases(), epochs.buildOrThrow());
+    view = new View(leaseEnd, decision.ownLeases(), epochs.buildOrThrow(), Optional.of(self));
   }
 
   @Override
@@ -47,6 +48,18 @@ public final class EpochGuard implements LeaseGuard {
     View now = view;
     return epoch.equals(now.epochs.get(gateway))
         && now.end(gateway).filter(end -> clock.get().isBefore(end)).isPresent();
+  }
+
+  /**
+   * This node's cell as of the last pass, if the lease runs at this instant. For what an operator
+   * may also do in a cell that waits for one.
+   */
+  Optional<NodeRecord.CellRecord> leased(GatewayId gateway) {
+    View now = view;
+    return now.end(gateway)
+        .filter(end -> clock.get().isBefore(end))
+        .flatMap(_ -> now.self)
+        .flatMap(self -> self.cell(gateway));
   }
 
   @Override
@@ -79,7 +92,8 @@ public final class EpochGuard implements LeaseGuard {
   private record View(
       Optional<MonotonicTime> leaseEnd,
       ImmutableMap<GatewayId, MonotonicTime> ownLeases,
-      ImmutableMap<GatewayId, Epoch> epochs) {
+      ImmutableMap<GatewayId, Epoch> epochs,
+      Optional<NodeRecord> self) {
     /** The later one of the node's lease and of the one that the cell has given itself. */
     Optional<MonotonicTime> end(GatewayId gateway) {
       MonotonicTime own = ownLeases.get(gateway);

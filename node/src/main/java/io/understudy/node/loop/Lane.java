@@ -1,9 +1,14 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** One thread with a bounded queue: calls to one driver, one at a time and in order. */
 final class Lane implements AutoCloseable {
@@ -47,6 +52,51 @@ final class Lane implements AutoCloseable {
         mailbox.fail(bug);
       }
     });
+  }
+
+  /** A task with a result. */
+  interface Call<T> {
+    T run() throws DriverException;
+  }
+
+  /**
+   * Runs the task after those before it, and waits for its end. Its bugs are the caller's.
+   *
+   * @param turnMax how long to wait until it begins
+   */
+  <T> T call(Call<T> task, Duration turnMax) throws DriverException {
+    LogSubject about = subject;
+    FutureTask<T> future =
+        new FutureTask<>(() -> {
+          about.begin();
+          return task.run();
+        });
+    try {
+      executor.execute(future);
+      try {
+        return future.get(turnMax.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException _) {
+        if (executor.remove(future) || executor.isShutdown()) {
+          throw DriverException.transientError("the gateway is busy with another call");
+        }
+        return future.get();
+      }
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof DriverException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException(e.getCause());
+    } catch (RejectedExecutionException e) {
+      throw DriverException.transientError("the daemon is stopping", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the daemon is stopping", e);
+    }
+  }
+
+  /** Whether a task waits behind the one that runs. */
+  boolean hasWaiting() {
+    return !executor.getQueue().isEmpty();
   }
 
   /** Interrupts what runs and drops what waits. */

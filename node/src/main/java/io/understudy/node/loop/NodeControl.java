@@ -9,7 +9,9 @@ import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Holdings;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Secret;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +59,26 @@ public interface NodeControl {
    * @throws DriverException if there is nothing to see; the message says why
    */
   byte[] picture(GatewayId gateway) throws DriverException;
+
+  /**
+   * Positions, open orders and executions from the broker. Blocks for a few minutes at most.
+   *
+   * @throws DriverException if this node does not hold the gateway's session
+   */
+  Holdings holdings(GatewayId gateway) throws DriverException;
+
+  /**
+   * Cancels the open orders at the broker, and records that in the history. Blocks for a few
+   * minutes at most.
+   *
+   * @throws DriverException if nothing was asked of the broker: this node does not hold the
+   *     gateway's session, or trading is not halted
+   */
+  Cancellation cancelOrders(GatewayId gateway, String operator, String reason)
+      throws DriverException;
+
+  /** How many orders of one of this node's gateways came to this by {@link #cancelOrders}. */
+  long cancellations(GatewayId gateway, Cancellation.Outcome outcome);
 
   /** Newest first. Blocks for a read of coordination. */
   ImmutableList<HistoryEntry> history(GatewayId gateway, int limit) throws DriverException;

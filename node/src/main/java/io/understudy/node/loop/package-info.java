@@ -12,7 +12,7 @@
  *       answers in time.
  *   <li>{@code coordination}: reads and transactions, in order. T/2 at most for each.
  *   <li>{@code gateway-G}: start, login, re-open, logout, positions and account of a gateway,
- *       within the driver's timeouts.
+ *       within the driver's timeouts. Also what an operator reads or cancels at the broker.
  *   <li>{@code probe-G}: looks at the gateway, within the driver's timeouts.
  *   <li>{@code fence-G}: fences it at any moment, and cuts the other calls short. Takes {@code
  *       timings.fence-timeout} at most.

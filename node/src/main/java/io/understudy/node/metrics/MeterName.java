@@ -411,6 +411,12 @@ public enum MeterName {
       "",
       by("gateway"),
       "Orders that were refused while this node served"),
+  ORDER_CANCELLATIONS(
+      "understudy.order.cancellations",
+      Kind.COUNTER,
+      "",
+      by("gateway", "outcome"),
+      "Open orders that a halt was to cancel: cancelled, filled, still_open or unknown"),
   CERTIFICATE_EXPIRY(
       "understudy.certificate.expiry.timestamp",
       Kind.GAUGE,

@@ -16,6 +16,7 @@ import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.TradingRelay.Traffic;
@@ -70,6 +71,7 @@ public final class NodeMetrics implements AutoCloseable {
     meters.bind(gc);
     meters.bind(new DiskSpaceMetrics(stateDirectory.toFile()));
     AccountMeters.register(cells, meters, control, clock);
+    cells.forEach(cell -> registerCancellations(cell.gateway()));
     DrillGauges.register(cells, meters, control);
     this.pauses = new PauseWatch(meters.counter(MeterName.JVM_PAUSE, Tags.empty()));
     this.counters =
@@ -106,6 +108,16 @@ public final class NodeMetrics implements AutoCloseable {
     pauses.close();
     gc.close();
     meters.close();
+  }
+
+  private void registerCancellations(GatewayId gateway) {
+    for (Cancellation.Outcome outcome : Cancellation.Outcome.values()) {
+      meters.counter(
+          MeterName.ORDER_CANCELLATIONS,
+          Tags.of("gateway", gateway.value(), "outcome", Ascii.toLowerCase(outcome.name())),
+          control,
+          node -> (double) node.cancellations(gateway, outcome));
+    }
   }
 
   private void registerNode() {

@@ -172,7 +172,8 @@ final class FromStored {
         message.getSide(),
         message.getQuantity(),
         message.getStatus(),
-        message.getReference());
+        message.getReference(),
+        AccountMessages.instrument(message.getDescription()));
   }
 
   private static Discrepancy discrepancy(io.understudy.v1.Discrepancy message) {

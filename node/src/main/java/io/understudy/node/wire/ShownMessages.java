@@ -121,15 +121,7 @@ public final class ShownMessages {
             .setCount(orders.count())
             .setFailure(orders.failure());
     for (WorkingOrder order : orders.first()) {
-      message.addFirst(
-          io.understudy.v1.WorkingOrder.newBuilder()
-              .setId(order.id())
-              .setAccount(order.account())
-              .setInstrument(order.instrument())
-              .setSide(order.side())
-              .setQuantity(order.quantity())
-              .setStatus(order.status())
-              .setReference(order.reference()));
+      message.addFirst(AccountMessages.order(order));
     }
     return message.build();
   }

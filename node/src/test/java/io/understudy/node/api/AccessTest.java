@@ -91,7 +91,8 @@ class AccessTest {
             .map(method -> method.getBareMethodName() + "")
             .toList();
     assertThat(forOthers)
-        .containsExactlyInAnyOrder("GetCluster", "WatchEvents", "ListHistory", "ListDiscrepancies");
+        .containsExactlyInAnyOrder(
+            "GetCluster", "WatchEvents", "ListHistory", "ListDiscrepancies", "GetHoldings");
     assertThat(
             DrillsGrpc.getServiceDescriptor().getMethods().stream()
                 .filter(method -> AccessTable.allowed(method).contains(CallerRole.VIEWER))

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ final class FakeGateway implements GatewayDriver {
   private ImmutableList<Position> positions = ImmutableList.of();
   private volatile Optional<ImmutableList<WorkingOrder>> orders = Optional.of(ImmutableList.of());
   private volatile boolean neverLoadsOrders;
+  private final AtomicInteger waits = new AtomicInteger();
   private volatile String doubt = "";
   private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
   private volatile Optional<Executions> executions = Optional.of(Executions.UNKNOWN);
@@ -202,6 +204,7 @@ final class FakeGateway implements GatewayDriver {
   public Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn)
       throws DriverException {
     if (neverLoadsOrders) {
+      waits.incrementAndGet();
       await("the wait for the list ends").until(() -> !mayGoOn.getAsBoolean());
       throw DriverException.transientError("The wait was cut short");
     }
@@ -225,6 +228,11 @@ final class FakeGateway implements GatewayDriver {
     orders.ifPresent(all -> all.forEach(order -> cancelled.add(order.id())));
     orders = orders.map(_ -> ImmutableList.of());
     return ImmutableMap.of();
+  }
+
+  /** How many calls have waited for orders that never load. */
+  int waitsForOrders() {
+    return waits.get();
   }
 
   /** From now on, a call for its open orders lasts until the caller gives up. */

@@ -1,19 +1,29 @@
 package io.understudy.node.loop;
 
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.understudy.node.api.InProcessApi;
 import io.understudy.node.api.Received;
+import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.v1.CancelOrdersRequest;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.ControlPlaneGrpc.ControlPlaneStub;
 import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.GetClusterRequest;
+import io.understudy.v1.GetHoldingsRequest;
+import io.understudy.v1.Holdings;
 import io.understudy.v1.LoginRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Progress;
@@ -22,6 +32,7 @@ import io.understudy.v1.Result;
 import io.understudy.v1.Result.Outcome;
 import io.understudy.v1.SetAutomationRequest;
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,5 +183,39 @@ class OperationsOverTwoNodesTest extends LivePair {
             .getCluster(GetClusterRequest.getDefaultInstance());
     assertThat(cluster.getGateways(0).getLeader()).isEqualTo("a");
     assertThat(cluster.getGateways(0).getCells(1).hasMayLeadIn()).isTrue();
+  }
+
+  @Test
+  void onlyAHaltedLeaderCancelsOrdersAlsoWhileItWaitsForAnOperator() throws Exception {
+    GetHoldingsRequest look = GetHoldingsRequest.newBuilder().setGateway("live").build();
+    CancelOrdersRequest cancel =
+        CancelOrdersRequest.newBuilder().setGateway("live").setReason("runaway").build();
+    var leader = ControlPlaneGrpc.newBlockingV2Stub(apiOfA.operator());
+    var standby = ControlPlaneGrpc.newBlockingV2Stub(apiOfB.operator());
+    a.gateway.lists(
+        Optional.of(ImmutableList.of(new WorkingOrder("7", "U1", "1", "BUY", "1", "", ""))));
+    a.expects(ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.TEN)));
+    var _ = reconcile(apiOfA);
+    await().until(() -> a.cell().phase() == Phase.NEEDS_OPERATOR && !a.cell().gateOpen());
+
+    assertThatThrownBy(() -> leader.cancelOrders(cancel)).hasMessageContaining("is not halted");
+    Holdings before = leader.getHoldings(look);
+    assertThat(before.getOrdersExtent().getCount()).isEqualTo(1);
+    assertThat(leader.getHoldings(look)).as("the same reading").isEqualTo(before);
+
+    Received<Progress> halt = new Received<>();
+    stub(apiOfA).haltTrading(request(), halt);
+    var _ = halt.untilResult();
+    assertThatThrownBy(() -> standby.cancelOrders(cancel)).hasMessageContaining("does not lead");
+    assertThat(leader.cancelOrders(cancel).getSentence()).isEqualTo("1 cancelled");
+
+    GatewayId live = new GatewayId("live");
+    assertThat(leader.getHoldings(look).getOrdersList()).isEmpty();
+    assertThat(a.loop.cancellations(live, Cancellation.Outcome.CANCELLED)).isEqualTo(1);
+    await()
+        .untilAsserted(() ->
+            assertThat(a.loop.history(live, 10))
+                .extracting(HistoryEntry::sentence)
+                .contains("cancel orders: runaway", "result of cancelling orders: 1 cancelled"));
   }
 }

@@ -10,7 +10,9 @@ import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Holdings;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
@@ -170,6 +172,22 @@ public final class FakeNodeControl implements NodeControl {
       throw DriverException.transientError("The program does not run");
     }
     return picture;
+  }
+
+  @Override
+  public Holdings holdings(GatewayId gateway) throws DriverException {
+    throw DriverException.transientError("it has no session");
+  }
+
+  @Override
+  public Cancellation cancelOrders(GatewayId gateway, String operator, String reason)
+      throws DriverException {
+    throw DriverException.transientError("it has no session");
+  }
+
+  @Override
+  public long cancellations(GatewayId gateway, Cancellation.Outcome outcome) {
+    return 0;
   }
 
   @Override
