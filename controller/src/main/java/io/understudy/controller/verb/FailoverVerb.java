@@ -44,6 +44,7 @@ final class FailoverVerb extends ChangeVerb {
     String next = to.orElse("the best other node");
     Optional<Cell> live = LiveLogin.of(gateway);
     String forced = force ? " It is tried even if that node does not report that it is ready." : "";
+    forced += force ? overruled(gateway) : "";
     if (live.isEmpty()) {
       return new Plan(
           next + " will lead " + gateway.getId() + ", which is not logged in now." + forced,
@@ -72,6 +73,15 @@ final class FailoverVerb extends ChangeVerb {
                 .setTarget(target == null ? "" : target)
                 .setForce(force)
                 .build()));
+  }
+
+  /** Two nodes would trade if the one that served alone were only cut off. */
+  private static String overruled(Gateway gateway) {
+    return gateway.getCellsList().stream()
+            .anyMatch(cell -> cell.getWhy().getCode().equals("HeldAlone"))
+        ? " Node %s may still serve alone: go on only if its host is switched off."
+            .formatted(gateway.getCustody().getNode())
+        : "";
   }
 
   static void refuseUnknown(Cluster cluster, String name) {

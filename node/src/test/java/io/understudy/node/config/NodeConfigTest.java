@@ -279,6 +279,22 @@ final class NodeConfigTest {
   }
 
   @Test
+  void aNodeWithSeveralServersOrAPeerIsNotAlone() {
+    String alone = MINIMAL.replace("  connect:", "  alone: true\n  connect:");
+
+    assertThat(fixture.problemsOf(alone.replace(":2181", ":2181,127.0.0.1:2182")))
+        .singleElement()
+        .asString()
+        .contains("coordination.alone", "several servers");
+    assertThat(
+            fixture.problemsOf(
+                alone.replace(":4001", ":4001\n      peers: {b: \"10.77.0.2:4001\"}")))
+        .singleElement()
+        .asString()
+        .contains("coordination.alone", "another node");
+  }
+
+  @Test
   void aTextThatIsNotYamlIsOneSentence() {
     assertThat(fixture.problemsOf("cluster: main\nnode: [a\nx: y\n"))
         .singleElement()

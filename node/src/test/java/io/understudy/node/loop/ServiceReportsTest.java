@@ -141,6 +141,16 @@ class ServiceReportsTest {
   }
 
   /** Records its calls. */
+  @Test
+  void aNodeThatServesAloneNeedsNoLeaseForItsSignsOfLife() {
+    cluster.cell(ClusterScript.A, Phase.SERVING, 1).withoutLease().connected(false);
+    cluster.custody(ClusterScript.A, 1);
+    assertThat(passAfter(2_000)).doesNotContain("alive");
+
+    cluster.custodyAlone(ClusterScript.A, 1);
+    assertThat(passAfter(2_000)).contains("alive");
+  }
+
   private static final class Listener implements Supervisor {
     private final Optional<Duration> watchdog;
     private final List<String> heard = new ArrayList<>();

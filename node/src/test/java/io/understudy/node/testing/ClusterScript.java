@@ -225,6 +225,12 @@ public final class ClusterScript {
     return this;
   }
 
+  /** With the right to serve without a lease. */
+  public ClusterScript custodyAlone(NodeId node, long epoch) {
+    custody = Optional.of(new Custody(node, INSTANCE, new Epoch(epoch), now, true));
+    return this;
+  }
+
   public ClusterScript noCustody() {
     custody = Optional.empty();
     version++;

@@ -82,6 +82,16 @@ class ZooKeeperConfTest {
   }
 
   @Test
+  void onlyTheNodeOfASingleServerIsToldThatItIsAlone() {
+    Bundle single =
+        Rendered.bundle(with(Clusters.MAIN, Clusters.ALPHA), Materials.STEADY, Clusters.ALPHA);
+
+    assertThat(Rendered.file(single, NodeYaml.CONFIG)).contains("\n  alone: true\n");
+    assertThat(Rendered.file(Rendered.bundle(Clusters.ALPHA), NodeYaml.CONFIG))
+        .doesNotContain("alone:");
+  }
+
+  @Test
   void onlyTheTunnelAddressIsListenedTo() {
     assertThat(config(Timings.DEFAULT))
         .contains("\nsecureClientPortAddress=10.77.0.1\n", "\nquorumListenOnAllIPs=false\n")
