@@ -172,6 +172,7 @@ enum WindowKind {
   private static final String[] PROGRESS = {
     "Connecting to server",
     "trying for another",
+    "will retry in",
     "Authenticating...",
     "Initializing environment",
     "Starting application",

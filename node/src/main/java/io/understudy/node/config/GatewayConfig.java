@@ -108,7 +108,7 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
             get(GatewayKeys.CLOCK_SKEW_MAX)),
         get(GatewayKeys.CEDES_MAX_PER_HOUR),
         ImmutableList.<MaintenanceWindow>builder()
-            .addAll(MaintenanceTimes.of(get(GatewayKeys.MAINTENANCE_REGION)))
+            .addAll(MaintenanceTimes.of(get(GatewayKeys.MAINTENANCE_REGION), driver()))
             .addAll(windows(GatewayKeys.MAINTENANCE))
             .build(),
         drill());

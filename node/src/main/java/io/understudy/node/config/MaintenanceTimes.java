@@ -1,5 +1,8 @@
 package io.understudy.node.config;
 
+import io.understudy.settings.gateway.Driver;
+import java.util.EnumSet;
+import com.google.common.collect.Sets;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.login.MaintenanceWindow;
@@ -9,9 +12,11 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 
 /**
- * When IBKR works on its Web API, by region: {@code /iserver} is "briefly unavailable" each night
- * at "approximately 0100 local time by region", and the rest "receives maintenance only on Saturday
- * evenings". IBKR's system status page has other times; they are those of Trader Workstation.
+ * When IBKR works on its systems, by region and driver.
+ *
+ * <p>The Web API, by its documentation: {@code /iserver} is "briefly unavailable" each night at
+ * "approximately 0100 local time by region", and the rest "receives maintenance only on Saturday
+ * evenings". IB Gateway has the times of Trader Workstation, from IBKR's system status page.
  */
 public final class MaintenanceTimes {
   /** IBKR names no zone for it; the weekends of its other products are New York's everywhere. */
@@ -22,12 +27,43 @@ public final class MaintenanceTimes {
           LocalTime.MIDNIGHT,
           ZoneId.of("America/New_York"));
 
+  private static final MaintenanceWindow FRIDAY_NIGHT =
+      new MaintenanceWindow(
+          ImmutableSet.of(DayOfWeek.FRIDAY),
+          LocalTime.of(23, 0),
+          LocalTime.of(3, 0),
+          ZoneId.of("America/New_York"));
+
   private MaintenanceTimes() {}
 
-  static ImmutableList<MaintenanceWindow> of(MaintenanceRegion region) {
-    return region == MaintenanceRegion.NONE
-        ? ImmutableList.of()
-        : ImmutableList.of(reset(zone(region)), SATURDAY_EVENING);
+  static ImmutableList<MaintenanceWindow> of(MaintenanceRegion region, Driver driver) {
+    return switch (driver) {
+      case IB_GATEWAY -> ofIbGateway(region);
+      case CLIENT_PORTAL, WEB_API ->
+          region == MaintenanceRegion.NONE
+              ? ImmutableList.of()
+              : ImmutableList.of(reset(zone(region)), SATURDAY_EVENING);
+    };
+  }
+
+  private static ImmutableList<MaintenanceWindow> ofIbGateway(MaintenanceRegion region) {
+    return switch (region) {
+      case NONE -> ImmutableList.of();
+      case NORTH_AMERICA -> ImmutableList.of(daily("00:15", "01:45", region), FRIDAY_NIGHT);
+      case EUROPE -> ImmutableList.of(daily("06:25", "07:45", region), FRIDAY_NIGHT);
+      case ASIA_PACIFIC ->
+          ImmutableList.of(
+              daily("04:45", "06:05", region), daily("20:15", "21:15", region), FRIDAY_NIGHT);
+    };
+  }
+
+  /** Sunday to Friday. */
+  private static MaintenanceWindow daily(String from, String to, MaintenanceRegion region) {
+    return new MaintenanceWindow(
+        Sets.immutableEnumSet(EnumSet.complementOf(EnumSet.of(DayOfWeek.SATURDAY))),
+        LocalTime.parse(from),
+        LocalTime.parse(to),
+        zone(region));
   }
 
   /** The zone of the nightly reset; that of New York where no region is chosen. */

@@ -1,5 +1,9 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.spi.GatewayDriver;
+import io.understudy.node.core.gateway.Reach;
+import java.util.function.Supplier;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.failover.Effect;
@@ -45,6 +49,7 @@ final class CellLanes implements AutoCloseable {
   private final CellDrivers cell;
   private final Comparer comparer;
   private final SecretLooks secrets;
+  private final Supplier<Reach> reach;
   private final PeerClient peers;
   private final LeaseGuard guard;
   private final Clocks clocks;
@@ -98,6 +103,7 @@ final class CellLanes implements AutoCloseable {
     this.cell = cell;
     this.comparer = new Comparer(cell);
     this.secrets = new SecretLooks(cell.id(), cell.secrets(), mailbox);
+    this.reach = Suppliers.memoizeWithExpiration(cell.gateway()::reach, GatewayDriver.REACH_EVERY);
     this.peers = peers;
     this.guard = guard;
     this.clocks = clocks;
@@ -153,10 +159,12 @@ final class CellLanes implements AutoCloseable {
             }));
   }
 
-  void probe(EffectId id) {
+  void probe(Effect.ProbeGateway look) {
     probe.run(() -> {
       secrets.look();
-      mailbox.post(new Observation.GatewayProbed(id, cell.id(), cell.gateway().probe()));
+      Reach ibkr = look.probeIbkr() ? reach.get() : Reach.UNKNOWN;
+      mailbox.post(
+          new Observation.GatewayProbed(look.id(), cell.id(), cell.gateway().probe().with(ibkr)));
     });
   }
 

@@ -105,7 +105,7 @@ final class EffectRunner implements AutoCloseable {
       case Effect.SaveProhibitions save ->
           prohibitionLane.run(() -> finish(mailbox, save.id(), () -> save(save)));
       case Effect.StartGateway start -> cell(start.gateway()).start(start.id());
-      case Effect.ProbeGateway probe -> cell(probe.gateway()).probe(probe.id());
+      case Effect.ProbeGateway probe -> cell(probe.gateway()).probe(probe);
       case Effect.Login login -> cell(login.gateway()).login(login);
       case Effect.GrantCode grant -> cell(grant.gateway()).grant(grant.login(), grant.step());
       case Effect.RefuseCode refuse ->

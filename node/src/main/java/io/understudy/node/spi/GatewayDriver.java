@@ -1,5 +1,6 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -48,6 +49,17 @@ public interface GatewayDriver extends AutoCloseable {
    * cannot be learnt is {@code UNKNOWN}; this never throws.
    */
   GatewayStatus probe();
+
+  /** {@link #reach} is asked at most this often. */
+  Duration REACH_EVERY = Duration.ofSeconds(10);
+
+  /**
+   * Asks whether IBKR takes logins, without submitting a secret, within a few seconds. Called only
+   * on the leader while it has trouble to get a session; this never throws.
+   */
+  default Reach reach() {
+    return Reach.UNKNOWN;
+  }
 
   /**
    * Submits the credentials once, answers the second factor through the conversation, and returns

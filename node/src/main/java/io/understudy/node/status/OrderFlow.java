@@ -283,6 +283,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return new OrderFlow(
           Level.CRITICAL, STOPPED, "the clock of " + leading.node() + " is wrong", why.sentence());
     }
+    if (why.is(ReasonCode.IBKR_AWAY)) {
+      return byItself(leading, "IBKR takes no login from %s for now");
+    }
     if (why.is(ReasonCode.MAINTENANCE)) {
       return byItself(leading, "IBKR is in maintenance");
     }
@@ -333,6 +336,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             FENCE_FAILED,
             AUTOMATION_PAUSED,
             MAINTENANCE,
+            IBKR_AWAY,
             SHUT_OUT,
             RELAY_FAILED,
             UNUSABLE_INPUT,

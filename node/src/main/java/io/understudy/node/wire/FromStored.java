@@ -264,7 +264,8 @@ final class FromStored {
         new Epoch(message.getEpoch()),
         WireTimes.instant(message.getAt()),
         verdict(message.getVerdict()),
-        message.getUnproven());
+        message.getUnproven(),
+        message.getIbkrFault());
   }
 
   static Directives directives(StoredDirectives message) {

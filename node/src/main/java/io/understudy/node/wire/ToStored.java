@@ -126,6 +126,7 @@ final class ToStored {
         .setAt(WireTimes.timestamp(attempt.at()))
         .setVerdict(verdict(attempt.verdict()))
         .setUnproven(attempt.unproven())
+        .setIbkrFault(attempt.ibkrFault())
         .build();
   }
 

@@ -2,6 +2,7 @@ package io.understudy.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.MaintenanceRegion;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -12,7 +13,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** 2026-11-20 is a Friday. */
 final class MaintenanceRegionTest {
   private static boolean rests(MaintenanceRegion region, String local, String zone) {
-    return MaintenanceTimes.of(region).stream()
+    return rests(region, Driver.WEB_API, local, zone);
+  }
+
+  private static boolean rests(MaintenanceRegion region, Driver driver, String local, String zone) {
+    return MaintenanceTimes.of(region, driver).stream()
         .anyMatch(w -> w.contains(LocalDateTime.parse(local).atZone(ZoneId.of(zone)).toInstant()));
   }
 
@@ -48,7 +53,12 @@ final class MaintenanceRegionTest {
     "ASIA_PACIFIC, 2026-11-20T05:00:00, Asia/Hong_Kong",
     "ASIA_PACIFIC, 2026-11-20T20:30:00, Asia/Hong_Kong",
   })
-  void theWindowsOfOtherProductsDoNotCount(MaintenanceRegion region, String local, String zone) {
+  void ibGatewayHasWindowsOfItsOwn(MaintenanceRegion region, String local, String zone) {
     assertThat(rests(region, local, zone)).isFalse();
+    assertThat(rests(region, Driver.IB_GATEWAY, local, zone)).isTrue();
+    assertThat(rests(MaintenanceRegion.NONE, Driver.IB_GATEWAY, local, zone)).isFalse();
+    assertThat(rests(region, Driver.IB_GATEWAY, "2026-11-21T19:00:00", "America/New_York"))
+        .as("the Web API's Saturday evening")
+        .isFalse();
   }
 }

@@ -83,7 +83,7 @@ public sealed interface Effect {
 
   /** Look at the gateway program and its session. Ends with {@link Observation.GatewayProbed}. */
   @Immutable
-  record ProbeGateway(EffectId id, GatewayId gateway) implements Effect {}
+  record ProbeGateway(EffectId id, GatewayId gateway, boolean probeIbkr) implements Effect {}
 
   /**
    * Log in. Ends with {@link Observation.LoginFinished}; each code that the page wants raises

@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.model.EffectId;
@@ -31,8 +32,15 @@ final class FailedLoginRules {
           again(cell, tries.failed(1, result.detail()), result);
         }
       }
-      case LOCKED_OUT, WRONG_MODE, FACTOR_UNSUPPORTED, MESSAGES_UNREAD, PAGE_UNRECOGNISED ->
+      case LOCKED_OUT, WRONG_MODE, FACTOR_UNSUPPORTED, MESSAGES_UNREAD -> needOperator(cell, result);
+      case PAGE_UNRECOGNISED -> {
+        // What IBKR shows during its maintenance is not known.
+        if (cell.maintenance().isPresent()) {
+          outage(cell, tries, result);
+        } else {
           needOperator(cell, result);
+        }
+      }
       case SESSION_LEFT ->
           cell.needOperator(
               Stage.OperatorCause.COMPETING_SESSION,
@@ -41,12 +49,14 @@ final class FailedLoginRules {
       case CREDENTIALS_REFUSED, CODE_REFUSED, NO_ANSWER, SUBMITTED, SESSION_RETAKEN ->
           again(cell, tries.failed(0, result.detail()), result);
       case ABANDONED, LOCAL_FAILURE -> trouble(cell, tries, code, result.detail());
-      case PAGE_NOT_LOADED, SESSION_NOT_OPENED -> {
-        // IBKR's maintenance meets every node alike: another one would do no better.
-        if (cell.maintenance().isPresent()) {
-          pause(cell, tries, code, result.detail());
-        } else {
-          trouble(cell, tries, code, result.detail());
+      case SERVER_FAULT ->
+          prepareAt(
+              cell, tries.failed(0, result.detail()).byIbkr(), cell.now.monotonic().plus(AGAIN));
+      case IBKR_AWAY -> outage(cell, tries.with(tries.outage().seeing(Reach.AWAY)), result);
+      case SESSION_NOT_OPENED -> outage(cell, tries, result);
+      case PAGE_NOT_LOADED -> {
+        if (!isOften(tries) || !OutageRules.handOver(cell, code, result.detail())) {
+          outage(cell, tries, result);
         }
       }
     }
@@ -103,16 +113,24 @@ final class FailedLoginRules {
 
   /** A failure that cost no budget: a few more tries, then a standby that is ready. */
   private static void trouble(CellPass cell, LoggingIn.Tries tries, String code, String sentence) {
-    boolean often = tries.troubles() + 1 >= TROUBLES_MAX;
-    if (!often || !CedingRules.cedeForHealth(cell, code, sentence)) {
-      pause(cell, tries, code, sentence);
+    if (!isOften(tries) || !CedingRules.cedeForHealth(cell, code, sentence)) {
+      cell.explain(code, sentence);
+      pause(cell, tries.troubled(sentence));
     }
   }
 
-  private static void pause(CellPass cell, LoggingIn.Tries before, String code, String sentence) {
-    LoggingIn.Tries tries = before.troubled(sentence);
+  private static boolean isOften(LoggingIn.Tries tries) {
+    return tries.troubles() + 1 >= TROUBLES_MAX;
+  }
+
+  /** IBKR's trouble that cost no budget: the login is repeated for as long as it lasts. */
+  private static void outage(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
+    cell.lookNow();
+    pause(cell, tries.troubled(result.detail()).byIbkr());
+  }
+
+  private static void pause(CellPass cell, LoggingIn.Tries tries) {
     Duration pause = TROUBLE_PAUSE.multipliedBy(Math.min(tries.troubles(), 10));
-    cell.explain(code, sentence);
     prepareAt(cell, tries, cell.now.monotonic().plus(pause));
   }
 

@@ -80,7 +80,8 @@ final class GateRules {
     }
     boolean idle = cell.phase() == Phase.SELF_FENCING || cell.phase() == Phase.CEDING;
     if (!idle && cell.due(cell.nextProbeAt())) {
-      cell.looking(cell.effect(id -> new Effect.ProbeGateway(id, cell.gateway())));
+      boolean ibkrToo = OutageRules.wantsProbe(cell);
+      cell.looking(cell.effect(id -> new Effect.ProbeGateway(id, cell.gateway(), ibkrToo)));
     }
   }
 

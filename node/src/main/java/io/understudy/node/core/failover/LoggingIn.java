@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.gateway.GatewayStatus;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.TotpStep;
@@ -30,12 +31,19 @@ sealed interface LoggingIn extends Stage {
 
   /** The first login, with the preparations due at once. */
   static LoggingIn first(boolean strict, MonotonicTime now) {
-    return Preparing.from(new Tries(strict, 0, 0, ""), now);
+    return Preparing.from(new Tries(strict, 0, 0, "", Outage.NONE), now);
+  }
+
+  /** The login after a lost session. If the gateway program still answers, IBKR has ended it. */
+  static LoggingIn afterLoss(boolean strict, MonotonicTime now, GatewayStatus status) {
+    boolean dropped = status.process() == GatewayStatus.ProcessState.LISTENING;
+    return Preparing.from(new Tries(strict, 0, 0, "", dropped ? Outage.DROPPED : Outage.NONE), now);
   }
 
   /** The login that follows one without a session, with a new gateway program. */
-  static LoggingIn renewed(boolean strict, MonotonicTime now, String failure) {
-    return Renewing.from(new Tries(strict, 0, 0, failure), now);
+  static LoggingIn renewed(boolean strict, MonotonicTime now, LoginResult result) {
+    Outage outage = Outage.NONE.saying(result.kind() == LoginResult.Kind.NO_ANSWER ? "" : result.detail());
+    return Renewing.from(new Tries(strict, 0, 0, result.detail(), outage), now);
   }
 
   /**
@@ -48,19 +56,28 @@ sealed interface LoggingIn extends Stage {
    * @param lastFailure why the last login failed, for people; empty before the first
    */
   @Immutable
-  record Tries(boolean strict, int troubles, int secondTries, String lastFailure) {
+  record Tries(boolean strict, int troubles, int secondTries, String lastFailure, Outage outage) {
     Tries strictly() {
-      return new Tries(true, troubles, secondTries, lastFailure);
+      return new Tries(true, troubles, secondTries, lastFailure, outage);
+    }
+
+    Tries with(Outage value) {
+      return new Tries(strict, troubles, secondTries, lastFailure, value);
+    }
+
+    /** The last failure was caused by IBKR's trouble. */
+    Tries byIbkr() {
+      return with(outage.saying(lastFailure));
     }
 
     /** After a login that failed. */
     Tries failed(int moreSecondTries, String failure) {
-      return new Tries(strict, 0, secondTries + moreSecondTries, failure);
+      return new Tries(strict, 0, secondTries + moreSecondTries, failure, outage.submitted().saying(""));
     }
 
     /** After a failure that cost no budget. */
     Tries troubled(String failure) {
-      return new Tries(strict, troubles + 1, secondTries, failure);
+      return new Tries(strict, troubles + 1, secondTries, failure, outage.saying(""));
     }
 
     /** What to fix, as the end of a sentence about a wait for the next login. */

@@ -61,6 +61,7 @@ final class LoginObstacles {
   static Optional<Reason> needTime(CellPass cell, LoggingIn.Tries tries) {
     return paused(cell)
         .or(() -> maintenance(cell, tries))
+        .or(() -> OutageRules.needTime(cell, tries))
         .or(() -> backoff(cell, tries))
         .or(() -> clock(cell));
   }
@@ -74,11 +75,16 @@ final class LoginObstacles {
         : Optional.empty();
   }
 
-  /** A reset is over in a moment; what remains of the budget is for the time after it. */
+  /** Whether logins have failed, and one more failure would lock them. */
+  static boolean lastOfBudget(CellPass cell) {
+    int failures = cell.ledger().failuresInRow();
+    return failures > 0 && failures >= cell.settings.loginBudget().failuresMax() - 1;
+  }
+
+  /** What remains of the budget is for the time after a reset, or for when IBKR is back. */
   private static Optional<Reason> maintenance(CellPass cell, LoggingIn.Tries tries) {
     Optional<MaintenanceWindow> window = cell.maintenance();
-    if (window.isEmpty()
-        || cell.ledger().failuresInRow() < cell.settings.loginBudget().failuresMax() - 1) {
+    if (window.isEmpty() || !lastOfBudget(cell) || tries.outage().course() == Outage.Course.BACK) {
       return Optional.empty();
     }
     // A window ends with a full second.
@@ -113,7 +119,7 @@ final class LoginObstacles {
     // An attempt from the future was dated by a clock that was wrong: it counts from this login on.
     Instant waited = cell.now.wall().minus(cell.inPhase());
     return ledger.attempts().reverse().stream()
-        .filter(attempt -> attempt.verdict().counts())
+        .filter(LoginAttempt::counts)
         .findFirst()
         .filter(attempt -> !ofAnotherAddress(cell, attempt))
         .map(attempt -> cell.reached(attempt.at()) ? attempt.at() : waited)

@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.login.LoginPauses;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginAttempt;
@@ -20,14 +21,22 @@ final class LoginRules {
   static void loggingIn(CellPass cell, LoggingIn stage) {
     switch (stage) {
       case LoggingIn.Renewing renewing -> FailedLoginRules.renewing(cell, renewing);
-      case LoggingIn.Preparing preparing -> preparing(cell, preparing);
+      case LoggingIn.Preparing preparing -> preparing(cell, probed(cell, preparing));
       case LoggingIn.Permitting permitting -> permitting(cell, permitting);
       case LoggingIn.Submitting submitting -> submitting(cell, submitting);
       case LoggingIn.Settling settling -> settling(cell, settling);
     }
+    OutageRules.explain(cell);
   }
 
   // ---- preparing
+
+  private static LoggingIn.Preparing probed(CellPass cell, LoggingIn.Preparing stage) {
+    Outage outage = stage.tries().outage().seeing(cell.status().reach());
+    LoggingIn.Preparing next = cell.lookedInPhase() ? stage.with(stage.tries().with(outage)) : stage;
+    cell.stay(next);
+    return next;
+  }
 
   private static void preparing(CellPass cell, LoggingIn.Preparing stage) {
     if (stage.start().isPresent()) {
@@ -43,10 +52,12 @@ final class LoginRules {
       cell.stay(stage.starting(start));
       return;
     }
-    if (LoginObstacles.needOperator(cell)
+    if (OutageRules.notesDrop(cell, stage.tries().outage())
+        || LoginObstacles.needOperator(cell)
         || SecretRules.stopsLogin(cell)
         || AddressRules.leftToAnother(cell)
-        || AddressRules.shutOut(cell)) {
+        || AddressRules.shutOut(cell)
+        || OutageRules.leftToAnother(cell)) {
       return;
     }
     Optional<Reason> wait = LoginObstacles.needTime(cell, stage.tries());
@@ -87,6 +98,7 @@ final class LoginRules {
       return;
     }
     if (ledger.failuresInRow() >= cell.settings.loginBudget().failuresMax()
+        || LoginPauses.cappedUntil(ledger, cell.now.wall()).isPresent()
         || SecretRules.outdated(cell).isPresent()) {
       FailedLoginRules.prepareAt(cell, stage.tries(), cell.now.monotonic());
       return;
@@ -169,7 +181,13 @@ final class LoginRules {
     }
     GatewayRecords records = fresh.orElseThrow();
     if (VerdictRules.isOpen(records.ledger().value(), stage.attempt())) {
-      cell.stay(stage.writing(VerdictRules.write(cell, records, stage.attempt(), stage.result())));
+      // A long outage must not push everything else out of the history.
+      boolean repeated =
+          stage.result().kind().verdict() == LoginAttempt.Verdict.NOT_SUBMITTED
+              && stage.result().detail().equals(stage.tries().outage().words());
+      cell.stay(
+          stage.writing(
+              VerdictRules.write(cell, records, stage.attempt(), stage.result(), !repeated)));
     } else {
       FailedLoginRules.next(cell, stage.tries(), stage.result());
     }

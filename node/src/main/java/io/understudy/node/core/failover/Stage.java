@@ -193,30 +193,37 @@ sealed interface Stage
    * @param openAt the session is not asked for before
    * @param openings how often it was asked for
    * @param refusedSince since when every look has shown the gateway logged out
+   * @param ibkrWasAway a probe has found IBKR out of order meanwhile
    */
   @Immutable
   record Patience(
       MonotonicTime since,
       MonotonicTime openAt,
       int openings,
-      Optional<MonotonicTime> refusedSince) {
+      Optional<MonotonicTime> refusedSince,
+      boolean ibkrWasAway) {
     /** Some sessions begin only on request, others by themselves within seconds. */
     static final Duration OPENING_PAUSE = Duration.ofSeconds(10);
 
     static Patience from(MonotonicTime now) {
-      return new Patience(now, now.plus(OPENING_PAUSE), 0, Optional.empty());
+      return new Patience(now, now.plus(OPENING_PAUSE), 0, Optional.empty(), false);
+    }
+
+    /** The wait begins again. */
+    Patience awayAt(MonotonicTime now) {
+      return new Patience(now, openAt, openings, Optional.empty(), true);
     }
 
     Patience opening() {
-      return new Patience(since, openAt, openings + 1, refusedSince);
+      return new Patience(since, openAt, openings + 1, refusedSince, ibkrWasAway);
     }
 
     Patience openedAt(MonotonicTime now) {
-      return new Patience(since, now.plus(OPENING_PAUSE), openings, refusedSince);
+      return new Patience(since, now.plus(OPENING_PAUSE), openings, refusedSince, ibkrWasAway);
     }
 
     Patience refused(Optional<MonotonicTime> from) {
-      return new Patience(since, openAt, openings, from);
+      return new Patience(since, openAt, openings, from, ibkrWasAway);
     }
   }
 

@@ -82,15 +82,17 @@ final class VerdictRules {
   /**
    * Writes the verdict, and the lock where it spends the budget or IBKR says locked, in one
    * transaction.
+   *
+   * @param inHistory whether the history gets a line
    */
   static Optional<EffectId> write(
-      CellPass cell, GatewayRecords records, String attempt, LoginResult result) {
+      CellPass cell, GatewayRecords records, String attempt, LoginResult result, boolean inHistory) {
     LoginLedger ledger = settled(cell, records.ledger().value(), attempt, result);
     return cell.write(
         records,
         cell.stillEntitled(records),
         ImmutableList.of(new GuardedWrite.LedgerUpdate(ledger, records.ledger().version())),
-        Optional.of(loginLine(cell, result)));
+        inHistory ? Optional.of(loginLine(cell, result)) : Optional.empty());
   }
 
   /**
@@ -104,6 +106,9 @@ final class VerdictRules {
         result.kind() == LoginResult.Kind.ADDRESS_NOT_CONFIRMED
             ? verdict.withUnconfirmed(cell.node.self(), cell.now.wall())
             : verdict;
+    if (result.kind() == LoginResult.Kind.SERVER_FAULT) {
+      return ledger.withIbkrFault(attempt);
+    }
     if (result.kind() == LoginResult.Kind.LOCKED_OUT) {
       return ledger.locked(
           result.lockedUntil().orElse(Instant.MAX), "IBKR says: " + result.detail());

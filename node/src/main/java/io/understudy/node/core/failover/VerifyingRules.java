@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -23,6 +24,9 @@ final class VerifyingRules {
 
   /** A reopened session has no login that IBKR might still be judging. */
   private static final Duration SIGNED_OFF_MAX = Duration.ofSeconds(3);
+
+  /** IBKR's trouble is waited out with the login that there is, but it may be that login's own. */
+  private static final Duration AWAY_MAX = Duration.ofMinutes(30);
 
   private VerifyingRules() {}
 
@@ -50,6 +54,11 @@ final class VerifyingRules {
       }
       return;
     }
+    if (ibkrIsAway(cell)) {
+      cell.explain(ReasonCode.IBKR_AWAY, cell.status().detail() + "; waiting for the session");
+      cell.stay(stage.with(stage.patience().awayAt(cell.now.monotonic())));
+      return;
+    }
     Stage.Verifying seen = stage.with(stage.patience().refused(refusedSince(cell, stage)));
     cell.stay(seen);
     Optional<LoginResult> end = end(cell, seen);
@@ -60,6 +69,13 @@ final class VerifyingRules {
     } else {
       cell.lookSoon();
     }
+  }
+
+  private static boolean ibkrIsAway(CellPass cell) {
+    return cell.lookedInPhase()
+        && cell.status().session() == SessionState.UNKNOWN
+        && cell.status().reach() == Reach.AWAY
+        && !cell.due(cell.since().plus(AWAY_MAX));
   }
 
   private static Optional<MonotonicTime> refusedSince(CellPass cell, Stage.Verifying stage) {
@@ -119,7 +135,8 @@ final class VerifyingRules {
                 .filter(since -> cell.due(since.plus(login ? REFUSED_MAX : SIGNED_OFF_MAX)))
                 .isPresent();
     if (refused) {
-      return login
+      // A reset ends logins too, and says nothing about the address.
+      return login && !stage.patience().ibkrWasAway() && cell.maintenance().isEmpty()
           ? Optional.of(
               LoginResult.of(
                   LoginResult.Kind.ADDRESS_NOT_CONFIRMED,
@@ -131,7 +148,23 @@ final class VerifyingRules {
     boolean over =
         cell.due(stage.patience().since().plus(cell.settings.verifyTimeout()))
             && (asked ? cell.due(stage.patience().openAt()) : !mayOpen(cell, stage));
-    return over ? noAnswer(notEstablished(cell.status())) : Optional.empty();
+    return over
+        ? Optional.of(LoginResult.of(withoutSession(cell, stage), notEstablished(cell.status())))
+        : Optional.empty();
+  }
+
+  /** It is IBKR's fault where it says that the login holds, or answers with errors of its own. */
+  private static LoginResult.Kind withoutSession(CellPass cell, Stage.Verifying stage) {
+    SessionState session = cell.status().session();
+    if (session == SessionState.COMPETING) {
+      return LoginResult.Kind.NO_ANSWER;
+    }
+    if (OutageRules.needsNoPassword(cell)) {
+      return LoginResult.Kind.SESSION_NOT_OPENED;
+    }
+    return session == SessionState.NOT_ESTABLISHED || stage.patience().ibkrWasAway()
+        ? LoginResult.Kind.SERVER_FAULT
+        : LoginResult.Kind.NO_ANSWER;
   }
 
   private static Optional<LoginResult> noAnswer(String sentence) {
@@ -166,7 +199,7 @@ final class VerifyingRules {
         next.run();
         return;
       }
-      write = VerdictRules.write(cell, records, attempt, result);
+      write = VerdictRules.write(cell, records, attempt, result, /* inHistory= */ true);
     }
     boolean good = result.kind() == LoginResult.Kind.SUBMITTED;
     cell.stay(stage.settling(write, good ? Optional.empty() : Optional.of(result)));
@@ -192,27 +225,25 @@ final class VerifyingRules {
       return;
     }
     if (cell.status().session() == SessionState.LOGGED_OUT) {
-      loginAgain(cell, stage, "SessionEnded", sentence);
+      loginAgain(cell, stage, "SessionEnded", result);
       return;
     }
-    // A reset of IBKR's is over in a moment, and meets every node alike.
-    boolean reset = cell.maintenance().isPresent();
-    if (!reset && CedingRules.cedeForHealth(cell, "NeverEstablished", sentence)) {
+    if (OutageRules.handOver(cell, "NeverEstablished", sentence)) {
       return;
     }
     loginAgain(
-        cell, stage, stage.attempt().isEmpty() ? "ReopenFailed" : "NeverEstablished", sentence);
+        cell, stage, stage.attempt().isEmpty() ? "ReopenFailed" : "NeverEstablished", result);
   }
 
   private static void loginAgain(
-      CellPass cell, Stage.Verifying stage, String code, String sentence) {
+      CellPass cell, Stage.Verifying stage, String code, LoginResult result) {
     MonotonicTime now = cell.now.monotonic();
     cell.transition(
         Signal.SESSION_LOST,
         stage.attempt().isPresent()
-            ? LoggingIn.renewed(stage.strict(), now, sentence)
-            : LoggingIn.first(stage.strict(), now),
+            ? LoggingIn.renewed(stage.strict(), now, result)
+            : LoggingIn.afterLoss(stage.strict(), now, cell.status()),
         code,
-        sentence + "; logging in again");
+        result.detail() + "; logging in again");
   }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param brokerClockOffset IBKR's clock (Date header) minus ours, where seen
  * @param shutOutUntil until when IBKR refuses everything from this machine's address, because there
  *     were too many requests (429); it is not asked before then. Present on a standby too
+ * @param reach what the driver's probe says of IBKR, if this look asked it
  */
 @Immutable
 public record GatewayStatus(
@@ -23,7 +24,8 @@ public record GatewayStatus(
     SessionState session,
     String detail,
     Optional<Duration> brokerClockOffset,
-    Optional<Instant> shutOutUntil) {
+    Optional<Instant> shutOutUntil,
+    Reach reach) {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
           ProcessState.UNKNOWN,
@@ -34,6 +36,20 @@ public record GatewayStatus(
 
   public GatewayStatus {
     detail = Sentence.cut(detail);
+  }
+
+  /** Without a probe of IBKR. */
+  public GatewayStatus(
+      ProcessState process,
+      SessionState session,
+      String detail,
+      Optional<Duration> brokerClockOffset,
+      Optional<Instant> shutOutUntil) {
+    this(process, session, detail, brokerClockOffset, shutOutUntil, Reach.UNKNOWN);
+  }
+
+  public GatewayStatus with(Reach value) {
+    return new GatewayStatus(process, session, detail, brokerClockOffset, shutOutUntil, value);
   }
 
   public static GatewayStatus of(ProcessState process, SessionState session, String detail) {

@@ -52,6 +52,13 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
     /** The form was submitted and nothing conclusive came back. */
     NO_ANSWER(Verdict.UNKNOWN, true),
     /**
+     * The password was submitted, and the answer is on the driver's list of IBKR's server faults.
+     * It does not count against the budget, only against the cap for a day.
+     */
+    SERVER_FAULT(Verdict.UNKNOWN, true),
+    /** The driver's probe found IBKR away. Nothing was submitted. */
+    IBKR_AWAY(Verdict.NOT_SUBMITTED, true),
+    /**
      * The page reported success, but IBKR then refused every request: this machine's address must
      * be confirmed on its website first. Another login from here cannot help.
      */
@@ -69,11 +76,11 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
     SHUT_OUT(Verdict.NOT_SUBMITTED, true),
     /** IBKR's edge refuses this machine's address altogether (403). Nothing was submitted. */
     ADDRESS_REFUSED(Verdict.NOT_SUBMITTED, true),
-    /** The page did not load: the gateway or IBKR is away. Nothing was submitted. */
+    /** No login page or no token came: the gateway or IBKR is away. No password was submitted. */
     PAGE_NOT_LOADED(Verdict.NOT_SUBMITTED, true),
     /**
-     * IBKR accepted the keys of its Web API and opened no brokerage session. It refused nothing, so
-     * this counts as little as a login that was never submitted.
+     * A login without a password, by keys or after a restart, led to no brokerage session. IBKR
+     * refused nothing, so this counts as little as a login that was never submitted.
      */
     SESSION_NOT_OPENED(Verdict.NOT_SUBMITTED, true),
     /** The page loaded and is not the page we know. Nothing was submitted. */

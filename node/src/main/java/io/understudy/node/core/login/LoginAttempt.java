@@ -9,13 +9,16 @@ import java.time.Instant;
  * One permitted submission of credentials, as kept in the ledger.
  *
  * @param unproven it has yet to lead to a stable service; {@link LoginLedger#inVain} counts these
+ * @param ibkrFault IBKR's own trouble ended it: with the verdict {@code UNKNOWN} a server fault was
+ *     the answer, with {@code SUCCEEDED} IBKR ended the session. It is no verdict of its own, so
+ *     that a version which does not know it counts the attempt in full
  */
 @Immutable
 public record LoginAttempt(
-    String id, NodeId node, Epoch epoch, Instant at, Verdict verdict, boolean unproven) {
+    String id, NodeId node, Epoch epoch, Instant at, Verdict verdict, boolean unproven, boolean ibkrFault) {
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true);
+    this(id, node, epoch, at, verdict, true, false);
   }
 
   /**
@@ -47,12 +50,25 @@ public record LoginAttempt(
     }
   }
 
+  /** Whether it counts against the budget, whose end locks the logins. */
+  public boolean counts() {
+    return verdict.counts() && !isServerFault();
+  }
+
+  public boolean isServerFault() {
+    return ibkrFault && verdict == Verdict.UNKNOWN;
+  }
+
   public LoginAttempt withVerdict(Verdict value) {
-    return new LoginAttempt(id, node, epoch, at, value, unproven);
+    return new LoginAttempt(id, node, epoch, at, value, unproven, ibkrFault);
+  }
+
+  LoginAttempt withIbkrFault() {
+    return new LoginAttempt(id, node, epoch, at, verdict, unproven, true);
   }
 
   /** It has led to a stable service, or its end was intended. */
   public LoginAttempt proven() {
-    return new LoginAttempt(id, node, epoch, at, verdict, false);
+    return new LoginAttempt(id, node, epoch, at, verdict, false, ibkrFault);
   }
 }

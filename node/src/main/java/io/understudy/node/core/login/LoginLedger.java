@@ -56,14 +56,15 @@ public record LoginLedger(
    * break the row.
    */
   public int failuresInRow() {
-    int failures = 0;
-    for (LoginAttempt attempt : attempts.reverse()) {
-      if (attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED) {
-        break;
-      }
-      failures += attempt.verdict().counts() ? 1 : 0;
-    }
-    return failures;
+    return (int) sinceSuccess().stream().filter(LoginAttempt::counts).count();
+  }
+
+  /** The attempts after the last successful one, oldest first. */
+  public ImmutableList<LoginAttempt> sinceSuccess() {
+    return attempts.reverse().stream()
+        .takeWhile(attempt -> attempt.verdict() != LoginAttempt.Verdict.SUCCEEDED)
+        .collect(ImmutableList.toImmutableList())
+        .reverse();
   }
 
   /**
@@ -74,13 +75,14 @@ public record LoginLedger(
    * <p>A login has led to a stable service when the gateway has served for a minute without a
    * break. It does not count either when its end or the next login was intended: a switchover, a
    * logout, a stop of the daemon, a login or an unlock by an operator, a drill. What is left are
-   * sessions that were lost by themselves soon after the login, on whichever node: by a crash, by a
-   * lease that could not be renewed, or at IBKR.
+   * sessions that were lost by themselves soon after the login, on whichever node: by a crash, or by
+   * a lease that could not be renewed. Those that IBKR ended only slow the logins down, see {@link
+   * LoginPauses}.
    */
   public boolean inVain() {
     ImmutableList<Instant> row =
         attempts.stream()
-            .filter(attempt -> attempt.unproven())
+            .filter(attempt -> attempt.unproven() && !attempt.ibkrFault())
             .filter(attempt -> attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED)
             .map(LoginAttempt::at)
             .collect(ImmutableList.toImmutableList());
@@ -95,6 +97,20 @@ public record LoginLedger(
   public LoginLedger proven() {
     return new LoginLedger(
         attempts.stream().map(LoginAttempt::proven).collect(ImmutableList.toImmutableList()),
+        lastStep,
+        lockedUntil,
+        lockReason,
+        lastSuccess,
+        logins,
+        secrets);
+  }
+
+  /** With the note that IBKR's own trouble ended the attempt of that id, or its session. */
+  public LoginLedger withIbkrFault(String id) {
+    return new LoginLedger(
+        attempts.stream()
+            .map(attempt -> attempt.id().equals(id) ? attempt.withIbkrFault() : attempt)
+            .collect(ImmutableList.toImmutableList()),
         lastStep,
         lockedUntil,
         lockReason,
@@ -186,13 +202,16 @@ public record LoginLedger(
   }
 
   /**
-   * What may be forgotten first: whatever a later success has made void, else what does not count.
-   * A row of failures is never shortened by attempts that came to nothing.
+   * What may be forgotten first: whatever a later success has made void, else what was never
+   * submitted, else the oldest that does not count. A row of failures is never shortened by attempts that came to nothing.
    */
   private static int leastTelling(ImmutableList<LoginAttempt> all) {
     boolean succeeded = all.stream().anyMatch(a -> a.verdict() == LoginAttempt.Verdict.SUCCEEDED);
-    return IntStream.range(0, all.size())
-        .filter(i -> succeeded || !all.get(i).verdict().counts())
+    return IntStream.concat(
+            IntStream.range(0, all.size())
+                .filter(
+                    i -> succeeded || all.get(i).verdict() == LoginAttempt.Verdict.NOT_SUBMITTED),
+            IntStream.range(0, all.size()).filter(i -> !all.get(i).counts()))
         .findFirst()
         .orElse(0);
   }
@@ -268,7 +287,8 @@ public record LoginLedger(
 
   /**
    * Unlocked by an operator: forgets the failures, the logins in vain and the unconfirmed
-   * addresses, but neither the time steps nor an attempt in progress.
+   * addresses, but not the time steps, an attempt in progress, or the server faults, which
+   * IBKR may still count.
    */
   public LoginLedger unlocked(Optional<String> underWay) {
     return new LoginLedger(
@@ -276,7 +296,7 @@ public record LoginLedger(
             .map(attempt ->
                 underWay.equals(Optional.of(attempt.id()))
                     ? attempt
-                    : attempt.verdict().counts()
+                    : attempt.counts()
                         ? attempt.withVerdict(LoginAttempt.Verdict.FORGIVEN)
                         : attempt.proven())
             .collect(ImmutableList.toImmutableList()),

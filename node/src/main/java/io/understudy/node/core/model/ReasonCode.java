@@ -32,6 +32,8 @@ public enum ReasonCode {
   AUTOMATION_PAUSED("AutomationPaused"),
   /** The login waits for the end of IBKR's maintenance. */
   MAINTENANCE("MaintenanceWindow"),
+  /** IBKR's trouble keeps the login from succeeding; it is repeated without an operator. */
+  IBKR_AWAY("IbkrAway"),
   /** IBKR refuses requests from this node for some minutes. */
   SHUT_OUT("ShutOut"),
   /** The trading relay does not open. */

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.clientportal;
 
+import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -199,6 +200,14 @@ public final class ClientPortalDriver implements GatewayDriver {
           ProcessState.LISTENING, SessionState.UNKNOWN, "The session is being ended");
     }
     return askSession(gateway);
+  }
+
+  @Override
+  public Reach reach() {
+    return host.running()
+        .filter(gateway -> !ending && gateway.process().isAlive())
+        .map(gateway -> session.reach(gateway.calls()))
+        .orElse(Reach.UNKNOWN);
   }
 
   @Override

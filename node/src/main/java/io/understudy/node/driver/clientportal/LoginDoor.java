@@ -165,7 +165,12 @@ final class LoginDoor {
           Kind.PAGE_NOT_LOADED,
           "The gateway program refused the browser's address (ips.allow in its conf.yaml)");
     }
-    if (!page.hasVisibleInput() && (status >= 500 || text.isBlank() || PageText.saysAway(text))) {
+    // An error page may have a search field, and a changed login page a notice about maintenance.
+    boolean away =
+        status >= 500
+            || (text.isBlank() && !page.hasVisibleInput())
+            || (PageText.saysAway(text) && !page.shows(PageElement.PASSWORD));
+    if (away || (status != 200 && !page.hasVisibleInput())) {
       return notLoaded(
           text.isBlank() ? "it is empty" : "IBKR is away (" + PageText.quote(text) + ")");
     }

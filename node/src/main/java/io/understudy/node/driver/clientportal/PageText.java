@@ -1,5 +1,7 @@
 package io.understudy.node.driver.clientportal;
 
+import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.program.Redaction;
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
 final class PageText {
   static final String SUCCESS = "Client login succeeds";
 
+  private static final String PASSWORD_REFUSED = "IBKR refused username or password";
   private static final String CODE_REFUSED =
       "IBKR refused the one-time code: check this machine's clock";
 
@@ -48,19 +51,27 @@ final class PageText {
               LoginResult.Kind.CODE_REFUSED,
               CODE_REFUSED),
           Phrase.of(
-              "^failed$|(invalid|incorrect|wrong) (username|user name|password|credentials)"
-                  + "|username or password|login failed|authentication failed",
+              "(invalid|incorrect|wrong) (username|user name|password|credentials)"
+                  + "|username or password",
               LoginResult.Kind.CREDENTIALS_REFUSED,
-              "IBKR refused username or password"),
+              PASSWORD_REFUSED),
+          // The server faults; docs/ibkr.md names the source of each.
           Phrase.of(
-              "maintenance|server restart|servers? not ready|not available|unavailable"
-                  + "|login has expired",
-              LoginResult.Kind.NO_ANSWER,
+              "maintenance|server restart|servers? not ready",
+              LoginResult.Kind.SERVER_FAULT,
               "IBKR accepts no logins at the moment"),
           Phrase.of(
               "network connectivity error|unable to reach server",
+              LoginResult.Kind.SERVER_FAULT,
+              "The page could not reach IBKR"),
+          Phrase.of(
+              "^failed$|login failed|authentication failed",
+              LoginResult.Kind.CREDENTIALS_REFUSED,
+              PASSWORD_REFUSED),
+          Phrase.of(
+              "not available|unavailable|login has expired",
               LoginResult.Kind.NO_ANSWER,
-              "The page could not reach IBKR: check this machine's internet connection"));
+              "IBKR accepts no logins at the moment"));
 
   /** Texts that usually refer to the password, but may also follow a one-time code. */
   private static final Pattern VAGUE =
@@ -121,6 +132,12 @@ final class PageText {
   }
 
   private static LoginResult result(Phrase phrase, String text, Instant now) {
+    if (phrase.kind() == LoginResult.Kind.SERVER_FAULT) {
+      // Only the known words, since the rest of the text might repeat what was typed.
+      Matcher known = phrase.pattern().matcher(text.toLowerCase(Locale.ROOT));
+      String words = known.results().map(MatchResult::group).collect(Collectors.joining(" ... "));
+      return LoginResult.of(phrase.kind(), phrase.meaning() + " (\"" + words + "\")");
+    }
     if (phrase.kind() != LoginResult.Kind.LOCKED_OUT) {
       return LoginResult.of(phrase.kind(), phrase.meaning());
     }

@@ -1,5 +1,10 @@
 package io.understudy.node.driver.ibgateway;
 
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.io.InputStream;
+import com.google.common.net.HostAndPort;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -38,6 +43,9 @@ final class GatewayFolder {
 
   /** In a folder of each username. */
   private static final String RESTART = "autorestart";
+
+  private static final Pattern PEER = Pattern.compile("(?m)^Peer=([\\w.-]{1,253}):(\\d{1,5})\\s*$");
+  private static final int INI_BYTES_MAX = 65_536;
 
   /** The longest path of a Unix socket, less its end. */
   private static final int SOCKET_PATH_MAX = 107;
@@ -117,6 +125,19 @@ final class GatewayFolder {
     } catch (IOException | UncheckedIOException _) {
       // There are no settings yet.
       return ImmutableList.of();
+    }
+  }
+
+  /** The server at which the program logs in, once it has noted that in its settings. */
+  Optional<HostAndPort> loginServer() {
+    try (InputStream ini = Files.newInputStream(settings().resolve("jts.ini"))) {
+      Matcher peer =
+          PEER.matcher(new String(ini.readNBytes(INI_BYTES_MAX), StandardCharsets.ISO_8859_1));
+      return peer.find()
+          ? Optional.of(HostAndPort.fromParts(peer.group(1), Integer.parseInt(peer.group(2))))
+          : Optional.empty();
+    } catch (IOException | IllegalArgumentException _) {
+      return Optional.empty();
     }
   }
 

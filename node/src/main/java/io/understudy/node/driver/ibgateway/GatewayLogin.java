@@ -203,7 +203,8 @@ final class GatewayLogin {
     }
     return Optional.of(
         LoginResult.of(
-            Kind.NO_ANSWER,
+            // No password was submitted, but IBKR may count a code.
+            codes == 0 ? Kind.SESSION_NOT_OPENED : Kind.NO_ANSWER,
             program.isAlive()
                 ? "IB Gateway did not get its session back after its restart"
                 : "IB Gateway ended after its restart" + program.process().lastWords()));
@@ -268,7 +269,7 @@ final class GatewayLogin {
       }
       pause();
     }
-    return noAnswer();
+    return program.agent().newest().flatMap(Refusals::neverConnected).orElseGet(this::noAnswer);
   }
 
   // ---- what a login may fail with

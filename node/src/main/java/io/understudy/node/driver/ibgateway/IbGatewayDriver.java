@@ -1,5 +1,8 @@
 package io.understudy.node.driver.ibgateway;
 
+import io.understudy.node.core.gateway.Reach;
+import java.util.function.Supplier;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -59,6 +62,9 @@ public final class IbGatewayDriver implements GatewayDriver {
   /** IBKR's resets last up to some minutes, and the program comes back by itself. */
   private static final Duration OUTAGE_MAX = Duration.ofMinutes(5);
 
+  /** While its login server is out of order too, a new program could do no better. */
+  private static final Duration WEEKEND_MAX = Duration.ofHours(5);
+
   /** The form is seen for a moment when the program begins to log in by itself. */
   private static final Duration FORM_SETTLE = Duration.ofSeconds(3);
 
@@ -81,8 +87,11 @@ public final class IbGatewayDriver implements GatewayDriver {
   private final Rivals rivals;
   private final OrderWatch orders;
   private final ClockCheck clockCheck;
+  private final LoginServer server;
+  private final Supplier<Reach> serverLately;
   private final Cuts cuts = new Cuts();
   private final Lasting outage = new Lasting(OUTAGE_MAX);
+  private final Lasting weekend = new Lasting(WEEKEND_MAX);
   private final Lasting formReturned = new Lasting(FORM_SETTLE);
 
   /** Under which the program was logged in last. */
@@ -123,6 +132,8 @@ public final class IbGatewayDriver implements GatewayDriver {
     this.nodes = new NodeAddresses(settings.nodeAddresses());
     this.rivals = new Rivals(settings.retakes(), nodes);
     this.orders = orders;
+    this.server = new LoginServer(folder::loginServer);
+    this.serverLately = Suppliers.memoizeWithExpiration(server::reach, REACH_EVERY);
     this.clockCheck = new ClockCheck(settings, clock, limits);
   }
 
@@ -247,6 +258,11 @@ public final class IbGatewayDriver implements GatewayDriver {
         seen.process(), seen.session(), seen.detail(), clockCheck.offset(), seen.shutOutUntil());
   }
 
+  @Override
+  public Reach reach() {
+    return server.reach();
+  }
+
   private GatewayStatus look() {
     Optional<Running> present = host.running();
     if (present.isEmpty()) {
@@ -322,7 +338,8 @@ public final class IbGatewayDriver implements GatewayDriver {
     if (!look.answers()) {
       return starting(look.sentence() + shows(program));
     }
-    if (outage.is(!look.connected())) {
+    boolean tooLong = weekend.is(!look.connected());
+    if (outage.is(!look.connected() && (tooLong || serverLately.get() != Reach.AWAY))) {
       return GatewayStatus.of(
           ProcessState.LISTENING,
           SessionState.NOT_ESTABLISHED,
@@ -358,7 +375,7 @@ public final class IbGatewayDriver implements GatewayDriver {
       conversation.checkEntitled();
       // A program that continues its session needs no code.
       Optional<LoginResult> objection =
-          restart.isPresent() ? Optional.empty() : clockCheck.objection();
+          server.objection().or(restart.isPresent() ? Optional::empty : clockCheck::objection);
       if (objection.isPresent()) {
         return objection.get();
       }

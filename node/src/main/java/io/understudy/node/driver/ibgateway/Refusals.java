@@ -18,6 +18,16 @@ final class Refusals {
   private static final Pattern SPAN =
       Pattern.compile("(\\d{1,4}) (second|minute|hour)", Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern PASSWORD = Pattern.compile("password");
+  private static final Pattern MODE = Pattern.compile("multiple paper trading users|login mode");
+
+  /** docs/ibkr.md names the source of each. */
+  private static final Pattern SERVER_FAULT =
+      Pattern.compile("server disconnected|server error|not currently available");
+
+  private static final Pattern STILL_CONNECTING =
+      Pattern.compile("attempt \\d+: connecting to server");
+
   private final SecondFactorKind secondFactor;
 
   Refusals(SecondFactorKind secondFactor) {
@@ -31,18 +41,12 @@ final class Refusals {
    */
   Optional<LoginResult> of(Shown window, boolean codeSubmitted, Instant now) {
     return switch (window.kind()) {
-      case LOGIN_FAILED ->
-          Optional.of(
-              codeSubmitted && !window.words().toLowerCase(Locale.ROOT).contains("password")
-                  ? LoginResult.of(
-                      Kind.CODE_REFUSED, "IBKR refused the one-time code: " + window.words())
-                  : LoginResult.of(
-                      Kind.CREDENTIALS_REFUSED,
-                      "IBKR refused username or password (" + window.words() + ")"));
+      case LOGIN_FAILED, CONNECTION_FAILED, SERVER_AWAY ->
+          Optional.of(byReason(window, codeSubmitted));
+      // The program would submit the password again, which no ledger could count.
+      case CONNECTING ->
+          Optional.of(window).filter(it -> says(it, SERVER_FAULT)).map(Refusals::serverFault);
       case TOO_MANY_ATTEMPTS -> Optional.of(lockedOut(window.text(), now));
-      case CONNECTION_FAILED, SERVER_AWAY ->
-          Optional.of(
-              LoginResult.of(Kind.NO_ANSWER, "IB Gateway could not reach IBKR: " + window.words()));
       case PASSKEY_REQUIRED -> Optional.of(unsupported("a passkey"));
       case SECURITY_CARD -> Optional.of(unsupported("a security card"));
       case API_UNSUPPORTED ->
@@ -50,6 +54,38 @@ final class Refusals {
               LoginResult.of(Kind.WRONG_MODE, "IBKR offers this user no API: " + window.words()));
       default -> Optional.empty();
     };
+  }
+
+  /** The same titles and beginnings stand before a wrong password and before a server fault. */
+  private static LoginResult byReason(Shown window, boolean codeSubmitted) {
+    if (says(window, MODE)) {
+      return LoginResult.of(
+          Kind.WRONG_MODE, "The username does not fit the gateway's mode: " + window.words());
+    }
+    if (says(window, PASSWORD)) {
+      return LoginResult.of(
+          Kind.CREDENTIALS_REFUSED, "IBKR refused username or password (" + window.words() + ")");
+    }
+    if (says(window, SERVER_FAULT)) {
+      return serverFault(window);
+    }
+    return codeSubmitted
+        ? LoginResult.of(Kind.CODE_REFUSED, "IBKR refused the one-time code: " + window.words())
+        : LoginResult.of(
+            Kind.NO_ANSWER, "The login failed for a reason that is not known: " + window.words());
+  }
+
+  /** When the time is over: the server fault, if the program has kept trying to connect. */
+  static Optional<LoginResult> neverConnected(Shown window) {
+    return Optional.of(window).filter(it -> says(it, STILL_CONNECTING)).map(Refusals::serverFault);
+  }
+
+  private static LoginResult serverFault(Shown window) {
+    return LoginResult.of(Kind.SERVER_FAULT, "IBKR's server took no login: " + window.words());
+  }
+
+  private static boolean says(Shown window, Pattern words) {
+    return words.matcher((window.title() + " " + window.text()).toLowerCase(Locale.ROOT)).find();
   }
 
   LoginResult unsupported(String factor) {

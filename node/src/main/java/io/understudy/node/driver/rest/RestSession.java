@@ -1,5 +1,6 @@
 package io.understudy.node.driver.rest;
 
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -24,6 +25,7 @@ public final class RestSession {
   public static final String TICKLE = "/v1/api/tickle";
   public static final String VALIDATE = "/v1/api/sso/validate";
   private static final String STATUS = "/v1/api/iserver/auth/status";
+  private static final Duration REACH_MAX = Duration.ofSeconds(4);
   private static final Duration ADDRESS_PROBE_MAX = Duration.ofSeconds(2);
 
   /** The daemon's own calls, authorised as the driver does it. Each waits for its turn. */
@@ -126,6 +128,17 @@ public final class RestSession {
     if (limits.wantsProbe()) {
       var _ = calls.post(STATUS, ADDRESS_PROBE_MAX);
     }
+  }
+
+  /** IBKR answers this call without a login too, with 401, if its servers are up. */
+  public Reach reach(Calls calls) {
+    return switch (calls.post(STATUS, REACH_MAX)) {
+      case Reply.Answered answered when answered.status() >= 500 -> Reach.AWAY;
+      case Reply.Answered answered ->
+          answered.ok() || answered.status() == 401 ? Reach.THERE : Reach.UNKNOWN;
+      case Reply.Failed failed ->
+          failed.kind() == Reply.Failure.SHUT_OUT ? Reach.UNKNOWN : Reach.UNREACHABLE;
+    };
   }
 
   /**

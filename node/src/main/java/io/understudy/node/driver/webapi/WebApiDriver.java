@@ -1,5 +1,6 @@
 package io.understudy.node.driver.webapi;
 
+import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -212,6 +213,12 @@ public final class WebApiDriver implements GatewayDriver {
       }
     }
     return session.status(reading);
+  }
+
+  @Override
+  public Reach reach() {
+    Running present = running.get();
+    return present == null ? Reach.UNKNOWN : session.reach(present.calls());
   }
 
   /** A token lives for a day, and another one needs no second factor. */

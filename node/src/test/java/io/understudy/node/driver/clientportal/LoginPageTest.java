@@ -257,7 +257,7 @@ final class LoginPageTest {
 
     LoginResult result = world.login(change -> change, new PlayedConversation());
 
-    assertThat(result.kind()).isEqualTo(Kind.NO_ANSWER);
+    assertThat(result.kind()).isEqualTo(Kind.SERVER_FAULT);
     assertThat(result.detail()).contains("could not reach IBKR");
   }
 
@@ -268,6 +268,7 @@ final class LoginPageTest {
     "403, Forbidden, ADDRESS_REFUSED, refuses this machine's address",
     "404, Access Denied, PAGE_NOT_LOADED, ips.allow",
     "504, Gateway Timeout, PAGE_NOT_LOADED, IBKR is away",
+    "404, Please come back later, PAGE_NOT_LOADED, come back later",
   })
   void refusalAtTheDoorIsTakenForWhatItIs(int status, String body, Kind kind, String words)
       throws Exception {
@@ -421,7 +422,7 @@ final class LoginPageTest {
     ibkr.fault("{\"kind\": \"maintenance\"}");
 
     assertThat(world.login(change -> change, new PlayedConversation()).kind())
-        .isEqualTo(Kind.NO_ANSWER);
+        .isEqualTo(Kind.SERVER_FAULT);
   }
 
   @IndependentTest

@@ -31,9 +31,11 @@ final class PageTextTest {
         "Your account is locked: too many failed login attempts. | LOCKED_OUT",
         "Too many failed login attempts. Your account is locked until 2026-02-01 | LOCKED_OUT",
         "The notification has expired. Please log in again. | SECOND_FACTOR_MISSED",
-        "The system is undergoing maintenance. | NO_ANSWER",
+        "The system is undergoing maintenance. | SERVER_FAULT",
+        "Login failed: servers not ready | SERVER_FAULT",
+        "Invalid username or password. Maintenance is planned | CREDENTIALS_REFUSED",
         "Your login has expired. Please log in again. | NO_ANSWER",
-        "Network connectivity error: Unable to reach server | NO_ANSWER",
+        "Network connectivity error: Unable to reach server | SERVER_FAULT",
       })
   void wordsOfThePageHaveTheirMeaning(String text, Kind kind) {
     assertThat(PageText.verdict(text, NOW).map(LoginResult::kind)).contains(kind);

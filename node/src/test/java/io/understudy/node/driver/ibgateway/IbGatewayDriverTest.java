@@ -379,6 +379,16 @@ class IbGatewayDriverTest {
   }
 
   @IndependentTest
+  void aWrongPasswordIsARefusalAlthoughItsTextBeginsLikeAFailedConnection() throws Exception {
+    IbGatewayDriver driver = started();
+    ibkr().control("users/" + PlayedDesktop.USER, "{\"password\": \"changed\"}");
+
+    LoginResult result = driver.login(PERMIT, new Codes(0));
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.CREDENTIALS_REFUSED);
+  }
+
+  @IndependentTest
   void waitsUntilTheNotificationIsConfirmed() throws Exception {
     install();
     ibkr().secondFactor(SecondFactorKind.PUSH, "{\"kind\": \"push\"}");

@@ -1,0 +1,45 @@
+package io.understudy.node.core.failover;
+
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.gateway.Reach;
+
+/**
+ * What a leader has seen of IBKR's trouble since it began to log in.
+ *
+ * @param words how the last login failed, if IBKR's trouble was the cause; otherwise empty
+ * @param returns how often a login was submitted because IBKR seemed to be back, and failed
+ * @param dropped IBKR ended the session before this one
+ */
+@Immutable
+record Outage(String words, Course course, int returns, boolean dropped) {
+  static final Outage NONE = new Outage("", Course.UNSEEN, 0, false);
+  static final Outage DROPPED = new Outage("", Course.UNSEEN, 0, true);
+
+  /** What the probes have shown. */
+  enum Course {
+    UNSEEN,
+    AWAY,
+    /** It was away, and answers again. */
+    BACK
+  }
+
+  Outage seeing(Reach reach) {
+    if (reach.failed()) {
+      return with(Course.AWAY, returns);
+    }
+    return reach == Reach.THERE && course == Course.AWAY ? with(Course.BACK, returns) : this;
+  }
+
+  Outage saying(String value) {
+    return new Outage(value, course, returns, dropped);
+  }
+
+  /** One return is good for one submission. */
+  Outage submitted() {
+    return course == Course.BACK ? with(Course.UNSEEN, returns + 1) : this;
+  }
+
+  private Outage with(Course next, int nextReturns) {
+    return new Outage(words, next, nextReturns, dropped);
+  }
+}

@@ -1,0 +1,16 @@
+package io.understudy.node.core.gateway;
+
+/** What a probe without credentials says of IBKR. It may be wrong, so it only delays a login. */
+public enum Reach {
+  /** There was no probe, or it showed nothing. */
+  UNKNOWN,
+  THERE,
+  /** IBKR was reached, and is out of order. Another node would find the same. */
+  AWAY,
+  /** No answer: the fault may lie with IBKR, or with this node's way to it. */
+  UNREACHABLE;
+
+  public boolean failed() {
+    return this == AWAY || this == UNREACHABLE;
+  }
+}

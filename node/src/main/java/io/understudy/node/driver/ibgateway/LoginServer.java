@@ -1,0 +1,79 @@
+package io.understudy.node.driver.ibgateway;
+
+import com.google.common.net.HostAndPort;
+import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.Reach;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Probes the server at which the program logs in, by a connection on which nothing is sent. Only
+ * the program names that server, so there is no probe before it has. Any thread.
+ *
+ * <p>Not verified: whether the real server disconnects during a reset. If it does not, the probe
+ * finds IBKR there, and changes nothing.
+ */
+final class LoginServer {
+  private static final int CONNECT_MILLIS = 3_000;
+
+  /** A server that works waits for the client to speak. */
+  private static final int SILENCE_MILLIS = 300;
+
+  private final Supplier<Optional<HostAndPort>> address;
+  private volatile Reach last = Reach.UNKNOWN;
+
+  LoginServer(Supplier<Optional<HostAndPort>> address) {
+    this.address = address;
+  }
+
+  Reach reach() {
+    Reach now = address.get().map(LoginServer::ask).orElse(Reach.UNKNOWN);
+    last = now;
+    return now;
+  }
+
+  /**
+   * Why no login should begin. It objects only when the probe begins to fail: after that the core
+   * decides when to try in spite of it, and a probe that is always wrong delays one login only.
+   */
+  Optional<LoginResult> objection() {
+    if (last.failed()) {
+      var _ = reach();
+      return Optional.empty();
+    }
+    Reach now = reach();
+    return address
+        .get()
+        .filter(_ -> now.failed())
+        .map(server ->
+            LoginResult.of(
+                LoginResult.Kind.IBKR_AWAY,
+                "IBKR's login server "
+                    + server
+                    + (now == Reach.AWAY ? " disconnects at once" : " cannot be reached")));
+  }
+
+  private static Reach ask(HostAndPort server) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), CONNECT_MILLIS);
+      return stays(socket) ? Reach.THERE : Reach.AWAY;
+    } catch (IOException _) {
+      return Reach.UNREACHABLE;
+    }
+  }
+
+  private static boolean stays(Socket socket) {
+    try {
+      socket.setSoTimeout(SILENCE_MILLIS);
+      return socket.getInputStream().read() >= 0;
+    } catch (SocketTimeoutException _) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}
