@@ -1,5 +1,6 @@
 package io.understudy.node.metrics;
 
+import io.understudy.node.core.login.LoginPauses;
 import io.micrometer.core.instrument.Tags;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -115,6 +116,9 @@ final class GatewayGauges {
 
   private void registerLedger() {
     ledger(MeterName.LOGIN_FAILURES_IN_ROW, ledger -> (double) ledger.failuresInRow());
+    ledger(
+        MeterName.LOGIN_FAILURES_OF_DAY,
+        ledger -> (double) LoginPauses.failuresOfTheDay(ledger, clock.instant()).size());
     ledger(MeterName.LOGIN_BUDGET_LEFT, this::budgetLeft);
     ledger(MeterName.LOGIN_LOCKED, ledger -> number(locked(ledger)));
     ledger(MeterName.LOGIN_LAST_SUCCESS, ledger -> seconds(ledger.lastSuccess()));

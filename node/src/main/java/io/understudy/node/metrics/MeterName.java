@@ -135,6 +135,18 @@ public enum MeterName {
       by("gateway"),
       "Failed submissions that the login budget still allows before logins are locked, "
           + "cluster-wide"),
+  LOGIN_OUTAGE_MESSAGE(
+      "understudy.login.outage.message",
+      Kind.GAUGE,
+      "",
+      by("gateway", "message"),
+      "1, with IBKR's words, while its trouble keeps this node from logging in; otherwise absent"),
+  LOGIN_FAILURES_OF_DAY(
+      "understudy.login.failures.of.day",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "Failed logins in a row that IBKR may count towards its lock at ten, server faults included"),
   LOGIN_LOCKED(
       "understudy.login.locked",
       Kind.GAUGE,

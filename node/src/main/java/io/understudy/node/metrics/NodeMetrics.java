@@ -1,5 +1,7 @@
 package io.understudy.node.metrics;
 
+import io.understudy.node.core.model.ReasonCode;
+import java.util.function.Predicate;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
@@ -132,14 +134,19 @@ public final class NodeMetrics implements AutoCloseable {
         _ -> 1.0);
     meters.counter(MeterName.LOOP_PASSES, Tags.empty(), control, c -> (double) c.status().passes());
     meters.gauges(MeterName.PEER_LAST_CONTACT, this::addContacts);
-    meters.gauges(MeterName.CELL_NOT_READY_MESSAGE, this::addObstacles);
+    meters.gauges(
+        MeterName.CELL_NOT_READY_MESSAGE,
+        points -> addReasons(points, cell -> StandbyObstacle.of(cell).isPresent()));
+    meters.gauges(
+        MeterName.LOGIN_OUTAGE_MESSAGE,
+        points -> addReasons(points, cell -> cell.reason().is(ReasonCode.IBKR_AWAY)));
     PeerGauges.register(meters, control);
   }
 
   /** The sentence that the status shows: it is already redacted, and limited in length. */
-  private void addObstacles(Meters.Points points) {
+  private void addReasons(Meters.Points points, Predicate<CellRecord> wanted) {
     for (CellRecord cell : control.status().self().cells()) {
-      if (StandbyObstacle.of(cell).isPresent()) {
+      if (wanted.test(cell)) {
         points.add(1, cell.gateway().value(), BREAKS.collapseFrom(cell.reason().sentence(), ' '));
       }
     }

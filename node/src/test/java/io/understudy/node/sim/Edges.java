@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -238,7 +239,8 @@ final class Edges {
     daemon.later(
         look,
         () -> {
-          var status = program.status(daemon.machine().wallOffset.negated());
+          Reach reach = probe.probeIbkr() ? program.username().reach() : Reach.UNKNOWN;
+          var status = program.status(daemon.machine().wallOffset.negated()).with(reach);
           daemon.later(
               length - look,
               () -> {

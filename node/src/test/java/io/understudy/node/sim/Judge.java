@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import java.util.Objects;
 import io.understudy.node.core.failover.Decision;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.Claim;
@@ -262,6 +263,10 @@ final class Judge {
     if (failures.getOrDefault(gateway, 0) >= cluster.cell(gateway).loginBudget().failuresMax()) {
       throw new PromiseBroken(
           Promise.LOGIN_BUDGET, "credentials of " + gateway + " submitted beyond the budget");
+    }
+    if (Objects.requireNonNull(cluster.usernames().get(gateway)).nearlyLockedByFaults()) {
+      throw new PromiseBroken(
+          Promise.LOGIN_BUDGET, "credentials of " + gateway + " could be IBKR's tenth failure");
     }
   }
 

@@ -103,7 +103,11 @@ final class LoginRun {
 
   private void credentials() {
     Username username = program.username();
-    if (!username.up || program.wedged) {
+    username.passwordsJudged += username.serversFail ? 0 : 1;
+    if (username.serversFail) {
+      username.serverFault();
+      then(chance.millis(50, 900), () -> finish(LoginResult.Kind.SERVER_FAULT));
+    } else if (!username.up || program.wedged) {
       then(chance.millis(500, 8_000), () -> finish(LoginResult.Kind.NO_ANSWER));
     } else if (username.formReturns) {
       then(chance.millis(50, 900), () -> finish(LoginResult.Kind.FORM_RETURNED));

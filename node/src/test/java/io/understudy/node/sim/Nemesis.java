@@ -458,6 +458,7 @@ final class Nemesis {
     cluster.pageChanged = false;
     for (Username username : cluster.usernames().values()) {
       username.up = true;
+      username.serversFail = false;
       username.wrongPassword = false;
       username.wrongSecret = false;
       username.missesFactor = false;

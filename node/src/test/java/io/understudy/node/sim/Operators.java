@@ -117,6 +117,12 @@ final class Operators {
     }
   }
 
+  /** Wants a login now, whatever the status says. */
+  void insist(GatewayId gateway) {
+    Command login = new Command.Login(meta(gateway, Epoch.NONE, false));
+    elected(login).flatMap(Machine::daemon).ifPresent(daemon -> ask(daemon, login));
+  }
+
   private Command command(Chance chance) {
     GatewayId gateway = cluster.cells().get(chance.below(cluster.cells().size())).gateway();
     Epoch epoch =

@@ -212,7 +212,8 @@ final class RecordJudge {
     for (LoginAttempt attempt : ledger.attempts()) {
       switch (attempt.verdict()) {
         case SUCCEEDED -> failures = 0;
-        case OPEN, REFUSED, UNKNOWN -> failures++;
+        case OPEN, REFUSED -> failures++;
+        case UNKNOWN -> failures += attempt.ibkrFault() ? 0 : 1;
         case NOT_SUBMITTED, FORGIVEN -> {}
       }
     }
@@ -225,7 +226,7 @@ final class RecordJudge {
   private static boolean inVain(LoginLedger ledger) {
     List<Instant> row = new ArrayList<>();
     for (LoginAttempt attempt : ledger.attempts()) {
-      if (attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED && attempt.unproven()) {
+      if (attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED && attempt.unproven() && !attempt.ibkrFault()) {
         row.add(attempt.at());
       }
     }

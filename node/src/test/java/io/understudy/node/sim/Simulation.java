@@ -120,6 +120,8 @@ final class Simulation {
       operators.begin();
       drills.begin();
       new Outage(world, cluster, nemesis, operators).begin(troubled());
+      Weekend weekend = new Weekend(world, cluster, operators, nanos -> until(world.now() + nanos));
+      weekend.begin(troubled());
       until(troubled());
       nemesis.mendEverything();
       operators.goAway();
@@ -129,6 +131,9 @@ final class Simulation {
       settle(true);
       if (cluster.drilling()) {
         endDrills();
+        settle(true);
+      }
+      if (!cluster.drilling() && weekend.play()) {
         settle(true);
       }
       return new Run(
@@ -179,6 +184,9 @@ final class Simulation {
       until(world.now() + World.SECOND);
       if (cluster.usernames().keySet().stream().allMatch(g -> atRest(g, mustServe))) {
         return;
+      }
+      if (gateways().anyMatch(gateway -> Weekend.waits(cluster, gateway))) {
+        world.skip(Duration.ofMinutes(10));
       }
     }
     throw new PromiseBroken(

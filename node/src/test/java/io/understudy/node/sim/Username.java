@@ -1,5 +1,9 @@
 package io.understudy.node.sim;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.time.Duration;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.GatewayId;
@@ -21,10 +25,20 @@ final class Username {
   private final Set<TotpStep> usedSteps = new HashSet<>();
   private Optional<GatewayProgram> holder = Optional.empty();
   private boolean human;
-  private int failures;
+  private final List<Instant> failures = new ArrayList<>();
+  private boolean faultsAmongFailures;
 
   /** How long IBKR's clock lags behind true time never matters to us: it is true time. */
   boolean up = true;
+
+  /** IBKR answers each password with a server fault, and counts it towards its lock. */
+  boolean serversFail;
+
+  /** What a probe finds instead of the truth. */
+  Optional<Reach> probeLies = Optional.empty();
+
+  /** How many passwords IBKR has seen while it worked. */
+  int passwordsJudged;
 
   boolean wrongPassword;
   boolean wrongSecret;
@@ -52,19 +66,40 @@ final class Username {
     return world.wall();
   }
 
+  Reach reach() {
+    return probeLies.orElse(serversFail ? Reach.AWAY : up ? Reach.THERE : Reach.UNREACHABLE);
+  }
+
   boolean locked() {
     return lockedUntil.filter(until -> until.isAfter(wall())).isPresent();
   }
 
   void failed() {
-    failures++;
-    if (failures >= LOCK_AFTER) {
+    failures.removeIf(at -> at.isBefore(wall().minus(Duration.ofDays(1))));
+    failures.add(wall());
+    if (failures.size() >= LOCK_AFTER) {
       lockedUntil = Optional.of(wall().plusSeconds(24 * 3600));
     }
   }
 
   void succeeded() {
-    failures = 0;
+    failures.clear();
+    faultsAmongFailures = false;
+  }
+
+  void serverFault() {
+    faultsAmongFailures = true;
+    failed();
+  }
+
+  /** Failed logins in a row within that time before now. */
+  long failuresWithin(Duration time) {
+    return failures.stream().filter(wall().minus(time)::isBefore).count();
+  }
+
+  /** Whether server faults have brought the user to one failure before the lock. */
+  boolean nearlyLockedByFaults() {
+    return faultsAmongFailures && failuresWithin(Duration.ofDays(1)) >= LOCK_AFTER - 1;
   }
 
   /** Whether the code of that step is accepted now; a step that was seen once never is again. */

@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class World {
   private final Agenda agenda = new Agenda();
   private final ArrayDeque<String> lines = new ArrayDeque<>();
   private final List<Action> actions = new ArrayList<>();
+  private Duration skipped = Duration.ZERO;
   private long now;
   private long events;
   private long hash = 0xcbf29ce484222325L;
@@ -34,7 +36,13 @@ final class World {
   }
 
   Instant wall() {
-    return BEGIN.plusNanos(now);
+    return BEGIN.plusNanos(now).plus(skipped);
+  }
+
+  /** Hours pass on every wall clock, IBKR's too, without the cost of simulating them. */
+  void skip(Duration time) {
+    skipped = skipped.plus(time);
+    note(() -> time + " pass");
   }
 
   long events() {

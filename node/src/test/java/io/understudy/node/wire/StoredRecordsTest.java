@@ -277,6 +277,19 @@ final class StoredRecordsTest {
   }
 
   @Test
+  void aServerFaultCountsInFullOnceAVersionHasDroppedItsMark() throws Exception {
+    LoginLedger ledger =
+        LoginLedger.EMPTY
+            .withAttempt(new LoginAttempt("1", NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN))
+            .withIbkrFault("1");
+    assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger)).failuresInRow()).isZero();
+
+    StoredLedger.Builder rewritten = ToStored.ledger(ledger).toBuilder();
+    rewritten.getAttemptsBuilder(0).clearIbkrFault();
+    assertThat(FromStored.ledger(rewritten.build()).failuresInRow()).isEqualTo(1);
+  }
+
+  @Test
   void aLockUntilAnOperatorActsReturns() throws Exception {
     LoginLedger ledger = LoginLedger.EMPTY.locked(Instant.MAX, "locked");
 

@@ -2,6 +2,7 @@ package io.understudy.node.core.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountFigures;
@@ -81,6 +82,7 @@ final class OneNode implements CoordinationDriver.Listener {
   private MonotonicTime monotonic = new MonotonicTime(1_000_000_000L);
   private Observations seen = Observations.none(monotonic);
   private NodeState state;
+  private Reach ibkr = Reach.UNKNOWN;
   private boolean relaySlow;
   private boolean relayOpensSlowly;
   private GatewayStatus gateway =
@@ -409,6 +411,11 @@ final class OneNode implements CoordinationDriver.Listener {
     gateway = GatewayStatus.of(process, session, "looked at");
   }
 
+  /** What probes find from now on. */
+  void ibkrIs(Reach reach) {
+    ibkr = reach;
+  }
+
   /** IBKR refuses every request, for so long from now on. */
   void isShutOut(Duration duration) {
     gateway =
@@ -533,7 +540,9 @@ final class OneNode implements CoordinationDriver.Listener {
       case Effect.Write write ->
           mailbox.add(new Observation.WriteFinished(write.id(), coordination.write(write.write())));
       case Effect.ProbeGateway probe ->
-          mailbox.add(new Observation.GatewayProbed(probe.id(), LIVE, gateway));
+          mailbox.add(
+              new Observation.GatewayProbed(
+                  probe.id(), LIVE, gateway.with(probe.probeIbkr() ? ibkr : Reach.UNKNOWN)));
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,

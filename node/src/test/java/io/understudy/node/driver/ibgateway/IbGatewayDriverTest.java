@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -386,6 +387,24 @@ class IbGatewayDriverTest {
     LoginResult result = driver.login(PERMIT, new Codes(0));
 
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.CREDENTIALS_REFUSED);
+  }
+
+  @IndependentTest
+  void anOutageIsSeenWithoutAPasswordAndItsRefusalIsAServerFault() throws Exception {
+    IbGatewayDriver driver = started();
+    assertThat(driver.reach()).as("no server is named yet").isEqualTo(Reach.UNKNOWN);
+    var _ = loggedIn(driver);
+    assertThat(driver.reach()).isEqualTo(Reach.THERE);
+    ibkr().control("faults", "{\"kind\": \"outage\", \"for\": \"1h\"}");
+    awaitSession(driver, SessionState.NOT_ESTABLISHED);
+
+    await("the probe sees the outage").until(() -> driver.reach() == Reach.AWAY);
+    LoginResult result = driver.login(PERMIT, new Codes(0));
+    assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SERVER_FAULT);
+    assertThat(result.detail()).contains("Server disconnected");
+
+    ibkr().control("clock", "{\"offset\": \"2h\"}");
+    assertThat(driver.reach()).isEqualTo(Reach.THERE);
   }
 
   @IndependentTest

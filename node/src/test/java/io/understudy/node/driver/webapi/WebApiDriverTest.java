@@ -4,6 +4,7 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
@@ -74,6 +75,16 @@ final class WebApiDriverTest {
     assertThat(ask("POST", "/v1/api/logout", "").statusCode()).isEqualTo(403);
     assertThat(ask("GET", "/sso/Login", "").statusCode()).isEqualTo(404);
     assertThat(driver.probe().session()).isEqualTo(SessionState.ESTABLISHED);
+  }
+
+  @Test
+  void aTokenRequestWithoutAnAnswerSpendsNoBudgetAndTheProbeSeesTheOutage() throws Exception {
+    assertThat(driver.reach()).isEqualTo(Reach.THERE);
+    ibkr.control("faults", "{\"kind\": \"outage\"}");
+    ibkr.control("clock", "{\"offset\": \"21s\"}");
+
+    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.PAGE_NOT_LOADED);
+    assertThat(driver.reach()).isEqualTo(Reach.AWAY);
   }
 
   @Test

@@ -8,6 +8,7 @@ final class Mutants {
   private static final String LEADERSHIP = "core/failover/LeadershipRules.java";
   private static final String CEDING = "core/failover/CedingRules.java";
   private static final String LOGIN = "core/failover/LoginObstacles.java";
+  private static final String OUTAGE = "core/failover/OutageRules.java";
   private static final String CODES = "core/failover/CodeRules.java";
   private static final String GATE = "core/failover/GateRules.java";
   private static final String DECIDER = "core/failover/NodeDecider.java";
@@ -193,6 +194,36 @@ final class Mutants {
               "core/gateway/LoginResult.java",
               "NO_ANSWER(Verdict.UNKNOWN, true)",
               "NO_ANSWER(Verdict.NOT_SUBMITTED, true)"),
+          new Mutant(
+              "server faults have no cap for a day",
+              "core/login/LoginPauses.java",
+              "FAILURES_A_DAY_MAX = 9",
+              "FAILURES_A_DAY_MAX = 10"),
+          new Mutant(
+              "a server fault is followed by the next password at once",
+              OUTAGE,
+              "if (!cell.reached(end)) {",
+              "if (end.isBefore(end)) {"),
+          new Mutant(
+              "a server fault spends the budget",
+              "core/failover/VerdictRules.java",
+              "result.kind() == LoginResult.Kind.SERVER_FAULT",
+              "result.kind() == LoginResult.Kind.IBKR_AWAY"),
+          new Mutant(
+              "a login without an answer is taken for a server fault",
+              "core/failover/VerdictRules.java",
+              "result.kind() == LoginResult.Kind.SERVER_FAULT",
+              "result.kind().verdict() == LoginAttempt.Verdict.UNKNOWN"),
+          new Mutant(
+              "the return of IBKR does not end the wait",
+              OUTAGE,
+              "Math.min(outage.returns(), failures.size())",
+              "failures.size()"),
+          new Mutant(
+              "a probe that is wrong keeps the login away",
+              OUTAGE,
+              "if (!cell.reached(end)) {",
+              "if (!cell.reached(end) || outage.course() == Outage.Course.AWAY) {"),
           new Mutant(
               "a lock is ignored",
               LOGIN,

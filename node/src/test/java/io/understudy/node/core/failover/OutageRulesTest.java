@@ -1,0 +1,197 @@
+package io.understudy.node.core.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.FakeCoordination;
+import io.understudy.node.spi.FakeEnsemble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A leader that cannot log in because of IBKR's own trouble. */
+final class OutageRulesTest {
+  private static final NodeId B = new NodeId("b");
+  private static final Duration MOMENT = Duration.ofSeconds(2);
+
+  private FakeEnsemble ensemble;
+  private OneNode node;
+
+  @BeforeEach
+  void begin() throws DriverException {
+    ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
+    node = OneNode.begun(ensemble, SecondFactorKind.NONE);
+  }
+
+  private void fails(Kind kind) {
+    node.loginEnds(LoginResult.of(kind, "Server disconnected"));
+    node.waits(Duration.ofSeconds(4));
+    node.ends(Effect.StartGateway.class);
+  }
+
+  private boolean logsInAfter(Duration time) {
+    node.clockIs(node.now().wall().plus(time));
+    node.waits(MOMENT);
+    return node.asks(Effect.Login.class);
+  }
+
+  private LoginLedger ledger() throws DriverException {
+    return node.records().ledger().value();
+  }
+
+  @Test
+  void serverFaultsAreSpreadOverTheDayAndStopAtNineWithoutAnOperator() throws DriverException {
+    node.logsIn();
+    Instant first = node.lastAttempt();
+    for (int minutes : new int[] {1, 2, 5, 15, 60, 180, 360, 420}) {
+      fails(Kind.SERVER_FAULT);
+      assertThat(logsInAfter(Duration.ofMinutes(minutes).minusSeconds(15))).isFalse();
+      assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
+      assertThat(node.record().reason().sentence()).startsWith("Server disconnected; next login");
+      assertThat(logsInAfter(Duration.ofSeconds(15))).isTrue();
+    }
+    fails(Kind.SERVER_FAULT);
+    node.remembers(ledger().unlocked(Optional.empty()));
+
+    node.clockIs(first.plus(Duration.ofHours(24)).plusSeconds(1800));
+    assertThat(logsInAfter(Duration.ZERO)).isFalse();
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(logsInAfter(Duration.ofHours(1))).isTrue();
+  }
+
+  @Test
+  void theReturnOfIbkrEndsTheWait() {
+    node.logsIn();
+    node.ibkrIs(Reach.AWAY);
+    fails(Kind.SERVER_FAULT);
+    assertThat(logsInAfter(Duration.ZERO)).isFalse();
+    assertThat(logsInAfter(Duration.ofMinutes(14))).isFalse();
+
+    node.ibkrIs(Reach.THERE);
+    assertThat(logsInAfter(Duration.ZERO)).isTrue();
+    assertThat(node.record().reason().code()).as("the alert stays").isEqualTo("IbkrAway");
+  }
+
+  @Test
+  void aProbeThatIsWrongOnlyDelaysTheLogin() {
+    node.logsIn();
+    node.ibkrIs(Reach.UNREACHABLE);
+    fails(Kind.IBKR_AWAY);
+
+    node.waits(Duration.ofMinutes(4));
+    assertThat(node.asks(Effect.Login.class)).isFalse();
+    node.waits(Duration.ofMinutes(1));
+    assertThat(node.asks(Effect.Login.class)).isTrue();
+  }
+
+  @Test
+  void theEndOfAWindowEndsTheWait() throws DriverException {
+    node = OneNode.begunInMaintenance(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)));
+    node.logsIn();
+    for (int minutes : new int[] {1, 2, 5, 15}) {
+      fails(Kind.SERVER_FAULT);
+      assertThat(logsInAfter(Duration.ofMinutes(minutes))).isTrue();
+    }
+    fails(Kind.SERVER_FAULT);
+
+    assertThat(logsInAfter(Duration.ofMinutes(30))).isFalse();
+    assertThat(logsInAfter(Duration.ofMinutes(7))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AWAY, false, LOGGING_IN", "UNREACHABLE, false, CEDING", "UNREACHABLE, true, LOGGING_IN"})
+  void itHandsOverOnlyWhereAnotherNodeMightDoBetter(Reach reach, boolean otherFailed, Phase phase)
+      throws DriverException {
+    node.logsIn();
+    FakeCoordination b = ensemble.driver();
+    b.start(node.standbyRecord(B, true, Optional.empty()), new DrilledNode.Deaf(), MOMENT);
+    node.ibkrIs(reach);
+    fails(Kind.PAGE_NOT_LOADED);
+    if (otherFailed) {
+      node.remembers(
+          ledger()
+              .withAttempt(
+                  new LoginAttempt(
+                      "b", B, new Epoch(1), node.now().wall(), LoginAttempt.Verdict.NOT_SUBMITTED)));
+    }
+    node.waits(Duration.ofSeconds(40));
+
+    assertThat(node.phase()).isEqualTo(phase);
+  }
+
+  @Test
+  void aLoginWhoseSessionMeetsTheOutageIsKept() {
+    node.logsIn();
+    node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
+    node.ibkrIs(Reach.AWAY);
+    node.loginEnds(Kind.SUBMITTED);
+    node.waits(OneNode.VERIFY_TIMEOUT.multipliedBy(3));
+    assertThat(node.phase()).isEqualTo(Phase.VERIFYING);
+
+    node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+    node.waits(MOMENT);
+    assertThat(node.phase()).isEqualTo(Phase.RECONCILING);
+  }
+
+  @Test
+  void aLoginThatTheOutageEndedSaysNothingAboutTheAddress() throws DriverException {
+    node.logsIn();
+    node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
+    node.ibkrIs(Reach.AWAY);
+    node.loginEnds(Kind.SUBMITTED);
+    node.waits(Duration.ofSeconds(5));
+    node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
+    node.waits(Duration.ofSeconds(20));
+
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(ledger().unconfirmedSince(OneNode.A)).isEmpty();
+  }
+
+  @Test
+  void sessionsThatIbkrEndsAtOnceSlowTheLoginsAndLockNothing() {
+    node.serves();
+    for (int minutes : new int[] {0, 0, 1, 2}) {
+      node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
+      node.waits(Duration.ofSeconds(3));
+      node.ends(Effect.StartGateway.class);
+      assertThat(logsInAfter(Duration.ZERO)).isEqualTo(minutes == 0);
+      assertThat(logsInAfter(Duration.ofMinutes(minutes))).isTrue();
+
+      node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+      node.loginEnds(Kind.SUBMITTED);
+      node.waits(Duration.ofMillis(500));
+      node.compares();
+    }
+    assertThat(node.phase()).isEqualTo(Phase.SERVING);
+  }
+
+  @Test
+  void attemptsWithoutAPasswordPushNoServerFaultOutOfTheLedger() throws DriverException {
+    node.logsIn();
+    fails(Kind.SERVER_FAULT);
+    LoginLedger ledger = ledger();
+    for (int i = 0; i < 2 * LoginLedger.ATTEMPTS_MAX; i++) {
+      ledger =
+          ledger.withAttempt(
+              new LoginAttempt(
+                  "x" + i, B, new Epoch(1), node.now().wall(), LoginAttempt.Verdict.NOT_SUBMITTED));
+    }
+
+    assertThat(ledger.attempts()).anyMatch(LoginAttempt::isServerFault);
+  }
+}
