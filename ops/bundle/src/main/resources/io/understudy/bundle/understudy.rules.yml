@@ -292,6 +292,20 @@ groups:
 
   - name: understudy-login
     rules:
+      - alert: IbkrAway
+        expr: >-
+          max by (cluster, gateway) (max_over_time(understudy_login_outage_message[1m])) == 1
+          unless on (cluster, gateway) understudy:resting
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} cannot log in because of trouble at IBKR
+          description: >-
+            {{ with query (printf "understudy_login_outage_message{cluster=%q, gateway=%q}" $labels.cluster $labels.gateway) -}}
+            {{ . | first | label "message" }}. {{ end -}}
+            The leader keeps trying without an operator.
+          now: *now
+          runbook_url: runbooks/alerts/IbkrAway.md
       - alert: LoginBudgetLow
         expr: >-
           understudy:login_budget_left <= 1

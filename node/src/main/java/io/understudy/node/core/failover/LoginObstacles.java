@@ -75,16 +75,10 @@ final class LoginObstacles {
         : Optional.empty();
   }
 
-  /** Whether logins have failed, and one more failure would lock them. */
-  static boolean lastOfBudget(CellPass cell) {
-    int failures = cell.ledger().failuresInRow();
-    return failures > 0 && failures >= cell.settings.loginBudget().failuresMax() - 1;
-  }
-
   /** What remains of the budget is for the time after a reset, or for when IBKR is back. */
   private static Optional<Reason> maintenance(CellPass cell, LoggingIn.Tries tries) {
     Optional<MaintenanceWindow> window = cell.maintenance();
-    if (window.isEmpty() || !lastOfBudget(cell) || tries.outage().course() == Outage.Course.BACK) {
+    if (window.isEmpty() || !cell.settings.loginBudget().hasOneLeft(cell.ledger()) || tries.outage().course() == Outage.Course.BACK) {
       return Optional.empty();
     }
     // A window ends with a full second.

@@ -85,7 +85,7 @@ final class OutageRules {
     if (outage.course() == Outage.Course.AWAY && !needsNoPassword(cell)) {
       // The probe may be wrong, so this wait ends too.
       return LoginPauses.after(
-          LoginObstacles.lastOfBudget(cell)
+          cell.settings.loginBudget().hasOneLeft(cell.ledger())
               ? LoginPauses.FAILURES_A_DAY_MAX
               : failures.size() + AWAY_STEPS);
     }

@@ -15,4 +15,9 @@ import java.time.Duration;
 public record LoginBudget(int failuresMax, Duration backoff, Duration clockSkewMax) {
   public static final LoginBudget DEFAULT =
       new LoginBudget(3, Duration.ofSeconds(30), Duration.ofSeconds(10));
+
+  /** Whether logins have failed, and one more failure would lock them. */
+  public boolean hasOneLeft(LoginLedger ledger) {
+    return ledger.failuresInRow() > 0 && ledger.failuresInRow() >= failuresMax - 1;
+  }
 }

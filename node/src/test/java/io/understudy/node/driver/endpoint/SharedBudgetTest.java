@@ -77,7 +77,7 @@ final class SharedBudgetTest {
   @BothDrivers
   void readersOfTheOrdersShareATurnAndOneThatGaveUpUsesNone(Driver driver) throws Exception {
     try (PlayedEndpoint played = open(driver)) {
-      var _ = played.session().positions(played.calls(), new Cuts().begin());
+      var _ = played.session().accounts().positions(played.calls()::bulk, () -> false);
       assertThat(played.ask("GET", LIST, "").statusCode()).isEqualTo(200);
       giveUp(played, LIST + "?filters=filled");
       await().until(() -> count(played, "read", Outcome.ABANDONED) == 1);

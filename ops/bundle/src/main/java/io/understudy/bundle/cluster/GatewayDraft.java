@@ -81,6 +81,7 @@ public record GatewayDraft(
     }
     text.append(
         """
+            maintenance-region: north-america  # of your account: or europe, asia-pacific, none
             positions:
               explained: open  # applies once there is a source; see docs/positions.md
         """);

@@ -34,6 +34,28 @@ tests:
       - alertname: LoginLocked
         eval_time: 3m
 
+  # IBKR's words change, and the alert stays. The gateway in its maintenance window has none.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy_login_outage_message{cluster="main", gateway="live", node="alpha", message="no answer"}', values: '1x5 stale'}
+      - {series: 'understudy_login_outage_message{cluster="main", gateway="live", node="alpha", message="Server disconnected"}', values: '_x6 1x14 stale'}
+      - {series: 'understudy_login_outage_message{cluster="main", gateway="paper", node="alpha", message="servers not ready"}', values: '1x40'}
+      - {series: 'understudy_maintenance{cluster="main", gateway="paper", node="alpha"}', values: '1x40'}
+    alert_rule_test:
+      - alertname: IbkrAway
+        eval_time: 1m
+      - alertname: IbkrAway
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: warning}
+            exp_annotations:
+              summary: "Gateway live of cluster main cannot log in because of trouble at IBKR"
+              description: "Server disconnected. The leader keeps trying without an operator."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/IbkrAway.md"
+      - alertname: IbkrAway
+        eval_time: 7m
+
   # A budget of one that nobody has touched is not low.
   - interval: 15s
     input_series:

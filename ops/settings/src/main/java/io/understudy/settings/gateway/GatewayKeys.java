@@ -470,7 +470,7 @@ public final class GatewayKeys {
       key(
               "maintenance-region",
               oneOf(MaintenanceRegion.class),
-              "Selects the times at which IBKR maintains its Web API. During them, alerts stay silent and the last login attempt is saved for afterwards.")
+              "Selects IBKR's maintenance times for the driver; cluster init writes north-america. During them, alerts stay silent and the last login attempt is saved for afterwards.")
           .byDefault(MaintenanceRegion.NONE);
   public static final Key<ImmutableList<Window>> MAINTENANCE =
       key(

@@ -174,7 +174,8 @@ final class HostsSetup {
             "--standby=beta=198.51.100.2",
             "--witness=gamma=198.51.100.3");
     try {
-      String text = Files.readString(file);
+      // The hour at which a story runs must not silence its alerts.
+      String text = Files.readString(file).replaceAll(" *maintenance-region:.*\n", "");
       text = inserted(text, "\n\ngateways:", "\n  engine: {role: trading, address: 10.77.0.20}");
       text =
           inserted(
