@@ -340,8 +340,9 @@ gateways:
       # How often a leader that cannot log in may hand over to a ready standby. Values: 0 to 60.
       cedes-max-per-hour: 3
 
-    # Selects the times at which IBKR maintains its Web API. During them, alerts stay silent and the
-    # last login attempt is saved for afterwards. Values: none, north-america, europe, asia-pacific.
+    # Selects IBKR's maintenance times for the driver; cluster init writes north-america. During
+    # them, alerts stay silent and the last login attempt is saved for afterwards. Values: none,
+    # north-america, europe, asia-pacific.
     maintenance-region: none
 
     # Maintenance windows in addition to those of the region.

@@ -1,15 +1,15 @@
 package io.understudy.node.config;
 
-import io.understudy.settings.gateway.Driver;
-import java.util.EnumSet;
-import com.google.common.collect.Sets;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import io.understudy.node.core.login.MaintenanceWindow;
+import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.MaintenanceRegion;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.EnumSet;
 
 /**
  * When IBKR works on its systems, by region and driver.

@@ -1,6 +1,5 @@
 package io.understudy.node.metrics;
 
-import io.understudy.node.core.login.LoginPauses;
 import io.micrometer.core.instrument.Tags;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -9,6 +8,7 @@ import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;

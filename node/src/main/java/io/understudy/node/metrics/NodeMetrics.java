@@ -1,7 +1,5 @@
 package io.understudy.node.metrics;
 
-import io.understudy.node.core.model.ReasonCode;
-import java.util.function.Predicate;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
@@ -18,6 +16,7 @@ import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
@@ -26,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;

@@ -1,6 +1,5 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -9,6 +8,7 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;

@@ -1,6 +1,5 @@
 package io.understudy.node.sim;
 
-import java.util.Objects;
 import io.understudy.node.core.failover.Decision;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.Claim;
@@ -11,6 +10,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -226,7 +226,9 @@ final class RecordJudge {
   private static boolean inVain(LoginLedger ledger) {
     List<Instant> row = new ArrayList<>();
     for (LoginAttempt attempt : ledger.attempts()) {
-      if (attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED && attempt.unproven() && !attempt.ibkrFault()) {
+      if (attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED
+          && attempt.unproven()
+          && !attempt.ibkrFault()) {
         row.add(attempt.at());
       }
     }

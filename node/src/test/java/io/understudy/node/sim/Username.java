@@ -1,14 +1,14 @@
 package io.understudy.node.sim;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Duration;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.GatewayId;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 

@@ -101,7 +101,10 @@ final class Weekend {
   /** It serves, and no earlier trouble is left that could delay a login. */
   private boolean isWell() {
     return any(cluster, username.gateway, cell -> cell.phase() == Phase.SERVING)
-        && !cluster.ensemble().ledger(username.gateway).codeUsableAt(world.wall(), Duration.ZERO)
+        && !cluster
+            .ensemble()
+            .ledger(username.gateway)
+            .codeUsableAt(world.wall(), Duration.ZERO)
             .isAfter(world.wall().plusSeconds(30));
   }
 

@@ -1,7 +1,7 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.MonotonicTime;
@@ -32,7 +32,8 @@ final class FailedLoginRules {
           again(cell, tries.failed(1, result.detail()), result);
         }
       }
-      case LOCKED_OUT, WRONG_MODE, FACTOR_UNSUPPORTED, MESSAGES_UNREAD -> needOperator(cell, result);
+      case LOCKED_OUT, WRONG_MODE, FACTOR_UNSUPPORTED, MESSAGES_UNREAD ->
+          needOperator(cell, result);
       case PAGE_UNRECOGNISED -> {
         // What IBKR shows during its maintenance is not known.
         if (cell.maintenance().isPresent()) {

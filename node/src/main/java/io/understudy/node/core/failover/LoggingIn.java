@@ -1,7 +1,7 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.gateway.GatewayStatus;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -42,7 +42,8 @@ sealed interface LoggingIn extends Stage {
 
   /** The login that follows one without a session, with a new gateway program. */
   static LoggingIn renewed(boolean strict, MonotonicTime now, LoginResult result) {
-    Outage outage = Outage.NONE.saying(result.kind() == LoginResult.Kind.NO_ANSWER ? "" : result.detail());
+    Outage outage =
+        Outage.NONE.saying(result.kind() == LoginResult.Kind.NO_ANSWER ? "" : result.detail());
     return Renewing.from(new Tries(strict, 0, 0, result.detail(), outage), now);
   }
 
@@ -72,7 +73,8 @@ sealed interface LoggingIn extends Stage {
 
     /** After a login that failed. */
     Tries failed(int moreSecondTries, String failure) {
-      return new Tries(strict, 0, secondTries + moreSecondTries, failure, outage.submitted().saying(""));
+      return new Tries(
+          strict, 0, secondTries + moreSecondTries, failure, outage.submitted().saying(""));
     }
 
     /** After a failure that cost no budget. */

@@ -78,7 +78,9 @@ final class LoginObstacles {
   /** What remains of the budget is for the time after a reset, or for when IBKR is back. */
   private static Optional<Reason> maintenance(CellPass cell, LoggingIn.Tries tries) {
     Optional<MaintenanceWindow> window = cell.maintenance();
-    if (window.isEmpty() || !cell.settings.loginBudget().hasOneLeft(cell.ledger()) || tries.outage().course() == Outage.Course.BACK) {
+    if (window.isEmpty()
+        || !cell.settings.loginBudget().hasOneLeft(cell.ledger())
+        || tries.outage().course() == Outage.Course.BACK) {
       return Optional.empty();
     }
     // A window ends with a full second.

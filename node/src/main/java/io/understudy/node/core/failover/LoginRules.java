@@ -1,10 +1,10 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.login.LoginPauses;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Reason;
@@ -33,7 +33,8 @@ final class LoginRules {
 
   private static LoggingIn.Preparing probed(CellPass cell, LoggingIn.Preparing stage) {
     Outage outage = stage.tries().outage().seeing(cell.status().reach());
-    LoggingIn.Preparing next = cell.lookedInPhase() ? stage.with(stage.tries().with(outage)) : stage;
+    LoggingIn.Preparing next =
+        cell.lookedInPhase() ? stage.with(stage.tries().with(outage)) : stage;
     cell.stay(next);
     return next;
   }

@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * LoginBudget while IBKR is in trouble: no operator is called, and passwords are rationed by {@link
- * LoginPauses}. A probe lengthens the pause while it finds IBKR away, and ends it when IBKR is back.
+ * LoginPauses}. A probe lengthens the pause while it finds IBKR away, and ends it when IBKR is
+ * back.
  */
 final class OutageRules {
   /** While the probe fails, a pause is as long as after so many more failures. */
@@ -176,6 +177,7 @@ final class OutageRules {
             sentence,
             other ->
                 cell.ledger().sinceSuccess().stream()
-                    .noneMatch(failed -> failed.node().equals(other) && failed.at().isAfter(lately)));
+                    .noneMatch(
+                        failed -> failed.node().equals(other) && failed.at().isAfter(lately)));
   }
 }

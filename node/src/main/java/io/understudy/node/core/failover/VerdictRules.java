@@ -86,7 +86,11 @@ final class VerdictRules {
    * @param inHistory whether the history gets a line
    */
   static Optional<EffectId> write(
-      CellPass cell, GatewayRecords records, String attempt, LoginResult result, boolean inHistory) {
+      CellPass cell,
+      GatewayRecords records,
+      String attempt,
+      LoginResult result,
+      boolean inHistory) {
     LoginLedger ledger = settled(cell, records.ledger().value(), attempt, result);
     return cell.write(
         records,

@@ -15,7 +15,13 @@ import java.time.Instant;
  */
 @Immutable
 public record LoginAttempt(
-    String id, NodeId node, Epoch epoch, Instant at, Verdict verdict, boolean unproven, boolean ibkrFault) {
+    String id,
+    NodeId node,
+    Epoch epoch,
+    Instant at,
+    Verdict verdict,
+    boolean unproven,
+    boolean ibkrFault) {
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
     this(id, node, epoch, at, verdict, true, false);

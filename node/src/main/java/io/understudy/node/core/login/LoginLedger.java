@@ -75,9 +75,9 @@ public record LoginLedger(
    * <p>A login has led to a stable service when the gateway has served for a minute without a
    * break. It does not count either when its end or the next login was intended: a switchover, a
    * logout, a stop of the daemon, a login or an unlock by an operator, a drill. What is left are
-   * sessions that were lost by themselves soon after the login, on whichever node: by a crash, or by
-   * a lease that could not be renewed. Those that IBKR ended only slow the logins down, see {@link
-   * LoginPauses}.
+   * sessions that were lost by themselves soon after the login, on whichever node: by a crash, or
+   * by a lease that could not be renewed. Those that IBKR ended only slow the logins down, see
+   * {@link LoginPauses}.
    */
   public boolean inVain() {
     ImmutableList<Instant> row =
@@ -203,7 +203,8 @@ public record LoginLedger(
 
   /**
    * What may be forgotten first: whatever a later success has made void, else what was never
-   * submitted, else the oldest that does not count. A row of failures is never shortened by attempts that came to nothing.
+   * submitted, else the oldest that does not count. A row of failures is never shortened by
+   * attempts that came to nothing.
    */
   private static int leastTelling(ImmutableList<LoginAttempt> all) {
     boolean succeeded = all.stream().anyMatch(a -> a.verdict() == LoginAttempt.Verdict.SUCCEEDED);
@@ -287,8 +288,8 @@ public record LoginLedger(
 
   /**
    * Unlocked by an operator: forgets the failures, the logins in vain and the unconfirmed
-   * addresses, but not the time steps, an attempt in progress, or the server faults, which
-   * IBKR may still count.
+   * addresses, but not the time steps, an attempt in progress, or the server faults, which IBKR may
+   * still count.
    */
   public LoginLedger unlocked(Optional<String> underWay) {
     return new LoginLedger(

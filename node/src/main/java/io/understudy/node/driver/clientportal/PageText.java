@@ -1,7 +1,5 @@
 package io.understudy.node.driver.clientportal;
 
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.program.Redaction;
@@ -13,8 +11,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What the login page's words mean. Pure. */
 final class PageText {

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -24,7 +25,7 @@ final class LoginServer {
   private static final int SILENCE_MILLIS = 300;
 
   private final Supplier<Optional<HostAndPort>> address;
-  private volatile Reach last = Reach.UNKNOWN;
+  private final AtomicBoolean objected = new AtomicBoolean();
 
   LoginServer(Supplier<Optional<HostAndPort>> address) {
     this.address = address;
@@ -32,23 +33,23 @@ final class LoginServer {
 
   Reach reach() {
     Reach now = address.get().map(LoginServer::ask).orElse(Reach.UNKNOWN);
-    last = now;
+    if (now == Reach.THERE) {
+      objected.set(false);
+    }
     return now;
   }
 
   /**
-   * Why no login should begin. It objects only when the probe begins to fail: after that the core
+   * Why no login should begin. It objects once until the server is seen again: after that the core
    * decides when to try in spite of it, and a probe that is always wrong delays one login only.
    */
   Optional<LoginResult> objection() {
-    if (last.failed()) {
-      var _ = reach();
+    Reach now = reach();
+    if (!now.failed() || objected.getAndSet(true)) {
       return Optional.empty();
     }
-    Reach now = reach();
     return address
         .get()
-        .filter(_ -> now.failed())
         .map(server ->
             LoginResult.of(
                 LoginResult.Kind.IBKR_AWAY,

@@ -1,11 +1,11 @@
 package io.understudy.node.driver.rest;
 
-import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.positions.Executions;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Cuts;

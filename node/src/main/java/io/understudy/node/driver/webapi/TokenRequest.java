@@ -78,7 +78,8 @@ final class TokenRequest {
       case REFUSED, NOT_OURS -> Outcome.failed(Kind.PAGE_NOT_LOADED, failed.sentence());
       case TIMEOUT, BROKEN ->
           Outcome.failed(
-              Kind.PAGE_NOT_LOADED, "IBKR did not answer the request for a token: " + failed.sentence());
+              Kind.PAGE_NOT_LOADED,
+              "IBKR did not answer the request for a token: " + failed.sentence());
     };
   }
 

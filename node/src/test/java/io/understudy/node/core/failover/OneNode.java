@@ -2,7 +2,6 @@ package io.understudy.node.core.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountFigures;
@@ -14,6 +13,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.login.LoginBudget;

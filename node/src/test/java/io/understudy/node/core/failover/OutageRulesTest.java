@@ -114,7 +114,11 @@ final class OutageRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"AWAY, false, LOGGING_IN", "UNREACHABLE, false, CEDING", "UNREACHABLE, true, LOGGING_IN"})
+  @CsvSource({
+    "AWAY, false, LOGGING_IN",
+    "UNREACHABLE, false, CEDING",
+    "UNREACHABLE, true, LOGGING_IN"
+  })
   void itHandsOverOnlyWhereAnotherNodeMightDoBetter(Reach reach, boolean otherFailed, Phase phase)
       throws DriverException {
     node.logsIn();
@@ -127,7 +131,11 @@ final class OutageRulesTest {
           ledger()
               .withAttempt(
                   new LoginAttempt(
-                      "b", B, new Epoch(1), node.now().wall(), LoginAttempt.Verdict.NOT_SUBMITTED)));
+                      "b",
+                      B,
+                      new Epoch(1),
+                      node.now().wall(),
+                      LoginAttempt.Verdict.NOT_SUBMITTED)));
     }
     node.waits(Duration.ofSeconds(40));
 

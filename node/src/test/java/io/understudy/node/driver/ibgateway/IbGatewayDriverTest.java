@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.node.core.gateway.Reach;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
@@ -399,6 +399,9 @@ class IbGatewayDriverTest {
     awaitSession(driver, SessionState.NOT_ESTABLISHED);
 
     await("the probe sees the outage").until(() -> driver.reach() == Reach.AWAY);
+    assertThat(driver.login(PERMIT, new Codes(0)).kind()).isEqualTo(LoginResult.Kind.IBKR_AWAY);
+    assertThat(ibkr().report().path("submissions").asInt()).as("the first login").isEqualTo(1);
+
     LoginResult result = driver.login(PERMIT, new Codes(0));
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SERVER_FAULT);
     assertThat(result.detail()).contains("Server disconnected");

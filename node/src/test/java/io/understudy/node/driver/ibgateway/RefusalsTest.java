@@ -2,15 +2,15 @@ package io.understudy.node.driver.ibgateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.understudy.node.core.login.SecondFactorKind;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.login.SecondFactorKind;
 import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the program's texts mean. */
 class RefusalsTest {
@@ -35,7 +35,11 @@ class RefusalsTest {
           LOGIN_FAILED | Login failed | Incorrect security code | true | CODE_REFUSED
           """)
   void theReasonDecidesAndNotTheTitle(
-      Shown.Kind window, String title, String text, boolean afterCode, LoginResult.@Nullable Kind kind) {
+      Shown.Kind window,
+      String title,
+      String text,
+      boolean afterCode,
+      LoginResult.@Nullable Kind kind) {
     Shown shown = new Shown("1", window, title, text, ImmutableList.of());
 
     assertThat(new Refusals(SecondFactorKind.TOTP).of(shown, afterCode, NOW).map(LoginResult::kind))
