@@ -3,6 +3,7 @@ package io.understudy.node;
 import com.google.common.collect.Comparators;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.BooksState;
+import io.understudy.node.loop.KnownBooks;
 import io.understudy.node.spi.WatchedSource;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,11 +32,13 @@ final class BooksWatch implements AutoCloseable {
 
   private final GatewayId gateway;
   private final WatchedSource source;
+  private final KnownBooks books;
   private final Consumer<BooksState> news;
   private final LongSupplier nanos;
   private final Thread thread;
   private volatile boolean closed;
 
+  private BooksState own = new BooksState.Unread();
   private BooksState known = new BooksState.Unread();
   private Optional<String> stamp = Optional.empty();
   private long readAt;
@@ -46,9 +49,14 @@ final class BooksWatch implements AutoCloseable {
    * @param news takes the result of a try, whenever that has changed
    */
   BooksWatch(
-      GatewayId gateway, WatchedSource source, Consumer<BooksState> news, LongSupplier nanos) {
+      GatewayId gateway,
+      WatchedSource source,
+      KnownBooks books,
+      Consumer<BooksState> news,
+      LongSupplier nanos) {
     this.gateway = gateway;
     this.source = source;
+    this.books = books;
     this.news = news;
     this.nanos = nanos;
     // Not a virtual one: parsing a large file would keep others from its carrier.
@@ -70,21 +78,38 @@ final class BooksWatch implements AutoCloseable {
     }
   }
 
-  /** Reads the source if that is due. */
+  /** Reads the source if that is due, and looks after the copy that the cluster carries. */
   void look() {
-    Optional<String> current = source.stamp();
-    long begin = nanos.getAsLong();
-    Duration wait = current.isPresent() && current.equals(stamp) ? PAUSE_MAX : pause;
-    if (!(known instanceof BooksState.Unread) && begin - readAt < wait.toNanos()) {
-      return;
-    }
-    BooksState found = tried().state();
-    stamp = current;
-    readAt = nanos.getAsLong();
-    pause = pauseAfter(found, Duration.ofNanos(readAt - begin));
+    readIfDue();
+    books.carry();
+    BooksState found =
+        own instanceof BooksState.Unusable failure && failure.missing()
+            ? books
+                .standIn()
+                .<BooksState>map(
+                    copy -> new BooksState.Read(copy.digest(), Optional.of(copy.writtenAt())))
+                .orElse(own)
+            : own;
     if (!closed && !found.equals(known)) {
       report(found);
       known = found;
+    }
+  }
+
+  private void readIfDue() {
+    Optional<String> current = source.stamp();
+    long begin = nanos.getAsLong();
+    Duration wait = current.isPresent() && current.equals(stamp) ? PAUSE_MAX : pause;
+    if (!(own instanceof BooksState.Unread) && begin - readAt < wait.toNanos()) {
+      return;
+    }
+    PositionSources.Tried tried = tried();
+    own = tried.state();
+    stamp = current;
+    readAt = nanos.getAsLong();
+    pause = pauseAfter(own, Duration.ofNanos(readAt - begin));
+    if (own instanceof BooksState.Read read) {
+      books.read(read.digest(), read.writtenAt(), tried.books());
     }
   }
 

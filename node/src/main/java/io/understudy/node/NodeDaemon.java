@@ -90,7 +90,12 @@ final class NodeDaemon {
     PositionSources.of(gateway.positions())
         .ifPresent(source -> {
           BooksWatch watch =
-              new BooksWatch(id, source, found -> loop.booksRead(id, found), System::nanoTime);
+              new BooksWatch(
+                  id,
+                  source,
+                  wiring.books(id),
+                  found -> loop.booksRead(id, found),
+                  System::nanoTime);
           books.add(watch);
           watch.start();
         });

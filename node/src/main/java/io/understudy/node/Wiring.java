@@ -36,6 +36,7 @@ import io.understudy.node.driver.zookeeper.ZooKeeperSettings;
 import io.understudy.node.http.HttpEndpoints;
 import io.understudy.node.loop.CellDrivers;
 import io.understudy.node.loop.ControlLoop;
+import io.understudy.node.loop.KnownBooks;
 import io.understudy.node.loop.LoopPulse;
 import io.understudy.node.metrics.NodeMetrics;
 import io.understudy.node.page.PageServer;
@@ -63,8 +64,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -92,6 +96,7 @@ final class Wiring {
   private Optional<NettyRelays> relays = Optional.empty();
   private final GatewayDrivers gatewayDrivers;
   private volatile ImmutableMap<GatewayId, TradingRelay> relayOf = ImmutableMap.of();
+  private final Map<GatewayId, KnownBooks> booksOf = new ConcurrentHashMap<>();
 
   /** The loop, for endpoints, which are opened before it is made. */
   private volatile Optional<ControlLoop> madeLoop = Optional.empty();
@@ -243,6 +248,10 @@ final class Wiring {
 
   ControlLoop loop() {
     return loop;
+  }
+
+  KnownBooks books(GatewayId gateway) {
+    return Objects.requireNonNull(booksOf.get(gateway));
   }
 
   CoordinationDriver coordination() {
@@ -428,6 +437,15 @@ final class Wiring {
         gateway
             .findPath(GatewayKeys.TOTP_SECRET_FILE)
             .map(file -> new TotpCodeSource(() -> SecretFile.readText(file)));
+    KnownBooks books =
+        new KnownBooks(
+            gateway.id(),
+            config.node(),
+            coordination.books(gateway.id()),
+            guard,
+            InstantSource.system(),
+            System::nanoTime);
+    booksOf.put(gateway.id(), books);
     return new CellDrivers(
         gateway.id(),
         gatewayDrivers.driver(gateway, guard, relayTls.getOrDefault(gateway.id(), apiTls)),
@@ -439,6 +457,7 @@ final class Wiring {
         gateway.get(GatewayKeys.LOGOUT_TIMEOUT),
         gateway.get(GatewayKeys.FENCE_TIMEOUT),
         faults(config),
-        new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()));
+        new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()),
+        books);
   }
 }

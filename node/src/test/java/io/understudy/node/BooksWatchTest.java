@@ -7,6 +7,7 @@ import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.driver.file.FilePositionSource;
+import io.understudy.node.loop.KnownBooks;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.spi.PositionsReading;
@@ -60,7 +61,8 @@ final class BooksWatchTest {
   }
 
   private BooksWatch watch(WatchedSource source) {
-    BooksWatch watch = new BooksWatch(LIVE, source, news::add, () -> clock.toNanos());
+    BooksWatch watch =
+        new BooksWatch(LIVE, source, KnownBooks.local(LIVE), news::add, () -> clock.toNanos());
     watch.look();
     return watch;
   }

@@ -1,7 +1,9 @@
 package io.understudy.controller.output;
 
+import com.google.protobuf.Timestamp;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Discrepancy;
+import io.understudy.v1.Explanation;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.Reconciliation;
 import java.util.ArrayList;
@@ -9,10 +11,12 @@ import java.util.List;
 
 /** The result of the last comparison of positions. */
 final class PositionLines {
+  private static final int FILLS_MAX = 3;
+
   private PositionLines() {}
 
   /** For each node that looked at the positions of this gateway. */
-  static List<String> of(Gateway gateway, Remedies remedies, Canvas canvas) {
+  static List<String> of(Gateway gateway, Timestamp now, Remedies remedies, Canvas canvas) {
     List<String> lines = new ArrayList<>();
     for (Cell cell : gateway.getCellsList()) {
       Reconciliation report = cell.getReconciliation();
@@ -39,8 +43,53 @@ final class PositionLines {
       } else if (report.getUnchecked()) {
         lines.add(notChecked(report, " on " + cell.getNode()));
       } else if (cell.hasReconciliation()) {
-        lines.add(report.getCompared() + " compared on " + cell.getNode() + ", none differs");
+        lines.add(
+            report.getCompared()
+                + " compared on "
+                + cell.getNode()
+                + (report.getExplanation().getPassed() == 0
+                    ? ", none differs"
+                    : ", none differs after the fills"));
       }
+      lines.addAll(explanation(report.getExplanation(), canvas));
+      lines.addAll(ages(report, now, canvas));
+    }
+    return lines;
+  }
+
+  private static List<String> explanation(Explanation explanation, Canvas canvas) {
+    List<String> lines = new ArrayList<>();
+    int explained = explanation.getPassed() + explanation.getHeld();
+    if (explained > 0) {
+      lines.add(
+          "fills of API orders explain "
+              + (explained == 1 ? "1 difference" : explained + " differences")
+              + (explanation.getHeld() > 0 ? "; `positions.explained` is hold" : ""));
+    }
+    List<String> shown = explanation.getFirstList().stream().limit(FILLS_MAX).toList();
+    lines.addAll(shown);
+    if (explanation.getFills() > shown.size()) {
+      lines.add("and " + (explanation.getFills() - shown.size()) + " more fills");
+    }
+    if (!explanation.getObstacle().isEmpty()) {
+      lines.add("not explained: " + explanation.getObstacle());
+    }
+    return lines.stream().map(line -> Times.local(line, canvas.zone())).toList();
+  }
+
+  /** An earlier version reports neither time. */
+  private static List<String> ages(Reconciliation report, Timestamp now, Canvas canvas) {
+    List<String> lines = new ArrayList<>();
+    if (report.hasAt()) {
+      lines.add("result of " + Times.ago(report.getAt(), now, canvas.zone()));
+    }
+    if (report.hasBooksAt()) {
+      lines.add(
+          "books of "
+              + Times.ago(report.getBooksAt(), now, canvas.zone())
+              + (report.hasBooksCarriedFrom()
+                  ? ", carried from " + report.getBooksCarriedFrom()
+                  : ", from the node's own source"));
     }
     return lines;
   }

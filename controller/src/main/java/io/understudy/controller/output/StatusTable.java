@@ -130,7 +130,7 @@ final class StatusTable {
             "last change",
             gateway.hasLastTransition() ? transition(gateway.getLastTransition()) : "none yet"));
     lines.add(Map.entry("takeover", takeover(gateway)));
-    PositionLines.of(gateway, remedies, canvas)
+    PositionLines.of(gateway, cluster.getAt(), remedies, canvas)
         .forEach(text -> lines.add(Map.entry("positions", text)));
     OrderLines.of(gateway).forEach(text -> lines.add(Map.entry("orders", text)));
     int width = Math.max(7, gateway.getId().length());

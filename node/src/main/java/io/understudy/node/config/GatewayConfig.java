@@ -6,12 +6,14 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.CellSettings.CompetingPolicy;
+import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.ExplainedPolicy;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
 import io.understudy.settings.gateway.Key;
@@ -93,25 +95,29 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
   /** What the core must know of it. */
   public CellSettings cellSettings() {
     return new CellSettings(
-        id,
-        secondFactor(),
-        switch (get(GatewayKeys.COMPETING_SESSION)) {
-          case RETAKE -> CompetingPolicy.RETAKE;
-          case YIELD -> CompetingPolicy.YIELD;
-        },
-        get(GatewayKeys.WARM_STANDBY),
-        get(GatewayKeys.VERIFY_TIMEOUT),
-        get(GatewayKeys.PROBE_INTERVAL),
-        new LoginBudget(
-            get(GatewayKeys.FAILURES_MAX),
-            get(GatewayKeys.BACKOFF),
-            get(GatewayKeys.CLOCK_SKEW_MAX)),
-        get(GatewayKeys.CEDES_MAX_PER_HOUR),
-        ImmutableList.<MaintenanceWindow>builder()
-            .addAll(MaintenanceTimes.of(get(GatewayKeys.MAINTENANCE_REGION), driver()))
-            .addAll(windows(GatewayKeys.MAINTENANCE))
-            .build(),
-        drill());
+            id,
+            secondFactor(),
+            switch (get(GatewayKeys.COMPETING_SESSION)) {
+              case RETAKE -> CompetingPolicy.RETAKE;
+              case YIELD -> CompetingPolicy.YIELD;
+            },
+            get(GatewayKeys.WARM_STANDBY),
+            get(GatewayKeys.VERIFY_TIMEOUT),
+            get(GatewayKeys.PROBE_INTERVAL),
+            new LoginBudget(
+                get(GatewayKeys.FAILURES_MAX),
+                get(GatewayKeys.BACKOFF),
+                get(GatewayKeys.CLOCK_SKEW_MAX)),
+            get(GatewayKeys.CEDES_MAX_PER_HOUR),
+            ImmutableList.<MaintenanceWindow>builder()
+                .addAll(MaintenanceTimes.of(get(GatewayKeys.MAINTENANCE_REGION), driver()))
+                .addAll(windows(GatewayKeys.MAINTENANCE))
+                .build(),
+            drill())
+        .withComparisons(
+            new ComparisonSettings(
+                get(GatewayKeys.EXPLAINED) == ExplainedPolicy.OPEN,
+                get(GatewayKeys.POSITIONS_INTERVAL)));
   }
 
   private ImmutableList<MaintenanceWindow> windows(Key<ImmutableList<Window>> key) {

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param fenceTimeout for fencing by force; must fit into the lease's self-fence lead
  * @param faults what drills may do to this node
  * @param secrets tried before the gateway program is asked for, and so before each login
+ * @param books chooses between those of {@code expected} and those that the cluster carries
  */
 public record CellDrivers(
     GatewayId id,
@@ -34,7 +35,8 @@ public record CellDrivers(
     Duration logoutTimeout,
     Duration fenceTimeout,
     FaultInjector faults,
-    LoginSecrets secrets) {
+    LoginSecrets secrets,
+    KnownBooks books) {
   /** On a node without the means to harm itself, with a gateway that needs no secrets. */
   public CellDrivers(
       GatewayId id,
@@ -57,6 +59,7 @@ public record CellDrivers(
         logoutTimeout,
         fenceTimeout,
         FaultInjector.none(),
-        LoginSecrets.none());
+        LoginSecrets.none(),
+        KnownBooks.local(id));
   }
 }

@@ -13,6 +13,7 @@ import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.spi.DriverException;
@@ -23,8 +24,8 @@ import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +46,9 @@ final class CellLanes implements AutoCloseable {
 
   /** How long a gate that must shut waits for that list: orders pass meanwhile. */
   private static final Duration LISTING_AFTER_DIFFERENCE_MAX = Duration.ofSeconds(1);
+
+  /** How long a comparison waits for the fills that may explain a difference. */
+  private static final Duration FILLS_MAX = Duration.ofSeconds(30);
 
   private final CellDrivers cell;
   private final Comparer comparer;
@@ -93,6 +97,9 @@ final class CellLanes implements AutoCloseable {
   /** Why the last look at the account failed; empty where it did not. Of the action lane. */
   private String accountTrouble = "";
 
+  /** The same for the last comparison. */
+  private String compareTrouble = "";
+
   CellLanes(
       CellDrivers cell,
       PeerClient peers,
@@ -101,7 +108,7 @@ final class CellLanes implements AutoCloseable {
       Mailbox mailbox,
       Consumer<String> progress) {
     this.cell = cell;
-    this.comparer = new Comparer(cell);
+    this.comparer = new Comparer(cell, () -> clocks.now().wall());
     this.secrets = new SecretLooks(cell.id(), cell.secrets(), mailbox);
     this.reach = Suppliers.memoizeWithExpiration(cell.gateway()::reach, GatewayDriver.REACH_EVERY);
     this.peers = peers;
@@ -261,19 +268,30 @@ final class CellLanes implements AutoCloseable {
   void compare(Effect.ComparePositions compare) {
     patient = compare.id();
     action.run(() -> {
-      Optional<ReconciliationReport> report = Optional.empty();
-      String sentence = "";
-      MonotonicTime begun = clocks.monotonic();
-      Predicate<ReconciliationReport> mayWait =
-          found -> compare.id().equals(patient) && mayWaitForOrders(found, begun);
-      try {
-        report = Optional.of(comparer.report(compare, mayWait));
-      } catch (DriverException e) {
-        sentence = e.getMessage();
-        log.warn("Could not compare positions gateway={} reason=\"{}\"", cell.id(), sentence);
+      Observation.PositionsCompared end = compared(compare);
+      if (!end.sentence().isEmpty() && !end.sentence().equals(compareTrouble)) {
+        log.warn("Could not compare positions gateway={} reason=\"{}\"", cell.id(), end.sentence());
       }
-      mailbox.post(new Observation.PositionsCompared(compare.id(), report, sentence));
+      compareTrouble = end.sentence();
+      mailbox.post(end);
     });
+  }
+
+  private Observation.PositionsCompared compared(Effect.ComparePositions compare) {
+    MonotonicTime begun = clocks.monotonic();
+    BooleanSupplier wanted = () -> compare.id().equals(patient);
+    Comparer.Patience patience =
+        new Comparer.Patience(
+            wanted,
+            () -> wanted.getAsBoolean() && clocks.monotonic().isBefore(begun.plus(FILLS_MAX)),
+            found -> wanted.getAsBoolean() && mayWaitForOrders(found, begun));
+    try {
+      Assessment found = comparer.compare(compare, patience);
+      return new Observation.PositionsCompared(
+          compare.id(), Optional.of(found.report()), "", found.allowances());
+    } catch (DriverException e) {
+      return new Observation.PositionsCompared(compare.id(), Optional.empty(), e.getMessage());
+    }
   }
 
   /** The gate opens or shuts only with the report, so a list that is merely shown gets a limit. */

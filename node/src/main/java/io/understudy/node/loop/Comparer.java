@@ -1,15 +1,27 @@
 package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.positions.Assessment;
+import io.understudy.node.core.positions.Assessor;
 import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Fills;
+import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.OrderListing;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.positions.ReconciliationReport.Basis;
+import io.understudy.node.core.positions.Symbols;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PositionSource;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -17,13 +29,51 @@ import java.util.function.Predicate;
 
 /** Reads what the engine expects and what the broker has, and compares both. On the action lane. */
 final class Comparer {
+  /** More than these are dropped before the next ones are made: memory may not hold both. */
+  private static final int KEPT_MEANWHILE_MAX = 2_000;
+
+  /**
+   * Whether a comparison may go on waiting for the broker.
+   *
+   * @param forHoldings for what is compared
+   * @param forFills for fills that decide the result
+   * @param forDisplay for what is only shown with that result
+   */
+  record Patience(
+      BooleanSupplier forHoldings,
+      BooleanSupplier forFills,
+      Predicate<ReconciliationReport> forDisplay) {}
+
+  /**
+   * What the broker has.
+   *
+   * @param orders empty where they are not to be compared
+   */
+  private record Held(
+      Instant at,
+      ImmutableList<Position> positions,
+      Optional<ImmutableList<WorkingOrder>> orders) {}
+
+  /**
+   * The broker's executions.
+   *
+   * @param failure empty unless the broker did not list them
+   */
+  private record Listed(Executions executions, String failure) {}
+
+  /** Without the books: two readings together may need more memory than there is. */
+  private record FirstTry(
+      Held held, Instant booksAsOf, ReconciliationReport report, Optional<Assessment> clean) {}
+
   private final CellDrivers cell;
+  private final InstantSource wall;
 
   /** What the last comparison found, in full; only the first of them are published. */
   private volatile ImmutableList<Discrepancy> discrepancies = ImmutableList.of();
 
-  Comparer(CellDrivers cell) {
+  Comparer(CellDrivers cell, InstantSource wall) {
     this.cell = cell;
+    this.wall = wall;
   }
 
   /** Any thread. */
@@ -31,80 +81,134 @@ final class Comparer {
     return discrepancies;
   }
 
-  /**
-   * Reads the expected positions first: without them there is no need to ask IBKR.
-   *
-   * @param mayWait whether, with this result, to go on waiting for orders that are only listed
-   */
-  ReconciliationReport report(
-      Effect.ComparePositions compare, Predicate<ReconciliationReport> mayWait)
-      throws DriverException {
-    // Before the next ones are made: together they may need more memory than there is.
-    discrepancies = ImmutableList.of();
-    ReconciliationReport report =
+  /** Reads the expected positions first: without them there is no need to ask IBKR. */
+  Assessment compare(Effect.ComparePositions compare, Patience patience) throws DriverException {
+    if (discrepancies.size() > KEPT_MEANWHILE_MAX) {
+      discrepancies = ImmutableList.of();
+    }
+    Assessment found =
         cell.expected().isEmpty()
-            ? ReconciliationReport.unchecked(cell.gateway().positions().size())
-            : compared(compare, cell.expected().orElseThrow());
+            ? unchecked()
+            : compared(compare, cell.expected().orElseThrow(), patience);
+    discrepancies = found.discrepancies();
+    ReconciliationReport report = found.report();
     return compare.strict() && report.orders().isEmpty() && cell.gateway().listsOrders()
-        ? report.with(listing(() -> mayWait.test(report)))
-        : report;
+        ? found.with(report.with(listing(() -> patience.forDisplay().test(report))))
+        : found;
+  }
+
+  private Assessment unchecked() throws DriverException {
+    Basis basis = new Basis(wall.instant(), Optional.empty(), Optional.empty());
+    return new Assessment(
+        ReconciliationReport.unchecked(cell.gateway().positions().size()).with(basis),
+        ImmutableList.of(),
+        ImmutableList.of());
   }
 
   /** A list that is only shown never keeps the gate shut. */
   private OrderListing listing(BooleanSupplier mayWait) {
     try {
-      return OrderListing.of(cell.gateway().openOrders(mayWait));
+      Orders orders = cell.gateway().orders(ImmutableSet.of(), mayWait);
+      return orders.open().isEmpty() && !orders.doubt().isEmpty()
+          ? OrderListing.failed(orders.doubt())
+          : OrderListing.of(orders.open());
     } catch (DriverException e) {
-      return OrderListing.failed(
-          mayWait.getAsBoolean()
-              ? String.valueOf(e.getMessage())
-              : "IBKR did not list them in time");
+      return OrderListing.failed(failure(e, mayWait));
     }
   }
 
-  /** Reads the source again before it reports a difference: the engine may have been writing. */
-  private ReconciliationReport compared(Effect.ComparePositions compare, PositionSource source)
-      throws DriverException {
-    FirstTry first = firstTry(compare, source);
-    if (first.report().clean()) {
-      return first.report();
-    }
-    discrepancies = ImmutableList.of();
-    return compared(compare, source.expected(), first.actual(), first.orders());
-  }
-
-  /** Without the expected positions: two readings together may need more memory than there is. */
-  private record FirstTry(
-      ReconciliationReport report, ImmutableList<Position> actual, Optional<OrderListing> orders) {}
-
-  private FirstTry firstTry(Effect.ComparePositions compare, PositionSource source)
-      throws DriverException {
-    PositionSource.Expected expected = source.expected();
-    ImmutableList<Position> actual = cell.gateway().positions();
-    Optional<OrderListing> orders =
-        compare.strict() && expected.openOrders().isPresent()
-            ? Optional.of(OrderListing.of(cell.gateway().openOrders(() -> true)))
-            : Optional.empty();
-    return new FirstTry(compared(compare, expected, actual, orders), actual, orders);
+  private static String failure(DriverException e, BooleanSupplier mayWait) {
+    return mayWait.getAsBoolean() ? e.getMessage() : "IBKR did not list them in time";
   }
 
   /**
-   * @param orders at the broker; empty where they are not to be compared
+   * Only a difference is worth asking for executions. They are read after the positions, so that
+   * they include every fill in these. Then the source is read again: the engine may have been
+   * writing.
    */
-  private ReconciliationReport compared(
-      Effect.ComparePositions compare,
-      PositionSource.Expected expected,
-      ImmutableList<Position> actual,
-      Optional<OrderListing> orders) {
+  private Assessment compared(
+      Effect.ComparePositions compare, PositionSource source, Patience patience)
+      throws DriverException {
+    FirstTry first = firstTry(compare, source, patience);
+    if (first.clean().isPresent()) {
+      return first.clean().orElseThrow();
+    }
+    BooleanSupplier mayWait =
+        compare.leniency() == Leniency.NONE
+            ? () -> patience.forDisplay().test(first.report())
+            : patience.forFills();
+    Listed listed =
+        executions(Fills.since(first.booksAsOf(), first.held().at(), compare.leniency()), mayWait);
+    return assessed(compare, cell.books().newest(source, compare.epoch()), first.held(), listed);
+  }
+
+  private FirstTry firstTry(
+      Effect.ComparePositions compare, PositionSource source, Patience patience)
+      throws DriverException {
+    KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
+    Held held =
+        new Held(
+            wall.instant(),
+            cell.gateway().positions(patience.forHoldings()),
+            compare.strict() && books.expected().openOrders().isPresent()
+                ? Optional.of(cell.gateway().openOrders(patience.forHoldings()))
+                : Optional.empty());
+    Assessment found = assessed(compare, books, held, new Listed(Executions.UNKNOWN, ""));
+    return new FirstTry(
+        held,
+        books.version().asOf(),
+        found.report(),
+        Optional.of(found).filter(_ -> found.report().clean()));
+  }
+
+  private Listed executions(Instant since, BooleanSupplier mayWait) {
+    try {
+      return new Listed(cell.gateway().executions(since, mayWait), "");
+    } catch (DriverException e) {
+      return new Listed(Executions.UNKNOWN, "the fills are not known: " + failure(e, mayWait));
+    }
+  }
+
+  private Assessment assessed(
+      Effect.ComparePositions compare, KnownBooks.Newest books, Held held, Listed listed)
+      throws DriverException {
     Comparison comparison =
         Reconciliation.compare(
-            expected.positions(),
-            orders.isPresent() ? expected.openOrders() : OptionalInt.empty(),
-            actual,
-            orders.map(OrderListing::count).orElse(0),
+            byConid(books.expected().positions(), held, listed),
+            held.orders().isPresent() ? books.expected().openOrders() : OptionalInt.empty(),
+            held.positions(),
+            held.orders().map(ImmutableList::size).orElse(0),
             cell.tolerances(),
             compare.accepted());
-    discrepancies = comparison.discrepancies();
-    return orders.map(comparison.report()::with).orElse(comparison.report());
+    Fills fills =
+        listed.failure().isEmpty()
+            ? Fills.of(listed.executions(), books.version().asOf(), held.at(), compare.leniency())
+            : Fills.unknown(listed.failure());
+    Assessment found =
+        Assessor.assess(
+            comparison,
+            compare.allowances(),
+            compare.leniency(),
+            fills,
+            held.orders().orElse(ImmutableList.of()));
+    if (found.booksAreCurrent()) {
+      cell.books().agreed(books.version().digest(), held.at());
+    }
+    ReconciliationReport report =
+        found
+            .report()
+            .with(
+                new Basis(
+                    held.at(), Optional.of(books.version().writtenAt()), books.carriedFrom()));
+    return found.with(held.orders().map(OrderListing::of).map(report::with).orElse(report));
+  }
+
+  private static ImmutableList<Position> byConid(
+      ImmutableList<Position> expected, Held held, Listed listed) throws DriverException {
+    return switch (Symbols.resolve(expected, held.positions(), listed.executions().all())) {
+      case Symbols.Resolved resolved -> resolved.positions();
+      case Symbols.Ambiguous ambiguous ->
+          throw DriverException.permanentError(ambiguous.sentence());
+    };
   }
 }

@@ -10,6 +10,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import java.time.Instant;
@@ -42,6 +43,7 @@ final class GatewayGauges {
       CellSettings settings, Meters meters, NodeControl control, InstantSource clock) {
     GatewayGauges gauges = new GatewayGauges(settings, meters, control, clock);
     gauges.registerCell();
+    gauges.registerPositions();
     gauges.registerSession();
     gauges.registerLedger();
     gauges.registerDirectives();
@@ -73,10 +75,6 @@ final class GatewayGauges {
         status ->
             number(
                 status.self().cell(gateway).filter(status::servesWithoutCoordination).isPresent()));
-    cell(
-        MeterName.DISCREPANCIES,
-        tags,
-        cell -> cell.reconciliation().map(r -> (double) r.differing()).orElse(0.0));
     gauge(
         MeterName.CELL_LEADER,
         tags,
@@ -93,6 +91,32 @@ final class GatewayGauges {
             records(status)
                 .map(records -> number(records.election().elected().isPresent()))
                 .orElse(Double.NaN));
+  }
+
+  private void registerPositions() {
+    report(MeterName.DISCREPANCIES, cell -> !cell.drifts(), ReconciliationReport::differing);
+    report(MeterName.POSITIONS_DRIFT, CellRecord::drifts, ReconciliationReport::differing);
+    report(
+        MeterName.POSITIONS_EXPLAINED,
+        _ -> true,
+        report -> report.explanation().passed() + report.explanation().held());
+    report(
+        MeterName.POSITIONS_COMPARED,
+        _ -> true,
+        report -> report.basis().map(basis -> (double) basis.at().getEpochSecond()).orElse(0.0));
+  }
+
+  /** 0 without a report, and for other cells than these. */
+  private void report(
+      MeterName name, Predicate<CellRecord> cells, ToDoubleFunction<ReconciliationReport> value) {
+    cell(
+        name,
+        tags,
+        cell ->
+            cell.reconciliation()
+                .filter(_ -> cells.test(cell))
+                .map(value::applyAsDouble)
+                .orElse(0.0));
   }
 
   private void registerSession() {

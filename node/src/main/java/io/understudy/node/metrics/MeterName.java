@@ -201,7 +201,25 @@ public enum MeterName {
       Kind.GAUGE,
       "",
       by("gateway"),
-      "Discrepancies in the last reconciliation on this node"),
+      "Discrepancies that keep the gate of this node shut"),
+  POSITIONS_DRIFT(
+      "understudy.positions.drift",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "Discrepancies that this node found while it serves; its gate stays open"),
+  POSITIONS_EXPLAINED(
+      "understudy.positions.explained",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "Differences in the last comparison on this node that fills of API orders explain"),
+  POSITIONS_COMPARED(
+      "understudy.positions.compared.timestamp",
+      Kind.GAUGE,
+      "seconds",
+      by("gateway"),
+      "When this node last compared positions in its epoch, in seconds since 1970; 0 if it has not"),
   DIRECTIVE(
       "understudy.directive",
       Kind.GAUGE,

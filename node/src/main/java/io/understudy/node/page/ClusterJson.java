@@ -238,6 +238,16 @@ final class ClusterJson {
     if (report.hasExpectedOpenOrders()) {
       json.put("expectedOpenOrders", report.getExpectedOpenOrders());
     }
+    if (report.hasAt()) {
+      json.put("at", time(report.getAt()));
+    }
+    if (report.hasBooksAt()) {
+      json.put("booksAt", time(report.getBooksAt()));
+    }
+    if (report.hasBooksCarriedFrom()) {
+      json.put("booksCarriedFrom", report.getBooksCarriedFrom());
+    }
+    json.put("explained", report.getExplanation().getPassed() + report.getExplanation().getHeld());
     ArrayNode discrepancies = json.putArray("discrepancies");
     report.getDiscrepanciesList().forEach(each -> discrepancies.add(discrepancy(each)));
     return json;

@@ -45,6 +45,9 @@ final class GatewayAttention {
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
             logins(gateway, commands, status.at()),
             view.located().flatMap(located -> notCompared(gateway, located, commands)),
+            view.located()
+                .filter(located -> located.cell().drifts())
+                .map(located -> drift(gateway, located, commands)),
             gateway.getCellsList().stream().flatMap(cell -> refusals(gateway, cell)),
             standby(gateway, cluster, view, OrderFlow.madeForOneNode(view, status)),
             gateway.getCellsList().stream()
@@ -108,6 +111,13 @@ final class GatewayAttention {
                 gateway,
                 "%d of %d logins in a row have failed: find out why, before logins are locked"
                     .formatted(budget.getFailuresInRow(), budget.getFailuresMax())));
+  }
+
+  private static Attention drift(Gateway gateway, LocatedCell located, GatewayCommands commands) {
+    return warning(
+        gateway,
+        "positions on %s differ from what is expected, and orders pass: correct the books, or %s accepts a difference"
+            .formatted(located.node(), commands.command("reconcile --accept ID")));
   }
 
   private static Stream<Attention> notCompared(

@@ -28,6 +28,7 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.WorkingOrder;
@@ -154,7 +155,29 @@ final class FromStored {
         message.getOpenOrders(),
         message.hasExpectedOpenOrders() ? message.getExpectedOpenOrders() : -1,
         message.getUnchecked(),
-        message.hasOrders() ? Optional.of(orders(message.getOrders())) : Optional.empty());
+        message.hasOrders() ? Optional.of(orders(message.getOrders())) : Optional.empty(),
+        explanation(message.getExplanation()),
+        message.hasAt() ? Optional.of(basis(message)) : Optional.empty());
+  }
+
+  private static Explanation explanation(io.understudy.v1.Explanation message) {
+    return new Explanation(
+        message.getPassed(),
+        message.getHeld(),
+        message.getFills(),
+        ImmutableList.copyOf(message.getFirstList()),
+        message.getObstacle());
+  }
+
+  private static ReconciliationReport.Basis basis(Reconciliation message) {
+    return new ReconciliationReport.Basis(
+        WireTimes.instant(message.getAt()),
+        message.hasBooksAt()
+            ? Optional.of(WireTimes.instant(message.getBooksAt()))
+            : Optional.empty(),
+        message.hasBooksCarriedFrom()
+            ? Optional.of(new NodeId(message.getBooksCarriedFrom()))
+            : Optional.empty());
   }
 
   private static OrderListing orders(io.understudy.v1.OrderListing message) {

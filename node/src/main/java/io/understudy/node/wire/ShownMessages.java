@@ -14,6 +14,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.WorkingOrder;
@@ -112,6 +113,23 @@ public final class ShownMessages {
         .map(ShownMessages::discrepancy)
         .forEach(message::addDiscrepancies);
     report.orders().map(ShownMessages::orders).ifPresent(message::setOrders);
+    report
+        .basis()
+        .ifPresent(basis -> {
+          message.setAt(WireTimes.timestamp(basis.at()));
+          basis.booksAt().map(WireTimes::timestamp).ifPresent(message::setBooksAt);
+          basis.carriedFrom().map(NodeId::value).ifPresent(message::setBooksCarriedFrom);
+        });
+    Explanation explanation = report.explanation();
+    if (!explanation.equals(Explanation.NONE)) {
+      message
+          .getExplanationBuilder()
+          .setPassed(explanation.passed())
+          .setHeld(explanation.held())
+          .setFills(explanation.fills())
+          .addAllFirst(explanation.first())
+          .setObstacle(explanation.obstacle());
+    }
     return message.build();
   }
 

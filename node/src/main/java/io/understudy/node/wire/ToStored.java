@@ -65,7 +65,7 @@ final class ToStored {
         cell.getComplianceBuilder().clearKnown().clearHeld().clearSaveFailure();
       }
       if (cell.hasReconciliation()) {
-        cell.getReconciliationBuilder().clearDiscrepancies().clearOrders();
+        cell.getReconciliationBuilder().clearDiscrepancies().clearOrders().clearExplanation();
       }
     }
     return message.build();

@@ -91,7 +91,16 @@ function positions(cell) {
     ? make("span", {class: "wrong"}, `${wrong} of ${report.compared} differ on ${cell.node}`)
     : `${report.compared} compared on ${cell.node}, none differs`;
   const orders = "expectedOpenOrders" in report ? `; open orders ${report.openOrders}, expected ${report.expectedOpenOrders}` : "";
-  return [text, orders];
+  const explained = report.explained ? `; fills explain ${report.explained}` : "";
+  return [text, explained, orders, ...ages(report)];
+}
+
+function ages(report) {
+  const books = report.booksCarriedFrom ? `; books carried from ${report.booksCarriedFrom}, ` : "; books ";
+  return [
+    ...(report.at ? ["; result ", since(report.at, ""), " old"] : []),
+    ...(report.booksAt ? [books, since(report.booksAt, ""), " old"] : []),
+  ];
 }
 
 function drawDiscrepancies(gateway, several) {

@@ -103,6 +103,7 @@ class RenderedNodeTest {
               symbol: ticker, currency: ccy, expiry: ends, strike: level, right: kind}
             tolerance: {CASH: 0.01}
             explained: open
+            interval: 10m
         desktop:
           driver: ib-gateway
           mode: live
@@ -272,6 +273,7 @@ class RenderedNodeTest {
             "gateways.book.positions.tolerance.default=0",
             "gateways.book.positions.tolerance.CASH=0.01",
             "gateways.book.positions.explained=open",
+            "gateways.book.positions.interval=10m",
             "gateways.book.positions.query=select \"account\", 'a\\b'\n  from positions\n");
   }
 }

@@ -12,6 +12,11 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Execution;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.positions.InstrumentName;
+import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.ReconciliationReport;
@@ -20,6 +25,7 @@ import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.PositionSource;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -37,6 +43,7 @@ final class ComparingPositionsTest {
 
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
   private boolean gateIsOpen;
+  private Leniency leniency = Leniency.NONE;
 
   private static ImmutableList<Position> shares(int quantity) {
     return ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.valueOf(quantity)));
@@ -82,7 +89,15 @@ final class ComparingPositionsTest {
         MonotonicTime asked = clocks.monotonic();
         assertThat(mailbox.take(asked, asked.plus(PATIENCE))).hasSize(1);
       }
-      lanes.compare(new Effect.ComparePositions(COMPARE, LIVE, strict, ImmutableList.of()));
+      lanes.compare(
+          new Effect.ComparePositions(
+              COMPARE,
+              LIVE,
+              new Epoch(1),
+              strict,
+              leniency,
+              ImmutableList.of(),
+              ImmutableList.of()));
       MonotonicTime now = clocks.monotonic();
       Observation seen = Iterables.getOnlyElement(mailbox.take(now, now.plus(PATIENCE)));
       return (Observation.PositionsCompared) seen;
@@ -91,9 +106,58 @@ final class ComparingPositionsTest {
 
   @Test
   void positionsThatNobodyExpectsAreCountedAndNotCalledEqual() throws Exception {
-    assertThat(compared(Optional.empty()))
-        .isEqualTo(
-            new ReconciliationReport(1, 0, ImmutableList.of(), 0, -1, true, Optional.empty()));
+    ReconciliationReport report = compared(Optional.empty());
+
+    assertThat(report)
+        .isEqualTo(ReconciliationReport.unchecked(1).with(report.basis().orElseThrow()));
+  }
+
+  @Test
+  void aPositionThatAFillHasClosedIsExplainedAlsoByItsSymbol() throws Exception {
+    leniency = Leniency.EXPLAINED;
+    Instrument apple = new Instrument("AAPL", "STK", "USD", "", "", "");
+    Instant written = Instant.now().minusSeconds(600);
+    Execution sale =
+        new Execution(
+            "e1",
+            written.plusSeconds(300),
+            "U1",
+            "265598",
+            "STK",
+            BigDecimal.valueOf(-5),
+            BigDecimal.TEN,
+            "7",
+            "",
+            Execution.Origin.API,
+            apple);
+    gateway.holds(ImmutableList.of());
+    gateway.executed(Optional.of(new Executions(ImmutableList.of(sale), Optional.of(written))));
+    Position row = new Position("U1", InstrumentName.of(apple), "STK", BigDecimal.valueOf(5));
+
+    ReconciliationReport report =
+        compared(
+            Optional.of(() ->
+                new PositionSource.Expected(
+                    ImmutableList.of(row), OptionalInt.empty(), Optional.of(written))));
+
+    assertThat(report.clean()).isTrue();
+    assertThat(report.explanation().first())
+        .singleElement()
+        .asString()
+        .startsWith("sold 5 of 265598 (AAPL)");
+    assertThat(report.basis().orElseThrow().booksAt()).contains(written);
+  }
+
+  @Test
+  void fillsThatCannotBeReadLeaveTheDifference() throws Exception {
+    leniency = Leniency.EXPLAINED;
+    gateway.executed(Optional.empty());
+
+    ReconciliationReport report = compared(Optional.of(engine(12, 12)));
+
+    assertThat(report.differing()).isEqualTo(1);
+    assertThat(report.explanation().obstacle())
+        .isEqualTo("the fills are not known: IBKR did not answer");
   }
 
   @Test
@@ -102,6 +166,7 @@ final class ComparingPositionsTest {
 
     assertThat(report.clean()).isTrue();
     assertThat(report.unchecked()).isFalse();
+    assertThat(gateway.executionsAsked()).isZero();
   }
 
   @Test

@@ -53,6 +53,7 @@ final class FakeGateway implements GatewayDriver {
   private volatile Optional<ImmutableList<WorkingOrder>> orders = Optional.of(ImmutableList.of());
   private volatile boolean neverLoadsOrders;
   private final AtomicInteger waits = new AtomicInteger();
+  private final AtomicInteger executionsAsked = new AtomicInteger();
   private volatile String doubt = "";
   private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
   private volatile Optional<Executions> executions = Optional.of(Executions.UNKNOWN);
@@ -245,6 +246,10 @@ final class FakeGateway implements GatewayDriver {
     orders = open;
   }
 
+  int executionsAsked() {
+    return executionsAsked.get();
+  }
+
   /** Its executions from now on; empty if it fails to list them. */
   void executed(Optional<Executions> listed) {
     executions = listed;
@@ -252,6 +257,7 @@ final class FakeGateway implements GatewayDriver {
 
   @Override
   public Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
+    executionsAsked.incrementAndGet();
     return executions.orElseThrow(() -> DriverException.transientError("IBKR did not answer"));
   }
 

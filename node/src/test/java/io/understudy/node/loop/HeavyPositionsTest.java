@@ -8,8 +8,10 @@ import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.driver.file.FilePositionSource;
 import io.understudy.node.spi.DriverException;
@@ -20,6 +22,7 @@ import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -172,11 +175,20 @@ final class HeavyPositionsTest {
                   Tolerances.EXACT,
                   new FakeRelay(),
                   Duration.ofSeconds(1),
-                  Duration.ofSeconds(1)));
+                  Duration.ofSeconds(1)),
+              InstantSource.system());
       Effect.ComparePositions compare =
-          new Effect.ComparePositions(new EffectId(1), live, false, ImmutableList.of());
+          new Effect.ComparePositions(
+              new EffectId(1),
+              live,
+              Epoch.NONE,
+              false,
+              Leniency.EXPLAINED,
+              ImmutableList.of(),
+              ImmutableList.of());
+      Comparer.Patience patience = new Comparer.Patience(() -> true, () -> true, _ -> true);
       try {
-        String outcome = comparer.report(compare, _ -> true).differing() + DIFFER;
+        String outcome = comparer.compare(compare, patience).report().differing() + DIFFER;
         // The regular try runs while the differences are kept.
         var _ = source.read(ExpectedRows.few());
         return outcome;

@@ -87,17 +87,17 @@ final class TestNode {
                 connect, "test", SESSION_TIMEOUT, ImmutableList.of(LIVE), Optional.empty()));
     CellSettings cell =
         new CellSettings(
-            LIVE,
-            factor,
-            CellSettings.CompetingPolicy.RETAKE,
-            true,
-            Duration.ofSeconds(2),
-            Duration.ofMillis(200),
-            new LoginBudget(3, Duration.ofMillis(100), Duration.ofSeconds(5)),
-            3,
-            ImmutableList.of(),
-            DrillSettings.DEFAULT,
-            Optional.of(name + ":4001"));
+                LIVE,
+                factor,
+                CellSettings.CompetingPolicy.RETAKE,
+                true,
+                Duration.ofSeconds(2),
+                Duration.ofMillis(200),
+                new LoginBudget(3, Duration.ofMillis(100), Duration.ofSeconds(5)),
+                3,
+                ImmutableList.of(),
+                DrillSettings.DEFAULT)
+            .withRelay(Optional.of(name + ":4001"));
     NodeSettings settings =
         new NodeSettings(
             id,

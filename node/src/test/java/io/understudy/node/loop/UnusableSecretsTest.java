@@ -49,7 +49,8 @@ class UnusableSecretsTest {
               FaultInjector.none(),
               () -> {
                 throw DriverException.permanentError(CAUSE);
-              }),
+              },
+              KnownBooks.local(LIVE)),
           new DeafPeers(),
           (_, _) -> true,
           clocks,

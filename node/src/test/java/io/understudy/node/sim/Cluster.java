@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
+import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.login.LoginBudget;
@@ -160,17 +161,23 @@ final class Cluster {
 
   private static CellSettings cellSettings(Chance chance, GatewayId gateway) {
     return new CellSettings(
-        gateway,
-        SECOND_FACTORS.get(chance.below(SECOND_FACTORS.size())),
-        chance.of(0.7) ? CellSettings.CompetingPolicy.RETAKE : CellSettings.CompetingPolicy.YIELD,
-        chance.of(0.8),
-        Duration.ofSeconds(5 + chance.below(15)),
-        Duration.ofMillis(500 + chance.below(3_500)),
-        new LoginBudget(
-            1 + chance.below(4), Duration.ofSeconds(1 + chance.below(5)), Duration.ofSeconds(6)),
-        3,
-        ImmutableList.of(),
-        DrillSettings.DEFAULT.withMeans(true, true));
+            gateway,
+            SECOND_FACTORS.get(chance.below(SECOND_FACTORS.size())),
+            chance.of(0.7)
+                ? CellSettings.CompetingPolicy.RETAKE
+                : CellSettings.CompetingPolicy.YIELD,
+            chance.of(0.8),
+            Duration.ofSeconds(5 + chance.below(15)),
+            Duration.ofMillis(500 + chance.below(3_500)),
+            new LoginBudget(
+                1 + chance.below(4),
+                Duration.ofSeconds(1 + chance.below(5)),
+                Duration.ofSeconds(6)),
+            3,
+            ImmutableList.of(),
+            DrillSettings.DEFAULT.withMeans(true, true))
+        .withComparisons(
+            new ComparisonSettings(chance.of(0.7), Duration.ofSeconds(chance.below(300))));
   }
 
   /** The product's defaults, with a look at the gateway every five seconds. */

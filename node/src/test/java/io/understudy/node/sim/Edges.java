@@ -8,12 +8,13 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.positions.Discrepancy;
-import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.positions.Assessment;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class Edges {
     final Lane fence = new Lane();
     final Lane relay = new Lane();
     final Lane peer = new Lane();
-    final Judge.Notes notes = new Judge.Notes();
+    final PositionJudge.Notes notes = new PositionJudge.Notes();
     final PaceJudge.Notes pace = new PaceJudge.Notes();
     Optional<Epoch> relayOpen = Optional.empty();
     Optional<LoginRun> login = Optional.empty();
@@ -133,7 +134,9 @@ final class Edges {
       case Effect.FenceGateway fence -> fence(fence);
       case Effect.ComparePositions compare -> {
         pace().compares(daemon, cell(compare.gateway()), compare.id());
-        cell(compare.gateway()).action.run(done -> compare(compare, done));
+        boolean forGate =
+            compare.strict() || daemon.cell(compare.gateway()).phase() != Phase.SERVING;
+        cell(compare.gateway()).action.run(done -> compare(compare, forGate, done));
       }
       case Effect.ReadAccount read ->
           cell(read.gateway()).action.run(done -> readAccount(read, done));
@@ -244,7 +247,11 @@ final class Edges {
           daemon.later(
               length - look,
               () -> {
+                if (status.session() == SessionState.UNKNOWN && forwards(probe.gateway())) {
+                  program.username().portfolio.mayChange(0.5);
+                }
                 pace().looked(cell(probe.gateway()), status);
+                cluster.judge().positions().looked(cell(probe.gateway()), status);
                 daemon.observe(new Observation.GatewayProbed(probe.id(), probe.gateway(), status));
                 done.run();
               });
@@ -346,9 +353,9 @@ final class Edges {
     daemon.later(0, () -> finish(id, confirmed, done));
   }
 
-  private void compare(Effect.ComparePositions compare, Runnable done) {
+  private void compare(Effect.ComparePositions compare, boolean forGate, Runnable done) {
     GatewayProgram program = program(compare.gateway());
-    Epoch epoch = daemon.cell(compare.gateway()).epoch();
+    program.username().portfolio.mayChange(0.3);
     daemon.later(
         program.username().positionsSlow
             ? chance.millis(500, 6_000)
@@ -362,14 +369,7 @@ final class Edges {
                   && program.answers()
                   && program.username().up
                   && !daemon.machine().refusedByIbkr();
-          Optional<ReconciliationReport> report =
-              readable ? Optional.of(report(program, compare)) : Optional.empty();
-          if (!readable) {
-            pace().comparedInVain(cell(compare.gateway()), compare.id());
-          }
-          cluster.judge().compared(daemon, compare.gateway(), epoch, report);
-          daemon.observe(
-              new Observation.PositionsCompared(compare.id(), report, "positions out of reach"));
+          daemon.observe(readable ? compared(compare, forGate) : comparedInVain(compare));
           done.run();
         });
   }
@@ -406,15 +406,22 @@ final class Edges {
         });
   }
 
-  private static ReconciliationReport report(
-      GatewayProgram program, Effect.ComparePositions compare) {
-    Discrepancy difference =
-        new Discrepancy(
-            "d1", "U1", "265598", "STK", BigDecimal.ONE, BigDecimal.TWO, BigDecimal.ZERO);
-    boolean differs =
-        program.username().positionsDiffer && !compare.accepted().contains(difference.id());
-    return new ReconciliationReport(
-        1, differs ? ImmutableList.of(difference) : ImmutableList.of(), 0, -1);
+  private Observation compared(Effect.ComparePositions compare, boolean forGate) {
+    Cell cell = cell(compare.gateway());
+    if (forGate) {
+      cluster.judge().positions().comparedForGate(cell, compare);
+    }
+    Username username = cell.program.username();
+    Assessment found = username.portfolio.assess(compare, username.positionsDiffer);
+    return new Observation.PositionsCompared(
+        compare.id(), Optional.of(found.report()), "", found.allowances());
+  }
+
+  private Observation comparedInVain(Effect.ComparePositions compare) {
+    pace().comparedInVain(cell(compare.gateway()), compare.id());
+    cluster.judge().positions().comparedInVain(cell(compare.gateway()));
+    return new Observation.PositionsCompared(
+        compare.id(), Optional.empty(), "positions out of reach");
   }
 
   private void relay(GatewayId gateway, EffectId id, Optional<Epoch> open, Runnable done) {

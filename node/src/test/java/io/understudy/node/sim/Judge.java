@@ -7,7 +7,6 @@ import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.positions.ReconciliationReport;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -21,16 +20,6 @@ final class Judge {
 
   /** A late pass. */
   private static final long PASS_MAX = 350 * World.MILLI;
-
-  /** What was seen of one cell in one run of its daemon. */
-  static final class Notes {
-    private Optional<Epoch> reconciled = Optional.empty();
-    private @Nullable Long dirtySince;
-
-    private void dirty(long now) {
-      dirtySince = dirtySince == null ? Long.valueOf(now) : dirtySince;
-    }
-  }
 
   private record Place(Daemon daemon, GatewayId gateway) {}
 
@@ -47,6 +36,7 @@ final class Judge {
   private final CoreJudge core = new CoreJudge(checks);
   private final RecordJudge records;
   private final PaceJudge pace;
+  private final PositionJudge positions;
   private final SuccessionJudge succession;
   private final ProhibitionJudge prohibitions;
   private final AloneJudge alone;
@@ -56,6 +46,7 @@ final class Judge {
     this.cluster = cluster;
     drills = new DrillJudge(cluster, this);
     records = new RecordJudge(world, cluster, this);
+    positions = new PositionJudge(world, cluster, this);
     pace = new PaceJudge(world, cluster, this);
     succession = new SuccessionJudge(cluster, this);
     prohibitions = new ProhibitionJudge(world, cluster, this);
@@ -80,6 +71,10 @@ final class Judge {
 
   RecordJudge records() {
     return records;
+  }
+
+  PositionJudge positions() {
+    return positions;
   }
 
   PaceJudge pace() {
@@ -188,7 +183,7 @@ final class Judge {
   void submission(Daemon daemon, GatewayId gateway, Epoch epoch) {
     logins++;
     world.note(() -> daemon.id() + " submits to " + gateway + " in epoch " + epoch);
-    daemon.edges().cell(gateway).notes.dirty(world.now());
+    positions.dirty(daemon.edges().cell(gateway));
     looks(Promise.FIRST_LOGIN_ON_REQUEST);
     if (!cluster.ensemble().loginOrdered(gateway)) {
       throw new PromiseBroken(
@@ -297,17 +292,6 @@ final class Judge {
     }
   }
 
-  void compared(
-      Daemon daemon, GatewayId gateway, Epoch epoch, Optional<ReconciliationReport> report) {
-    Notes notes = daemon.edges().cell(gateway).notes;
-    if (report.filter(ReconciliationReport::clean).isPresent()) {
-      notes.reconciled = Optional.of(epoch);
-      notes.dirtySince = null;
-    } else if (report.isPresent()) {
-      notes.dirty(world.now());
-    }
-  }
-
   /**
    * Entries of the election are deleted in this run. The successor claims while the former holder
    * still acts; until that has stopped, custody keeps the successor from acting.
@@ -402,15 +386,7 @@ final class Judge {
               + ", the highest is "
               + cluster.ensemble().claim(gateway).map(Claim::epoch));
     }
-    if (cell.notes.reconciled.filter(epoch::equals).isEmpty()) {
-      throw new PromiseBroken(
-          Promise.GATE_AFTER_RECONCILE, "a byte passes at " + daemon.id() + " unreconciled");
-    }
-    long thawedAt = daemon.machine().thawedAt;
-    if (tooLate(cell.notes.dirtySince, thawedAt)) {
-      throw new PromiseBroken(
-          Promise.GATE_AFTER_RECONCILE, "a byte passes at " + daemon.id() + " while they differ");
-    }
+    positions.passes(daemon, cell, epoch);
     prohibitions.passes(daemon, gateway);
   }
 

@@ -466,6 +466,7 @@ final class Nemesis {
       username.formReturns = false;
       username.positionsDiffer = false;
       username.positionsSlow = false;
+      username.portfolio.mend();
       username.lockedUntil = Optional.empty();
       username.succeeded();
       username.humanLeaves();

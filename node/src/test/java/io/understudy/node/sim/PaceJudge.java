@@ -65,7 +65,6 @@ final class PaceJudge {
       return;
     }
     cell.pace.comparedInVain = world.now();
-    cell.pace.reconcileRequest = reconcileRequest(cell.gateway);
   }
 
   private String reconcileRequest(GatewayId gateway) {
@@ -94,10 +93,14 @@ final class PaceJudge {
           Promise.ALLOWED_PACE,
           daemon.id() + " compares positions although it knows that IBKR refuses everything");
     }
-    boolean wished = !reconcileRequest(cell.gateway).equals(notes.reconcileRequest);
-    if (!wished && world.now() - notes.comparedInVain < PAUSE_MIN) {
-      throw new PromiseBroken(
-          Promise.ALLOWED_PACE, daemon.id() + " compares positions again at once");
+    if (world.now() - notes.comparedInVain < PAUSE_MIN) {
+      // Each request of an operator excuses one.
+      String request = reconcileRequest(cell.gateway);
+      if (request.equals(notes.reconcileRequest)) {
+        throw new PromiseBroken(
+            Promise.ALLOWED_PACE, daemon.id() + " compares positions again at once");
+      }
+      notes.reconcileRequest = request;
     }
     notes.comparison = Optional.of(comparison);
   }

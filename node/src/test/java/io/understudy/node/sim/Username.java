@@ -51,6 +51,7 @@ final class Username {
   /** The login page comes back empty after a submission. */
   boolean formReturns;
 
+  final Portfolio portfolio;
   boolean positionsDiffer;
   boolean positionsSlow;
   Optional<Instant> lockedUntil = Optional.empty();
@@ -59,6 +60,7 @@ final class Username {
     this.world = world;
     this.gateway = gateway;
     this.secondFactor = secondFactor;
+    portfolio = new Portfolio(world, world.chance("portfolio", gateway.hashCode()));
     positionsSlow = world.chance("positions", gateway.hashCode()).of(0.2);
   }
 

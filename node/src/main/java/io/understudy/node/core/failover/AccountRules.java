@@ -63,6 +63,7 @@ final class AccountRules {
   private static boolean serves(CellPass cell) {
     return cell.stage() instanceof Stage.Serving serving
         && serving.recheck().isEmpty()
+        && cell.watch().last().recheck().isEmpty()
         && cell.status().session() == SessionState.ESTABLISHED
         && cell.switchover().isEmpty()
         && cell.mayUseSession();

@@ -35,6 +35,7 @@ final class Awaited {
         || is(effect, cell.candidacy().change())
         || is(effect, cell.accountPoll().read())
         || is(effect, cell.accountPoll().write())
+        || is(effect, cell.term().watch().last().recheck())
         || is(effect, cell.drill().write())
         || is(effect, cell.drill().injection())
         || is(effect, cell.command().flatMap(CellState.PendingCommand::write))

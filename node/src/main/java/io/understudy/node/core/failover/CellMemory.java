@@ -249,6 +249,10 @@ class CellMemory extends CellFacts {
     return term.report();
   }
 
+  PositionWatch watch() {
+    return term.watch();
+  }
+
   TermResults results() {
     return term.results().orElse(TermResults.NONE);
   }
@@ -416,10 +420,18 @@ class CellMemory extends CellFacts {
 
   /** One side could not be read. Differences are forgotten, since they may have ended by now. */
   void notCompared(String why) {
+    term = term.compared(report().filter(_ -> phase == Phase.SERVING));
+    notRechecked(why);
+  }
+
+  /** As {@link #notCompared}, but the last result stays in force. */
+  void notRechecked(String why) {
     TermResults.Failure failure = new TermResults.Failure(now.wall(), why);
-    term =
-        term.compared(report().filter(_ -> phase == Phase.SERVING))
-            .recording(results().notCompared(handledReconcile, failure));
+    term = term.recording(results().notCompared(handledReconcile, failure));
+  }
+
+  void watch(PositionWatch next) {
+    term = term.watching(next);
   }
 
   void poll(AccountPoll next) {

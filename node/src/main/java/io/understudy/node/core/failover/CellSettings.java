@@ -32,7 +32,8 @@ public record CellSettings(
     int cedesPerHourMax,
     ImmutableList<MaintenanceWindow> maintenance,
     DrillSettings drill,
-    Optional<String> relay) {
+    Optional<String> relay,
+    ComparisonSettings comparisons) {
   /** A cell whose relay no other node reaches. */
   public CellSettings(
       GatewayId gateway,
@@ -56,18 +57,24 @@ public record CellSettings(
         cedesPerHourMax,
         maintenance,
         drill,
-        Optional.empty());
+        Optional.empty(),
+        ComparisonSettings.DEFAULT);
   }
 
   public CellSettings withDrill(DrillSettings settings) {
-    return with(settings, relay);
+    return with(settings, relay, comparisons);
   }
 
   public CellSettings withRelay(Optional<String> address) {
-    return with(drill, address);
+    return with(drill, address, comparisons);
   }
 
-  private CellSettings with(DrillSettings drills, Optional<String> address) {
+  public CellSettings withComparisons(ComparisonSettings settings) {
+    return with(drill, relay, settings);
+  }
+
+  private CellSettings with(
+      DrillSettings drills, Optional<String> address, ComparisonSettings comparing) {
     return new CellSettings(
         gateway,
         secondFactor,
@@ -79,7 +86,8 @@ public record CellSettings(
         cedesPerHourMax,
         maintenance,
         drills,
-        address);
+        address,
+        comparing);
   }
 
   /** What to do when another program logs in with the same username. */

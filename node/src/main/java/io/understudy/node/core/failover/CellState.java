@@ -74,23 +74,29 @@ record CellState(
       Epoch epoch,
       Optional<ReconciliationReport> report,
       Optional<NodeId> outlived,
-      Optional<TermResults> results) {
+      Optional<TermResults> results,
+      PositionWatch watch) {
     static final Term NONE = of(Epoch.NONE);
 
     static Term of(Epoch epoch) {
-      return new Term(epoch, Optional.empty(), Optional.empty(), Optional.empty());
+      return new Term(
+          epoch, Optional.empty(), Optional.empty(), Optional.empty(), PositionWatch.NONE);
     }
 
     Term compared(Optional<ReconciliationReport> latest) {
-      return new Term(epoch, latest, outlived, results);
+      return new Term(epoch, latest, outlived, results, watch);
     }
 
     Term outliving(NodeId former) {
-      return new Term(epoch, report, Optional.of(former), results);
+      return new Term(epoch, report, Optional.of(former), results, watch);
     }
 
     Term recording(TermResults next) {
-      return new Term(epoch, report, outlived, next.ifAny());
+      return new Term(epoch, report, outlived, next.ifAny(), watch);
+    }
+
+    Term watching(PositionWatch next) {
+      return new Term(epoch, report, outlived, results, next);
     }
   }
 

@@ -11,6 +11,8 @@ import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Allowance;
+import io.understudy.node.core.positions.Leniency;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -130,10 +132,19 @@ public sealed interface Effect {
   /**
    * Compare positions. {@code strict}: after an unclean takeover, open orders too. Ends with {@link
    * Observation.PositionsCompared}, which has no report if it failed.
+   *
+   * @param accepted ids of discrepancies
+   * @param allowances as the last comparison of this epoch left them
    */
   @Immutable
   record ComparePositions(
-      EffectId id, GatewayId gateway, boolean strict, ImmutableList<String> accepted)
+      EffectId id,
+      GatewayId gateway,
+      Epoch epoch,
+      boolean strict,
+      Leniency leniency,
+      ImmutableList<String> accepted,
+      ImmutableList<Allowance> allowances)
       implements Effect {}
 
   /**

@@ -101,6 +101,11 @@ public record NodeRecord(
       return compliance.map(Compliance::held).orElse(ImmutableList.of());
     }
 
+    /** Whether it serves although positions differ, which only a periodic comparison allows. */
+    public boolean drifts() {
+      return phase == Phase.SERVING && reconciliation.filter(report -> !report.clean()).isPresent();
+    }
+
     /** What the cell has done under its epoch. */
     public TermResults recorded() {
       return results.orElse(TermResults.NONE);

@@ -14,6 +14,7 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
 import io.understudy.node.core.peers.PeerProbe;
+import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.util.Optional;
@@ -105,8 +106,18 @@ public sealed interface Observation {
 
   /** Positions were compared; empty when one side could not be read. */
   @Immutable
-  record PositionsCompared(EffectId effect, Optional<ReconciliationReport> report, String sentence)
-      implements Observation {}
+  record PositionsCompared(
+      EffectId effect,
+      Optional<ReconciliationReport> report,
+      String sentence,
+      ImmutableList<Allowance> allowances)
+      implements Observation {
+    /** One that lets no difference pass. */
+    public PositionsCompared(
+        EffectId effect, Optional<ReconciliationReport> report, String sentence) {
+      this(effect, report, sentence, ImmutableList.of());
+    }
+  }
 
   /** The account was looked at; empty when it could not be read. */
   @Immutable

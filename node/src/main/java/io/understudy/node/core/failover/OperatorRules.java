@@ -101,6 +101,8 @@ final class OperatorRules {
           Stage.Reconciling.from(true, cell.now.monotonic()),
           ReasonCode.COMPARING.text(),
           "comparing positions again at an operator's request");
+    } else {
+      RecheckRules.whileShut(cell);
     }
   }
 }

@@ -3,18 +3,14 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Directives;
-import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.ReasonCode;
-import io.understudy.node.core.positions.Discrepancy;
-import io.understudy.node.core.positions.ReconciliationReport;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** With a session: compare positions, serve, and watch the session. */
 final class SessionRules {
@@ -27,12 +23,7 @@ final class SessionRules {
   /** Looks in a row at a program that does not answer, before it counts as dead. */
   private static final int HANGS_MAX = 5;
 
-  /**
-   * IBKR lists the accounts once in five seconds, and trading programs need that page too. The
-   * pause grows by this with each failed comparison in a row.
-   */
-  private static final Duration COMPARE_AGAIN = Duration.ofSeconds(6);
-
+  /** The pause grows with each failed comparison in a row, up to this. */
   private static final Duration COMPARE_AGAIN_MAX = Duration.ofSeconds(30);
 
   private SessionRules() {}
@@ -54,7 +45,7 @@ final class SessionRules {
     boolean due = cell.due(stage.againAt()) && cell.mayKeepSession() && cell.records().isPresent();
     if (comparison.isEmpty() && due) {
       cell.reconcileHandled();
-      comparison = Optional.of(compare(cell, stage.strict()));
+      comparison = Optional.of(ComparisonRules.compare(cell, stage.strict()));
     }
     Stage.Reconciling next = stage.with(comparison, loss.orElseThrow());
     cell.stay(next);
@@ -66,10 +57,10 @@ final class SessionRules {
 
   private static void compared(
       CellPass cell, Stage.Reconciling stage, Observation.PositionsCompared compared) {
-    record(cell, compared);
+    ComparisonRules.record(cell, compared);
     if (compared.report().isEmpty()) {
       cell.explain(ReasonCode.NOT_COMPARED, compared.sentence());
-      Duration pause = COMPARE_AGAIN.multipliedBy(stage.failures() + 1);
+      Duration pause = ComparisonRules.COMPARE_AGAIN.multipliedBy(stage.failures() + 1);
       MonotonicTime again =
           cell.now
               .monotonic()
@@ -77,45 +68,10 @@ final class SessionRules {
       cell.wakeAt(again);
       cell.stay(stage.failed(again));
     } else if (compared.report().orElseThrow().clean()) {
-      cell.advance(
-          Signal.RECONCILED,
-          Stage.Serving.from(cell.now.monotonic()),
-          HistoryKind.SERVING.text(),
-          "holds the lease, epoch " + cell.epoch() + ", serving");
+      ComparisonRules.serve(cell);
     } else {
-      positionsDiffer(cell, compared.report().orElseThrow());
+      ComparisonRules.shut(cell, compared.report().orElseThrow());
     }
-  }
-
-  private static void record(CellPass cell, Observation.PositionsCompared compared) {
-    compared.report().ifPresentOrElse(cell::compared, () -> cell.notCompared(compared.sentence()));
-  }
-
-  private static EffectId compare(CellPass cell, boolean strict) {
-    Directives directives = cell.directives();
-    ImmutableList<String> accepted =
-        directives.acceptedEpoch().equals(cell.epoch())
-            ? directives.acceptedDiscrepancies()
-            : ImmutableList.of();
-    return cell.effect(id -> new Effect.ComparePositions(id, cell.gateway(), strict, accepted));
-  }
-
-  private static void positionsDiffer(CellPass cell, ReconciliationReport report) {
-    String ids =
-        report.discrepancies().stream()
-            .limit(3)
-            .map(Discrepancy::id)
-            .collect(Collectors.joining(", "));
-    cell.needOperator(
-        Stage.OperatorCause.POSITIONS_DIFFER,
-        ReasonCode.POSITIONS_DIFFER,
-        report.differing()
-            + " of "
-            + report.compared()
-            + " positions differ from the expected ones ("
-            + ids
-            + "): the trading gate stays shut until they match or an operator accepts the"
-            + " differences");
   }
 
   // ---- serving
@@ -142,8 +98,10 @@ final class SessionRules {
     String wanted = cell.directives().reconcileRequest();
     if (!wanted.equals(cell.handledReconcile()) && !wanted.isEmpty()) {
       cell.reconcileHandled();
-      cell.stay(next.comparing(compare(cell, true)));
+      cell.stay(next.comparing(ComparisonRules.compare(cell, true)));
       explainRecheck(cell);
+    } else {
+      RecheckRules.whileServing(cell);
     }
   }
 
@@ -229,11 +187,11 @@ final class SessionRules {
       // An operator has asked again in the meantime.
       cell.wakeIn(Duration.ZERO);
     }
-    record(cell, compared);
+    ComparisonRules.record(cell, compared);
     compared
         .report()
         .filter(report -> !report.clean())
-        .ifPresent(report -> positionsDiffer(cell, report));
+        .ifPresent(report -> ComparisonRules.shut(cell, report));
   }
 
   // ---- a session that goes away
@@ -244,6 +202,7 @@ final class SessionRules {
    * Empty if the cell has left its phase, else the updated count.
    */
   static Optional<Stage.Loss> sessionGone(CellPass cell, boolean strict, Stage.Loss loss) {
+    RecheckRules.noticeAbsence(cell);
     if (!cell.lookedSince(loss.lastLook()) || !cell.lookedInPhase()) {
       return Optional.of(loss);
     }

@@ -39,6 +39,9 @@ public record Directives(
    */
   public static final int OLDER_MAX = 128;
 
+  /** Five requests of the largest size. */
+  private static final int ACCEPTED_MAX = 1_000;
+
   public static final Directives NONE =
       new Directives(
           false,
@@ -160,11 +163,18 @@ public record Directives(
 
   /**
    * With a request to compare positions again, and to accept these discrepancies (by id) in this
-   * epoch.
+   * epoch, besides those that were accepted in it before.
    */
   public Directives withReconcile(String requestId, ImmutableList<String> accepted, Epoch epoch) {
+    ImmutableList<String> all =
+        Stream.concat(
+                accepted.stream(),
+                acceptedDiscrepancies.stream().filter(_ -> acceptedEpoch.equals(epoch)))
+            .distinct()
+            .limit(ACCEPTED_MAX)
+            .collect(ImmutableList.toImmutableList());
     return new Directives(
-        paused, loggedOut, tradingHalted, switchover, requestId, accepted, epoch, completed);
+        paused, loggedOut, tradingHalted, switchover, requestId, all, epoch, completed);
   }
 
   public Directives withCompleted(CompletedRequest request) {

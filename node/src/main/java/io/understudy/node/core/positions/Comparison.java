@@ -8,6 +8,10 @@ import com.google.errorprone.annotations.Immutable;
  *
  * @param report what is published
  * @param discrepancies every difference beyond its tolerance, ordered by account and instrument
+ * @param accepted those that an operator accepts, which the others leave out
  */
 @Immutable
-public record Comparison(ReconciliationReport report, ImmutableList<Discrepancy> discrepancies) {}
+public record Comparison(
+    ReconciliationReport report,
+    ImmutableList<Discrepancy> discrepancies,
+    ImmutableList<Discrepancy> accepted) {}

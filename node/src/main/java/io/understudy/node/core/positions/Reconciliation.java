@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The comparison of what the trading engine expects with what the broker holds. Exact decimal
@@ -19,7 +20,7 @@ import java.util.TreeMap;
  * only one side names is zero on the other.
  */
 public final class Reconciliation {
-  private static final String OPEN_ORDERS = "open-orders";
+  static final String OPEN_ORDERS = "open-orders";
 
   /**
    * Half of the eighth decimal. An engine that adds 0.1 and 0.2 in floating point expects
@@ -106,20 +107,26 @@ public final class Reconciliation {
 
     ImmutableSet<String> acceptedIds = ImmutableSet.copyOf(accepted);
     ImmutableList.Builder<Discrepancy> discrepancies = ImmutableList.builder();
+    ImmutableList.Builder<Discrepancy> passing = ImmutableList.builder();
+    Consumer<Discrepancy> sort =
+        found -> (acceptedIds.contains(found.id()) ? passing : discrepancies).add(found);
     int compared = holdings.size();
     // Each holding makes room for its discrepancy.
     while (!holdings.isEmpty()) {
       Map.Entry<Key, Sides> holding = holdings.pollFirstEntry();
-      discrepancy(holding.getKey(), holding.getValue(), tolerances)
-          .filter(discrepancy -> !acceptedIds.contains(discrepancy.id()))
-          .ifPresent(discrepancies::add);
+      discrepancy(holding.getKey(), holding.getValue(), tolerances).ifPresent(sort);
     }
-    openOrdersDiscrepancy(expectedOpenOrders, openOrders)
-        .filter(discrepancy -> !acceptedIds.contains(discrepancy.id()))
-        .ifPresent(discrepancies::add);
+    openOrdersDiscrepancy(expectedOpenOrders, openOrders).ifPresent(sort);
     ImmutableList<Discrepancy> all = discrepancies.build();
     return new Comparison(
-        new ReconciliationReport(compared, all, openOrders, expectedOpenOrders.orElse(-1)), all);
+        new ReconciliationReport(compared, all, openOrders, expectedOpenOrders.orElse(-1)),
+        all,
+        passing.build());
+  }
+
+  /** Whether a holding with this difference counts as expected. */
+  static boolean agrees(BigDecimal difference, BigDecimal tolerance) {
+    return difference.abs().subtract(tolerance).compareTo(ROUNDING_ERROR) < 0;
   }
 
   private static Key key(Position position) {
@@ -128,8 +135,7 @@ public final class Reconciliation {
 
   private static Optional<Discrepancy> discrepancy(Key key, Sides sides, Tolerances tolerances) {
     BigDecimal tolerance = tolerances.of(sides.instrumentClass());
-    BigDecimal beyond = sides.actual().subtract(sides.expected()).abs().subtract(tolerance);
-    if (beyond.compareTo(ROUNDING_ERROR) < 0) {
+    if (agrees(sides.actual().subtract(sides.expected()), tolerance)) {
       return Optional.empty();
     }
     BigDecimal expected = plain(sides.expected());

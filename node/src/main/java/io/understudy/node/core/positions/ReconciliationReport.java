@@ -2,6 +2,8 @@ package io.understudy.node.core.positions;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.NodeId;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param unchecked whether there was nothing to compare with; {@code compared} then counts what the
  *     broker holds
  * @param orders empty if the broker was not asked for them
+ * @param basis empty from a version that does not report it
  */
 @Immutable
 public record ReconciliationReport(
@@ -25,8 +28,19 @@ public record ReconciliationReport(
     int openOrders,
     int expectedOpenOrders,
     boolean unchecked,
-    Optional<OrderListing> orders) {
+    Optional<OrderListing> orders,
+    Explanation explanation,
+    Optional<Basis> basis) {
   public static final int SHOWN_MAX = 20;
+
+  /**
+   * When the comparison was made, and with which books.
+   *
+   * @param booksAt when they were written; empty if there are none
+   * @param carriedFrom the node whose source they come from; empty for this node's own source
+   */
+  @Immutable
+  public record Basis(Instant at, Optional<Instant> booksAt, Optional<NodeId> carriedFrom) {}
 
   public ReconciliationReport {
     if (differing < discrepancies.size()) {
@@ -36,6 +50,27 @@ public record ReconciliationReport(
     // A copy, since a part of a list keeps all of it.
     discrepancies =
         ImmutableList.copyOf(discrepancies.subList(0, Math.min(discrepancies.size(), SHOWN_MAX)));
+  }
+
+  /** Without an explanation and a basis. */
+  public ReconciliationReport(
+      int compared,
+      int differing,
+      ImmutableList<Discrepancy> discrepancies,
+      int openOrders,
+      int expectedOpenOrders,
+      boolean unchecked,
+      Optional<OrderListing> orders) {
+    this(
+        compared,
+        differing,
+        discrepancies,
+        openOrders,
+        expectedOpenOrders,
+        unchecked,
+        orders,
+        Explanation.NONE,
+        Optional.empty());
   }
 
   /** With all discrepancies, of which it keeps the first. */
@@ -58,7 +93,36 @@ public record ReconciliationReport(
         listing.count(),
         expectedOpenOrders,
         unchecked,
-        Optional.of(listing));
+        Optional.of(listing),
+        explanation,
+        basis);
+  }
+
+  public ReconciliationReport with(Basis value) {
+    return new ReconciliationReport(
+        compared,
+        differing,
+        discrepancies,
+        openOrders,
+        expectedOpenOrders,
+        unchecked,
+        orders,
+        explanation,
+        Optional.of(value));
+  }
+
+  /** The same with only these discrepancies. */
+  public ReconciliationReport assessed(ImmutableList<Discrepancy> remaining, Explanation why) {
+    return new ReconciliationReport(
+        compared,
+        remaining.size(),
+        remaining,
+        openOrders,
+        expectedOpenOrders,
+        unchecked,
+        orders,
+        why,
+        basis);
   }
 
   public boolean clean() {

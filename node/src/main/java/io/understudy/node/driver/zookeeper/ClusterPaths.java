@@ -43,6 +43,11 @@ record ClusterPaths(String clusterName) {
     return gateway(gateway) + "/order-ids";
   }
 
+  /** Created by its first write. */
+  String books(GatewayId gateway) {
+    return gateway(gateway) + "/books";
+  }
+
   String record(GatewayId gateway, RecordName name) {
     return gateway(gateway)
         + switch (name) {

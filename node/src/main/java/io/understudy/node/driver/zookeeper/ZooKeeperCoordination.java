@@ -10,6 +10,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.SessionId;
 import io.understudy.node.driver.zookeeper.SnapshotReader.MissingRecordException;
+import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
@@ -224,6 +225,12 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
   public ImmutableList<Drill> pastDrills(GatewayId gateway, int limit) throws DriverException {
     CoordinationSession session = started().connection().session();
     return drills.newest(session, known(gateway), limit, callDeadline());
+  }
+
+  /** Where the leader's expected positions are kept. */
+  public BooksStore books(GatewayId gateway) {
+    return new BooksRecord(
+        known(gateway), paths, () -> started().connection().session(), settings.callTimeout());
   }
 
   /** Where the choices of a gateway's trading programs are kept. */

@@ -279,6 +279,36 @@ final class Mutants {
               "core/failover/SessionRules.java",
               "} else if (compared.report().orElseThrow().clean()) {",
               "} else if (compared.report().isPresent()) {"),
+          new Mutant(
+              "a difference that remains opens the gate at the next comparison",
+              "core/failover/RecheckRules.java",
+              "if (report.clean()) {",
+              "if (report.compared() >= 0) {"),
+          new Mutant(
+              "fills that nearly add up explain a difference",
+              "core/positions/Fills.java",
+              "agrees(rest, holding.tolerance())",
+              "agrees(rest, BigDecimal.ONE)"),
+          new Mutant(
+              "a manual trade explains a difference",
+              "core/positions/Fills.java",
+              "anyMatch(fill -> fill.origin() != Execution.Origin.API)",
+              "anyMatch(fill -> fill.origin() == Execution.Origin.UNKNOWN)"),
+          new Mutant(
+              "a fill of unknown origin explains a difference",
+              "core/positions/Fills.java",
+              "anyMatch(fill -> fill.origin() != Execution.Origin.API)",
+              "anyMatch(fill -> fill.origin() == Execution.Origin.OTHER)"),
+          new Mutant(
+              "an explained difference opens the gate although it is to be held",
+              "core/failover/ComparisonRules.java",
+              "? Leniency.EXPLAINED : Leniency.NONE",
+              "? Leniency.EXPLAINED : Leniency.EXPLAINED"),
+          new Mutant(
+              "positions are not compared after a return of IBKR",
+              "core/failover/SessionRules.java",
+              "RecheckRules.noticeAbsence(cell);",
+              ""),
           // ---- prohibitions
           new Mutant(
               "a halt is obeyed only when it is on record",
@@ -303,7 +333,7 @@ final class Mutants {
           // ---- what IBKR allows
           new Mutant(
               "a comparison that failed is made again at once",
-              "core/failover/SessionRules.java",
+              "core/failover/ComparisonRules.java",
               "COMPARE_AGAIN = Duration.ofSeconds(6)",
               "COMPARE_AGAIN = Duration.ofMillis(50)"),
           new Mutant(

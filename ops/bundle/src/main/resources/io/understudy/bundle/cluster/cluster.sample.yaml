@@ -371,6 +371,9 @@ gateways:
       # Whether the gate opens when fills of API orders explain a difference exactly, or holds for
       # an operator. Values: hold, open.
       explained: hold
+      # Between two comparisons while a node serves, which only alert. 0s makes none. Values: 0s to
+      # 24h.
+      interval: 5m
 
     # End of the generated keys.
 

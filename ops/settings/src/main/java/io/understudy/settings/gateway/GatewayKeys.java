@@ -612,6 +612,12 @@ public final class GatewayKeys {
               oneOf(ExplainedPolicy.class),
               "Whether the gate opens when fills of API orders explain a difference exactly, or holds for an operator.")
           .byDefault(ExplainedPolicy.HOLD);
+  public static final Key<Duration> POSITIONS_INTERVAL =
+      key(
+              "positions.interval",
+              duration(Duration.ZERO, Duration.ofHours(24)),
+              "Between two comparisons while a node serves, which only alert. 0s makes none.")
+          .byDefault(ofMinutes(5));
 
   private GatewayKeys() {}
 

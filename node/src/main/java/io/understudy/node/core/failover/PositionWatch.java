@@ -1,0 +1,84 @@
+package io.understudy.node.core.failover;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.positions.Allowance;
+import io.understudy.node.core.positions.Discrepancy;
+import java.util.Optional;
+
+/**
+ * What a cell remembers of its comparisons in this epoch, for {@link RecheckRules}.
+ *
+ * @param last the one that began last
+ * @param endedAt when the last one ended
+ * @param round how many in a row have failed or found a difference
+ * @param suspects what the last one found
+ */
+@Immutable
+record PositionWatch(
+    Begun last,
+    Absence absence,
+    MonotonicTime endedAt,
+    int round,
+    ImmutableList<Discrepancy> suspects,
+    ImmutableList<Allowance> allowances) {
+  static final PositionWatch NONE =
+      new PositionWatch(
+          new Begun(Optional.empty(), false, 0),
+          Absence.NONE,
+          new MonotonicTime(0),
+          0,
+          ImmutableList.of(),
+          ImmutableList.of());
+
+  /**
+   * How a comparison began.
+   *
+   * @param recheck its effect, if it is in flight and no phase or operator waits for it
+   * @param books their digest at that time
+   */
+  @Immutable
+  record Begun(Optional<EffectId> recheck, boolean strict, long books) {}
+
+  /** Whether IBKR was away, so that positions may have changed unseen. */
+  enum Absence {
+    NONE,
+    /** No comparison has begun since. */
+    SEEN,
+    /** One has begun, and none has had a clear result. */
+    COMPARING
+  }
+
+  PositionWatch away() {
+    return new PositionWatch(last, Absence.SEEN, endedAt, 0, suspects, allowances);
+  }
+
+  PositionWatch begun(Begun next, boolean established) {
+    Absence now = absence == Absence.SEEN && established ? Absence.COMPARING : absence;
+    return new PositionWatch(next, now, endedAt, round, suspects, allowances);
+  }
+
+  PositionWatch ended(Observation.PositionsCompared end, MonotonicTime now) {
+    boolean clean = end.report().filter(report -> report.clean()).isPresent();
+    return new PositionWatch(
+        new Begun(Optional.empty(), last.strict(), last.books()),
+        absence,
+        now,
+        clean ? 0 : round + 1,
+        end.report().map(report -> report.discrepancies()).orElse(suspects),
+        end.report().isPresent() ? end.allowances() : allowances);
+  }
+
+  /** The comparison that has just ended had a clear result. */
+  PositionWatch concluded() {
+    Absence now = absence == Absence.COMPARING ? Absence.NONE : absence;
+    return new PositionWatch(last, now, endedAt, round, suspects, allowances);
+  }
+
+  /** The gate shuts: the pauses begin short again. */
+  PositionWatch shut() {
+    return new PositionWatch(last, absence, endedAt, 1, suspects, allowances);
+  }
+}

@@ -1,0 +1,145 @@
+package io.understudy.node.core.failover;
+
+import com.google.common.collect.Comparators;
+import io.understudy.node.core.failover.PositionWatch.Absence;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Leniency;
+import io.understudy.node.core.positions.ReconciliationReport;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The comparisons that a cell makes by itself: while a difference keeps the gate shut, after IBKR
+ * was away, and at intervals while it serves. The phase and the last result stay as they are until
+ * there is news, so status, history and alerts do not flap.
+ */
+final class RecheckRules {
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(5);
+  private static final int DOUBLINGS_MAX = 6;
+
+  /** The books of an engine that trades change often, and its requests go first. */
+  private static final Duration AFTER_CHANGE_WHILE_SERVING = Duration.ofSeconds(30);
+
+  private RecheckRules() {}
+
+  static void noticeAbsence(CellPass cell) {
+    if (cell.status().session() != SessionState.ESTABLISHED) {
+      cell.watch(cell.watch().away());
+    }
+  }
+
+  /** Opens the gate once both sides agree. */
+  static void whileShut(CellPass cell) {
+    Optional<Observation.PositionsCompared> end = end(cell);
+    if (end.isPresent()) {
+      ended(cell, end.orElseThrow()).ifPresent(report -> resultWhileShut(cell, report));
+      return;
+    }
+    Duration pause =
+        booksChanged(cell) ? ComparisonRules.COMPARE_AGAIN : doubled(cell.watch().round() - 1);
+    if (due(cell, pause)) {
+      ComparisonRules.recheck(cell, cell.watch().last().strict(), ComparisonRules.atGate(cell));
+    }
+  }
+
+  private static void resultWhileShut(CellPass cell, ReconciliationReport report) {
+    ComparisonRules.conclude(cell, report);
+    if (report.clean()) {
+      ComparisonRules.serve(cell);
+    } else {
+      cell.explain(ReasonCode.POSITIONS_DIFFER, ComparisonRules.differing(report));
+    }
+  }
+
+  /** The gate stays open meanwhile, because the engine needs it to catch up. */
+  static void whileServing(CellPass cell) {
+    if (cell.report().filter(ReconciliationReport::unchecked).isPresent()) {
+      return;
+    }
+    Optional<Observation.PositionsCompared> end = end(cell);
+    PositionWatch watch = cell.watch();
+    if (end.isPresent()) {
+      ended(cell, end.orElseThrow()).ifPresent(report -> resultWhileServing(cell, watch, report));
+    } else if (watch.absence() != Absence.NONE) {
+      if (due(cell, pauseWhileServing(cell))) {
+        ComparisonRules.recheck(cell, false, Leniency.EXPLAINED);
+      }
+    } else if (periodicDue(cell)) {
+      ComparisonRules.recheck(cell, false, Leniency.IN_FLIGHT);
+    }
+  }
+
+  private static boolean periodicDue(CellPass cell) {
+    Duration interval = cell.settings.comparisons().interval();
+    if (cell.accountPoll().read().isPresent() || cell.switchover().isPresent()) {
+      return false;
+    }
+    return cell.watch().round() > 0
+        ? due(cell, pauseWhileServing(cell))
+        : interval.isPositive()
+            && due(cell, Comparators.max(interval, ComparisonRules.COMPARE_AGAIN));
+  }
+
+  private static Duration pauseWhileServing(CellPass cell) {
+    Duration pause = doubled(cell.watch().round());
+    return booksChanged(cell) ? Comparators.min(pause, AFTER_CHANGE_WHILE_SERVING) : pause;
+  }
+
+  /** A difference counts only when two comparisons in a row find it: it may be in flight. */
+  private static void resultWhileServing(
+      CellPass cell, PositionWatch before, ReconciliationReport report) {
+    boolean lasting =
+        report.discrepancies().stream()
+            .anyMatch(found -> before.suspects().stream().anyMatch(seen -> same(seen, found)));
+    if (!report.clean() && !lasting) {
+      return;
+    }
+    ComparisonRules.conclude(cell, report);
+    if (lasting && before.absence() == Absence.COMPARING) {
+      ComparisonRules.shut(cell, report);
+    }
+  }
+
+  private static boolean same(Discrepancy one, Discrepancy other) {
+    return one.account().equals(other.account())
+        && one.instrument().equals(other.instrument())
+        && one.difference().compareTo(other.difference()) == 0;
+  }
+
+  private static Optional<Observation.PositionsCompared> end(CellPass cell) {
+    return cell.watch().last().recheck().flatMap(cell::outcome).orElse(null)
+            instanceof Observation.PositionsCompared compared
+        ? Optional.of(compared)
+        : Optional.empty();
+  }
+
+  /** One failure after a clean result is not worth a warning: the next try follows soon. */
+  private static Optional<ReconciliationReport> ended(
+      CellPass cell, Observation.PositionsCompared end) {
+    if (end.report().isEmpty() && cell.watch().round() > 0) {
+      cell.notRechecked(end.sentence());
+    }
+    ComparisonRules.ended(cell, end);
+    cell.wakeIn(ComparisonRules.COMPARE_AGAIN);
+    return end.report();
+  }
+
+  private static boolean due(CellPass cell, Duration pause) {
+    return cell.watch().last().recheck().isEmpty()
+        && cell.status().session() == SessionState.ESTABLISHED
+        && cell.mayKeepSession()
+        && cell.due(cell.watch().endedAt().plus(pause));
+  }
+
+  private static boolean booksChanged(CellPass cell) {
+    return ComparisonRules.digest(cell) != cell.watch().last().books();
+  }
+
+  private static Duration doubled(int times) {
+    return Comparators.min(
+        ComparisonRules.COMPARE_AGAIN.multipliedBy(1L << Math.clamp(times, 0, DOUBLINGS_MAX)),
+        PAUSE_MAX);
+  }
+}

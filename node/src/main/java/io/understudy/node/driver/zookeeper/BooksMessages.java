@@ -1,0 +1,123 @@
+package io.understudy.node.driver.zookeeper;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.Position;
+import io.understudy.node.spi.BooksStore.Copy;
+import io.understudy.node.spi.PositionSource.Expected;
+import io.understudy.node.wire.WireTimes;
+import io.understudy.v1.StoredBooks;
+import io.understudy.v1.StoredRow;
+import io.understudy.v1.StoredRows;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** The carried copy of the expected positions, as it is stored. */
+final class BooksMessages {
+  private static final int PACKED_MAX = 64 << 10;
+  private static final int UNPACKED_MAX = 1 << 20;
+
+  private BooksMessages() {}
+
+  /** Without the rows if they do not fit. */
+  static StoredBooks message(Copy copy) {
+    StoredBooks.Builder message =
+        StoredBooks.newBuilder()
+            .setNode(copy.from().value())
+            .setSentAt(WireTimes.timestamp(copy.sentAt()))
+            .setDigest(copy.version().digest())
+            .setWrittenAt(WireTimes.timestamp(copy.version().writtenAt()))
+            .setAsOf(WireTimes.timestamp(copy.version().asOf()));
+    copy.books()
+        .map(BooksMessages::rows)
+        .filter(rows -> rows.getSerializedSize() <= UNPACKED_MAX)
+        .map(BooksMessages::packed)
+        .filter(packed -> packed.size() <= PACKED_MAX)
+        .ifPresent(message::setRows);
+    return message.build();
+  }
+
+  /** Empty if the record is damaged, or of a later format. */
+  static Optional<Copy> copy(byte[] bytes) {
+    try {
+      StoredBooks message = StoredBooks.parseFrom(bytes);
+      if (message.getFormat() != 0) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new Copy(
+              new NodeId(message.getNode()),
+              instant(message.getSentAt()),
+              new BooksVersion(
+                  message.getDigest(), instant(message.getWrittenAt()), instant(message.getAsOf())),
+              message.hasRows() ? Optional.of(books(message.getRows())) : Optional.empty()));
+    } catch (IOException | IllegalArgumentException | DateTimeException | ArithmeticException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Instant instant(Timestamp timestamp) {
+    Instant time = WireTimes.instant(timestamp);
+    if (time.isBefore(Instant.EPOCH) || time.equals(Instant.MAX)) {
+      throw new DateTimeException("no time of writing");
+    }
+    return time;
+  }
+
+  private static StoredRows rows(Expected books) {
+    StoredRows.Builder rows = StoredRows.newBuilder();
+    books.openOrders().ifPresent(rows::setOpenOrders);
+    for (Position position : books.positions()) {
+      rows.addRows(
+          StoredRow.newBuilder()
+              .setAccount(position.account())
+              .setInstrument(position.instrument())
+              .setInstrumentClass(position.instrumentClass())
+              .setQuantity(position.quantity().toPlainString()));
+    }
+    return rows.build();
+  }
+
+  private static ByteString packed(StoredRows rows) {
+    ByteString.Output bytes = ByteString.newOutput();
+    try (OutputStream out = new GZIPOutputStream(bytes)) {
+      rows.writeTo(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing into memory", e);
+    }
+    return bytes.toByteString();
+  }
+
+  private static Expected books(ByteString packed) throws IOException {
+    StoredRows rows;
+    try (InputStream in = new GZIPInputStream(packed.newInput())) {
+      rows = StoredRows.parseFrom(in.readNBytes(UNPACKED_MAX));
+      if (in.read() >= 0) {
+        throw new IOException("too large");
+      }
+    }
+    return new Expected(
+        rows.getRowsList().stream()
+            .map(row ->
+                new Position(
+                    row.getAccount(),
+                    row.getInstrument(),
+                    row.getInstrumentClass(),
+                    new BigDecimal(row.getQuantity())))
+            .collect(toImmutableList()),
+        rows.hasOpenOrders() ? OptionalInt.of(rows.getOpenOrders()) : OptionalInt.empty());
+  }
+}

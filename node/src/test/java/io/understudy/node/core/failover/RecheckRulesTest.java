@@ -1,0 +1,190 @@
+package io.understudy.node.core.failover;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.positions.Allowance;
+import io.understudy.node.core.positions.BooksState;
+import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Explanation;
+import io.understudy.node.core.positions.Leniency;
+import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.FakeEnsemble;
+import java.math.BigDecimal;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The comparisons that no login and no operator asks for. */
+final class RecheckRulesTest {
+  private final OneNode node =
+      OneNode.begun(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.NONE);
+
+  RecheckRulesTest() throws DriverException {}
+
+  private static Discrepancy differs(int by) {
+    return new Discrepancy(
+        "d" + by, "U1", "265598", "STK", BigDecimal.ZERO, BigDecimal.valueOf(by), BigDecimal.ZERO);
+  }
+
+  private int secondsUntilItCompares() {
+    int seconds = 0;
+    for (; !node.asks(Effect.ComparePositions.class) && seconds < 400; seconds++) {
+      if (node.asks(Effect.ReadAccount.class)) {
+        node.cannotReadAccount();
+      }
+      node.waits(ofSeconds(1));
+    }
+    return seconds;
+  }
+
+  private ImmutableList<HistoryEntry> history() throws DriverException {
+    return node.coordination().history(OneNode.LIVE, 100);
+  }
+
+  private void ibkrReturns() {
+    node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
+    node.waits(ofSeconds(7));
+    assertThat(node.asks(Effect.ComparePositions.class)).isFalse();
+    node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+    assertThat(secondsUntilItCompares()).isLessThanOrEqualTo(2);
+  }
+
+  @Test
+  void aDifferenceIsComparedAgainAtGrowingIntervalsWithoutATrace() throws DriverException {
+    node.reconciles();
+    node.compares(differs(5));
+    NodeRecord.CellRecord shown = node.record();
+    ImmutableList<HistoryEntry> history = history();
+
+    for (int pause : new int[] {6, 12, 24}) {
+      assertThat(secondsUntilItCompares()).isEqualTo(pause);
+      assertThat(node.record()).isEqualTo(shown);
+      node.compares(differs(5));
+    }
+
+    assertThat(history()).isEqualTo(history);
+  }
+
+  @Test
+  void correctedBooksOpenTheGateSoon() {
+    node.reconciles();
+    node.compares(differs(5));
+    assertThat(secondsUntilItCompares()).isEqualTo(6);
+    node.cannotCompare();
+    assertThat(node.record().reconciliation()).as("the alert goes on").isPresent();
+
+    node.sees(new Observation.BooksRead(OneNode.LIVE, new BooksState.Read(7, Optional.empty())));
+    assertThat(secondsUntilItCompares()).isEqualTo(6);
+    node.compares();
+
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.record().recorded().failure()).isEmpty();
+  }
+
+  @Test
+  void anAcceptanceSurvivesLaterRequestsAndComparisons() {
+    node.reconciles();
+    node.compares(differs(5), differs(7));
+    reconcile("accepting", "d5");
+    node.compares(differs(7));
+    reconcile("bare");
+    assertThat(node.asked(Effect.ComparePositions.class).accepted()).containsExactly("d5");
+    node.compares(differs(7));
+
+    assertThat(secondsUntilItCompares()).isEqualTo(6);
+    assertThat(node.asked(Effect.ComparePositions.class).accepted()).containsExactly("d5");
+    assertThat(node.asked(Effect.ComparePositions.class).strict()).isTrue();
+  }
+
+  private void reconcile(String request, String... accepted) {
+    Command.Meta meta = new Command.Meta(OneNode.LIVE, request, Epoch.NONE, "why", "ann", false);
+    node.sees(
+        new Observation.CommandReceived(
+            request.hashCode(), new Command.Reconcile(meta, ImmutableList.copyOf(accepted))));
+    node.waits(ofSeconds(1));
+  }
+
+  @Test
+  void afterAReturnOnlyALastingDifferenceShutsTheGate() {
+    node.serves();
+    ibkrReturns();
+    node.cannotCompare();
+    assertThat(node.record().recorded().failure()).as("one failure").isEmpty();
+    assertThat(secondsUntilItCompares()).isEqualTo(12);
+    node.compares(differs(3));
+    assertThat(secondsUntilItCompares()).isEqualTo(24);
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.record().drifts()).isFalse();
+
+    node.compares(differs(3));
+
+    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
+    assertThat(node.record().gateOpen()).isFalse();
+  }
+
+  @Test
+  void aDifferenceThatChangesIsInFlight() {
+    node.serves();
+    ibkrReturns();
+    node.compares(differs(3));
+    assertThat(secondsUntilItCompares()).isEqualTo(12);
+    node.compares(differs(4));
+
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  @Test
+  void aPeriodicComparisonOnlyAlerts() {
+    node.serves();
+    ibkrReturns();
+    node.compares();
+    assertThat(secondsUntilItCompares()).isBetween(299, 301);
+    assertThat(node.asked(Effect.ComparePositions.class).leniency()).isEqualTo(Leniency.IN_FLIGHT);
+    node.compares(differs(3));
+    assertThat(secondsUntilItCompares()).isEqualTo(12);
+    node.compares(differs(3));
+
+    assertThat(node.record().drifts()).isTrue();
+    assertThat(node.record().gateOpen()).isTrue();
+
+    assertThat(secondsUntilItCompares()).isEqualTo(24);
+    node.compares();
+    assertThat(node.record().drifts()).isFalse();
+  }
+
+  @Test
+  void explainingFillsAreRecordedOnce() throws DriverException {
+    node.reconciles();
+    explains();
+    ibkrReturns();
+    assertThat(node.asked(Effect.ComparePositions.class).allowances()).hasSize(1);
+    explains();
+
+    assertThat(history())
+        .filteredOn(line -> line.kind().equals("FillsExplained"))
+        .extracting(HistoryEntry::sentence)
+        .containsExactlyInAnyOrder("a; b; c; d", "e; and 25 more");
+  }
+
+  private void explains() {
+    Effect compare = node.asked(Effect.ComparePositions.class);
+    node.forgets(Effect.ComparePositions.class);
+    Explanation fills = new Explanation(1, 0, 30, ImmutableList.of("a", "b", "c", "d", "e"), "");
+    node.sees(
+        new Observation.PositionsCompared(
+            compare.id(),
+            Optional.of(
+                new ReconciliationReport(2, ImmutableList.of(), 0, -1)
+                    .assessed(ImmutableList.of(), fills)),
+            "",
+            ImmutableList.of(
+                new Allowance("U1", "265598", BigDecimal.ONE, BigDecimal.TEN, false))));
+  }
+}

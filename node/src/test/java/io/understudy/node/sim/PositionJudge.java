@@ -1,0 +1,104 @@
+package io.understudy.node.sim;
+
+import io.understudy.node.core.failover.ComparisonSettings;
+import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.model.Epoch;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * GateAfterReconcile, by what is true and not by what a report says: a gate opens only if both
+ * sides agree, or if fills of API orders explain the difference and the settings allow that. An
+ * unexplained difference after a return of IBKR shuts it.
+ */
+final class PositionJudge {
+  /** Three slow comparisons, and the pauses between them. */
+  private static final long AFTER_RETURN_MAX = 60 * World.SECOND;
+
+  /** What was seen of one cell in one run of its daemon. */
+  static final class Notes {
+    private Optional<Epoch> reconciled = Optional.empty();
+    private @Nullable Long dirtySince;
+    private boolean away;
+    private Optional<Return> unexplainedReturn = Optional.empty();
+  }
+
+  private record Return(long at, int changes) {}
+
+  private final World world;
+  private final Cluster cluster;
+  private final Judge judge;
+
+  PositionJudge(World world, Cluster cluster, Judge judge) {
+    this.world = world;
+    this.cluster = cluster;
+    this.judge = judge;
+  }
+
+  /** The daemon got this result from the gateway. */
+  void looked(Edges.Cell cell, GatewayStatus status) {
+    Notes notes = cell.notes;
+    Portfolio portfolio = cell.program.username().portfolio;
+    boolean away = status.session() != SessionState.ESTABLISHED;
+    if (away) {
+      notes.unexplainedReturn = Optional.empty();
+    } else if (notes.away && portfolio.unexplained()) {
+      notes.unexplainedReturn = Optional.of(new Return(world.now(), portfolio.changes()));
+    }
+    notes.away = away;
+  }
+
+  void comparedInVain(Edges.Cell cell) {
+    cell.notes.unexplainedReturn = Optional.empty();
+  }
+
+  /** One after a login, at an operator's request, or while the gate is shut. */
+  void comparedForGate(Edges.Cell cell, Effect.ComparePositions compare) {
+    Notes notes = cell.notes;
+    Username username = cell.program.username();
+    ComparisonSettings settings = cluster.cell(cell.gateway).comparisons();
+    boolean forbidden =
+        (username.positionsDiffer && !compare.accepted().contains(Portfolio.PLANTED.id()))
+            || username.portfolio.unexplained()
+            || (username.portfolio.differs() && !settings.explainedOpens());
+    if (!forbidden) {
+      notes.reconciled = Optional.of(compare.epoch());
+      notes.dirtySince = null;
+    } else {
+      dirty(cell);
+    }
+  }
+
+  /** No byte may pass before the next comparison that allows it. */
+  void dirty(Edges.Cell cell) {
+    if (cell.notes.dirtySince == null) {
+      cell.notes.dirtySince = world.now();
+    }
+  }
+
+  /** A client's byte would pass at this instant. */
+  void passes(Daemon daemon, Edges.Cell cell, Epoch epoch) {
+    Notes notes = cell.notes;
+    long thawedAt = daemon.machine().thawedAt;
+    if (notes.reconciled.filter(epoch::equals).isEmpty()) {
+      throw broken(daemon, "unreconciled");
+    }
+    if (judge.tooLate(notes.dirtySince, thawedAt)) {
+      throw broken(daemon, "while they differ");
+    }
+    if (notes
+        .unexplainedReturn
+        .filter(back -> back.changes() == cell.program.username().portfolio.changes())
+        .filter(back -> world.now() - Math.max(back.at(), thawedAt) > AFTER_RETURN_MAX)
+        .isPresent()) {
+      throw broken(daemon, "although they have differed since IBKR's return");
+    }
+  }
+
+  private static PromiseBroken broken(Daemon daemon, String how) {
+    return new PromiseBroken(
+        Promise.GATE_AFTER_RECONCILE, "a byte passes at " + daemon.id() + " " + how);
+  }
+}
