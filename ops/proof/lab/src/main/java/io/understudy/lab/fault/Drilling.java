@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabNode;
+import io.understudy.lab.cluster.LabPositions;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.Narrator;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,14 +124,13 @@ final class Drilling {
   }
 
   /**
-   * The expected positions are away until the abort is recorded. Without them no new leader serves,
-   * with any driver, so the drill is still under way however slowly the command starts.
+   * The expected positions are wrong until the abort is recorded. So no new leader serves, with any
+   * driver, and the drill is still under way however slowly the command starts.
    */
   private void abort(String kind, Consumer<LabNode> awaitMoment) {
     LabNode origin = world.hosts().awaitService();
     Path books = world.cluster().expectedPositions();
-    Path away = books.resolveSibling(books.getFileName() + ".away");
-    move(books, away);
+    var _ = PrivateFiles.write(books, LabPositions.expected(LabPositions.expectedShares() + 1));
     try {
       begin(kind);
       awaitMoment.accept(origin);
@@ -138,7 +139,7 @@ final class Drilling {
               .operator()
               .types(PASSED, Waiting.PATIENCE, "drill", "abort", "--reason", "fault lab", "--yes");
     } finally {
-      move(away, books);
+      var _ = PrivateFiles.write(books, LabPositions.expected());
     }
     String stage = awaitEnd();
     expect(stage.equals("DRILL_STAGE_ABORTED"), "The drill ended as " + stage);
@@ -170,14 +171,6 @@ final class Drilling {
   void nothingCut() {
     for (LabNode node : world.cluster().nodes()) {
       expect(world.cuts(node.id()) == 0, "The tunnel of " + node.id() + " was cut");
-    }
-  }
-
-  private static void move(Path from, Path to) {
-    try {
-      Files.move(from, to);
-    } catch (IOException e) {
-      throw new LabException("Cannot move " + from + " to " + to, e);
     }
   }
 
