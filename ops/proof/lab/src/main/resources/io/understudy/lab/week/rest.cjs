@@ -1,6 +1,7 @@
 // The engine's connection to the REST endpoint.
 const fs = require('node:fs');
 const https = require('node:https');
+const tls = require('node:tls');
 const { setTimeout: sleep } = require('node:timers/promises');
 
 const SILENCE_MAX = 10000;
@@ -15,7 +16,9 @@ module.exports = class {
     this.node = node;
     this.account = settings.account;
     this.engine = engine;
-    this.agent = new https.Agent({ keepAlive: true, ca: fs.readFileSync(settings.authority) });
+    // A certificate of the lab names only its own node, and a standby's relay shows the leader's.
+    const checkServerIdentity = (_, certificate) => tls.checkServerIdentity('127.0.0.1', certificate);
+    this.agent = new https.Agent({ keepAlive: true, ca: fs.readFileSync(settings.authority), checkServerIdentity });
   }
 
   async open() {
