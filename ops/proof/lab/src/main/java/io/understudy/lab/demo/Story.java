@@ -12,6 +12,7 @@ import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import io.understudy.lab.trading.Handovers;
+import io.understudy.lab.trading.RestingOrder;
 import io.understudy.lab.trading.TakeoverFigures;
 import io.understudy.lab.trading.TradingClient;
 import io.understudy.lab.trading.TradingClients;
@@ -24,13 +25,17 @@ import java.time.Duration;
 final class Story implements AutoCloseable {
   private static final Duration QUIET = Duration.ofSeconds(1);
   private static final int ANSWERS_MIN = 20;
-  private static final int SOLD_SHARES = 10;
+  private static final int BOUGHT_SHARES = 10;
+  private static final int SOLD_SHARES = 20;
 
   private final LabCluster cluster;
   private final Narrator narrator;
   private final Operator operator;
   private final TradingClients clients;
   private final Handovers handovers;
+
+  /** What the engine's books say. */
+  private int shares = LabPositions.expectedShares();
 
   private Story(LabCluster cluster, Narrator narrator) {
     this.cluster = cluster;
@@ -51,9 +56,9 @@ final class Story implements AutoCloseable {
   static Figures tell(LabCluster cluster, Narrator narrator) {
     try (Story story = new Story(cluster, narrator)) {
       LabNode leader = story.logIn();
-      story.trade(leader);
+      RestingOrder order = story.trade(leader);
       LabNode successor = cluster.other(leader);
-      TakeoverFigures crash = story.crash(leader, successor);
+      TakeoverFigures crash = story.crash(leader, successor, order);
       story.recover(leader, successor);
       TakeoverFigures switchover = story.switchBack(successor, leader);
       story.mismatch(leader);
@@ -93,7 +98,7 @@ final class Story implements AutoCloseable {
     return cluster.node(view.leader().orElseThrow());
   }
 
-  private void trade(LabNode leader) {
+  private RestingOrder trade(LabNode leader) {
     narrator.chapter("Trade through the relay");
     TradingClient client = clients.at(leader);
     int before = client.answered();
@@ -112,22 +117,55 @@ final class Story implements AutoCloseable {
     narrator.say(
         "A trading client sends %d bytes at a time through the relay of node %s and is answered. The relay of node %s passes clients on to it."
             .formatted(client.requestBytes(), leader.id(), standby.id()));
+    RestingOrder order = RestingOrder.place(cluster, leader, BOUGHT_SHARES);
+    narrator.say(
+        "The engine holds %d shares, and places a limit order for %d more. It rests at the broker."
+            .formatted(LabPositions.expectedShares(), BOUGHT_SHARES));
+    return order;
   }
 
-  private TakeoverFigures crash(LabNode leader, LabNode successor) {
+  private TakeoverFigures crash(LabNode leader, LabNode successor, RestingOrder order) {
     narrator.chapter("The leader dies");
     narrator.say(
         "Node %s, daemon and gateway, goes without a word. Nobody does anything."
             .formatted(leader.id()));
-    TakeoverFigures figures = handovers.crash(leader, successor);
+    narrator.say("While no gate is open, the order is filled. The engine cannot learn of that.");
+    TakeoverFigures figures =
+        handovers.crash(
+            leader,
+            successor,
+            () -> {
+              leader.kill();
+              order.fill();
+            });
     explain("Orders pass again, through node " + successor.id() + ",", "after the kill", figures);
+    explainFill();
     return figures;
   }
 
+  private void explainFill() {
+    String entry =
+        cluster
+            .commandLine()
+            .run(Waiting.PATIENCE, "history")
+            .output()
+            .lines()
+            .filter(line -> line.contains("FillsExplained"))
+            .findFirst()
+            .orElseThrow(() -> new LabException("The history does not record the fill"));
+    narrator.say("The fill explained the difference, so no command was needed. The history says:");
+    narrator.say("  " + entry.strip());
+    book(BOUGHT_SHARES);
+    narrator.say("The engine books the fill.");
+  }
+
+  private void book(int change) {
+    shares += change;
+    var _ = PrivateFiles.write(cluster.expectedPositions(), LabPositions.expected(shares));
+  }
+
   private void recover(LabNode fallen, LabNode leader) {
-    narrator.chapter("Reconcile, and bring the fallen node back");
-    var _ =
-        operator.types(0, Waiting.PATIENCE, "reconcile", "--reason", "after the crash", "--yes");
+    narrator.chapter("Bring the fallen node back");
     int buried = fallen.bury();
     if (buried != 0) {
       throw new LabException("The undertaker ended with status " + buried);
@@ -157,11 +195,7 @@ final class Story implements AutoCloseable {
 
   private void mismatch(LabNode leader) {
     narrator.chapter("Positions that do not match");
-    int shares = LabPositions.expectedShares() - SOLD_SHARES;
-    cluster
-        .broker()
-        .setPositions(
-            LabCluster.USER, LabCluster.ACCOUNT, LabPositions.atBroker(shares).toString());
+    cluster.broker().sellByHand(LabCluster.USER, LabPositions.AAPL, SOLD_SHARES);
     narrator.say(
         "Somebody sells %d shares by telephone; the engine's books do not know."
             .formatted(SOLD_SHARES));
@@ -195,7 +229,7 @@ final class Story implements AutoCloseable {
     var _ = clients.awaitFirst(leader, accepted);
     narrator.say("The gate is open again.");
     // An acceptance ends with the leadership, so later failovers of a kept cluster need true books.
-    var _ = PrivateFiles.write(cluster.expectedPositions(), LabPositions.expected(shares));
+    book(-SOLD_SHARES);
     narrator.say("The engine books the sale.");
   }
 

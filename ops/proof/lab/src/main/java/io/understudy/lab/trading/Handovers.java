@@ -37,7 +37,8 @@ public record Handovers(
         });
   }
 
-  private TakeoverFigures crash(LabNode leader, LabNode successor, Runnable death) {
+  /** The same with a death of the caller's choice. */
+  public TakeoverFigures crash(LabNode leader, LabNode successor, Runnable death) {
     LabProcess daemon = leader.daemon();
     String pids =
         String.join(

@@ -51,12 +51,16 @@ public final class RestProgram implements AutoCloseable {
 
   /** Places an order that rests, with that id of its own. */
   public Answer place(LabNode through, String id) {
+    return place(through, id, 1);
+  }
+
+  Answer place(LabNode through, String id, int shares) {
     String order =
         """
         {"orders": [{"conid": 265598, "cOID": "%s", "orderType": "LMT", "side": "BUY", "tif": "DAY",
-        "quantity": 1, "price": 1.5}]}
+        "quantity": %d, "price": 1.5}]}
         """
-            .formatted(id);
+            .formatted(id, shares);
     return send(through, "POST", ORDERS, order).join();
   }
 

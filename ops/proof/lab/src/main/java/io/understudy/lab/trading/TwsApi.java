@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
+import io.understudy.lab.cluster.LabPositions;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -32,9 +33,11 @@ final class TwsApi implements TradingApi {
   private static final String OPEN_ORDERS_END = "53";
   private static final String ACCOUNTS = "15";
   private static final String NEXT_ORDER = "9";
+  private static final String ORDER_STATUS = "3";
   private static final String NOTICE = "4";
   private static final String LOST = "1100";
   private static final Set<String> RESTORED = Set.of("1101", "1102");
+  private static final int PLACING_CLIENT = 3;
   private static final int MESSAGE_MAX = 1 << 20;
   private static final Splitter FIELDS = Splitter.on('\0');
 
@@ -69,12 +72,26 @@ final class TwsApi implements TradingApi {
     return PAUSE_MIN;
   }
 
+  /**
+   * Places a limit order as a client of its own, and waits for its state. The message ends after
+   * the fields that the stand-in needs; the real program wants about a hundred.
+   */
+  static void place(Socket socket, String reference, int shares) throws IOException {
+    Connection connection = new Connection(socket, PLACING_CLIENT);
+    String order =
+        "3,%s,%d,AAPL,STK,,0,,,SMART,,USD,,,,,BUY,%d,LMT,1.5,,DAY,,,,0,%s,1"
+            .formatted(connection.nextOrderId, LabPositions.AAPL, shares, reference);
+    var _ = connection.ask(message(order.split(",", -1)), ORDER_STATUS);
+  }
+
   private static final class Connection implements Talk {
     private final Socket socket;
     private final DataInputStream in;
 
     /** Whether the program reaches IBKR: it answers from memory when it does not. */
     private boolean connected = true;
+
+    private String nextOrderId = "";
 
     Connection(Socket socket, int clientId) throws IOException {
       this.socket = socket;
@@ -120,6 +137,9 @@ final class TwsApi implements TradingApi {
       if (kind.equals(NOTICE) && message.size() > 3) {
         connected =
             RESTORED.contains(message.get(3)) || (connected && !message.get(3).equals(LOST));
+      }
+      if (kind.equals(NEXT_ORDER)) {
+        nextOrderId = message.get(2);
       }
       return kind;
     }

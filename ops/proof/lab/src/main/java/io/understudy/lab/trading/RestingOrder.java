@@ -1,0 +1,48 @@
+package io.understudy.lab.trading;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.lab.cluster.Driver;
+import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
+import io.understudy.lab.cluster.SimulatedBroker;
+import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.Waiting;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+
+/** A limit order to buy shares, which rests at the broker until the lab fills it. */
+public record RestingOrder(SimulatedBroker broker, long permanentId, int shares) {
+  private static final String REFERENCE = "resting-1";
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
+  /** Places it through the relay of that node, and returns when the broker has it. */
+  public static RestingOrder place(LabCluster cluster, LabNode through, int shares) {
+    if (cluster.settings().drivers().getFirst() == Driver.IB_GATEWAY) {
+      try (Socket socket = new Socket(through.host().address(), through.endpoints().relay())) {
+        socket.setSoTimeout((int) Waiting.PATIENCE.toMillis());
+        TwsApi.place(socket, REFERENCE, shares);
+      } catch (IOException e) {
+        throw new LabException("No order passed through node " + through.id() + ": " + e, e);
+      }
+    } else {
+      try (RestProgram program = new RestProgram()) {
+        // 503: not passed on yet, which happens just after a login.
+        var _ =
+            Waiting.until(
+                Waiting.PATIENCE,
+                RETRY_PAUSE,
+                () -> program.place(through, REFERENCE, shares).status() != 503);
+      }
+    }
+    ImmutableList<String> numbers = cluster.broker().orders(LabCluster.USER).get(REFERENCE);
+    if (numbers.size() != 1) {
+      throw new LabException("The broker has the order " + numbers.size() + " times");
+    }
+    return new RestingOrder(cluster.broker(), Long.parseLong(numbers.getFirst()), shares);
+  }
+
+  public void fill() {
+    broker.fill(LabCluster.USER, permanentId, shares);
+  }
+}
