@@ -19,9 +19,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The trading engine, {@code engine.cjs}, as a process on the operator's host. */
-record Engine(LabProcess process) {
+/** The trading engine, {@code engine.cjs}, as a process on the operator's host. One thread. */
+final class Engine {
   private static final JsonMapper JSON = new JsonMapper();
+
+  private final LabProcess process;
+  private EngineLog log = EngineLog.EMPTY;
+
+  private Engine(LabProcess process) {
+    this.process = process;
+  }
 
   /** Fails before a cluster is started in vain. */
   static void checkLibrary(Driver driver) {
@@ -64,10 +71,15 @@ record Engine(LabProcess process) {
       throw new LabException("The engine has ended" + process.last());
     }
     try {
-      return EngineLog.parse(Files.readString(process.log()));
+      log = log.grownTo(Files.readString(process.log()));
+      return log;
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read " + process.log(), e);
     }
+  }
+
+  void stop() {
+    process.kill();
   }
 
   void moveToNextRelay() {

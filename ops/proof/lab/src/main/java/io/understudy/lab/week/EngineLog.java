@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** What the engine has printed, one object for each line. */
 record EngineLog(ImmutableList<JsonNode> lines) {
+  static final EngineLog EMPTY = new EngineLog(ImmutableList.of());
+
   private static final JsonMapper JSON = new JsonMapper();
 
   /** A pause between two orders, changes or cancellations that IBKR confirmed. */
@@ -27,14 +29,19 @@ record EngineLog(ImmutableList<JsonNode> lines) {
     }
   }
 
-  /** Leaves out a line that is still being written, and what Node.js itself says. */
-  static EngineLog parse(String text) {
-    return new EngineLog(
+  /**
+   * The log that has grown to that text. Leaves out a line that is still being written, and what
+   * Node.js itself says.
+   */
+  EngineLog grownTo(String text) {
+    Stream<JsonNode> added =
         text.substring(0, text.lastIndexOf('\n') + 1)
             .lines()
             .filter(line -> line.startsWith("{\"at\""))
-            .map(EngineLog::json)
-            .collect(ImmutableList.toImmutableList()));
+            .skip(lines.size())
+            .map(EngineLog::json);
+    return new EngineLog(
+        Stream.concat(lines.stream(), added).collect(ImmutableList.toImmutableList()));
   }
 
   ImmutableList<JsonNode> of(String... events) {

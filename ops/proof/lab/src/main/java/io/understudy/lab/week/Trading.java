@@ -164,7 +164,7 @@ final class Trading implements AutoCloseable {
 
   @Override
   public void close() {
-    engine.process().kill();
+    engine.stop();
   }
 
   private boolean goOnUntil(Duration limit, BooleanSupplier condition) {

@@ -65,7 +65,7 @@ final class AuditTest {
   }
 
   private static List<String> findings(String engine, String broker) throws Exception {
-    Audit audit = new Audit(EngineLog.parse(engine), new JsonMapper().readTree(broker));
+    Audit audit = new Audit(EngineLog.EMPTY.grownTo(engine), new JsonMapper().readTree(broker));
     return Stream.concat(audit.ofOrders().stream(), audit.ofBooks().stream()).toList();
   }
 }
