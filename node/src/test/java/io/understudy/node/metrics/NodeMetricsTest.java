@@ -105,6 +105,19 @@ class NodeMetricsTest {
     assertThat(series(name)).isEmpty();
   }
 
+  @Test
+  void ibkrsWordsShowWhileItsTroubleKeepsTheNodeFromLoggingIn() {
+    String name = "understudy_login_outage_message";
+    cluster.notReady(A, "GatewayDoesNotStart", "there is no program");
+    publish();
+    assertThat(series(name)).isEmpty();
+
+    cluster.notReady(A, "IbkrAway", "servers not ready");
+    publish();
+    assertThat(series(name))
+        .containsExactly(name + "{gateway=\"live\",message=\"servers not ready\"} 1.0");
+  }
+
   private Stream<String> series(String name) {
     return metrics.scrape(ScrapeFormat.TEXT).lines().filter(line -> line.startsWith(name + "{"));
   }

@@ -210,10 +210,13 @@ final class Mutants {
               "result.kind() == LoginResult.Kind.SERVER_FAULT",
               "result.kind() == LoginResult.Kind.IBKR_AWAY"),
           new Mutant(
-              "a login without an answer is taken for a server fault",
-              "core/failover/VerdictRules.java",
-              "result.kind() == LoginResult.Kind.SERVER_FAULT",
-              "result.kind().verdict() == LoginAttempt.Verdict.UNKNOWN"),
+              "a refused password is taken for a server fault",
+              "core/failover/LoginRules.java",
+              "finished(cell, stage, end.result());",
+              """
+              finished(cell, stage, end.result().kind().verdict() == LoginAttempt.Verdict.REFUSED
+                  ? LoginResult.of(LoginResult.Kind.SERVER_FAULT, "") : end.result());\
+              """),
           new Mutant(
               "the return of IBKR does not end the wait",
               OUTAGE,

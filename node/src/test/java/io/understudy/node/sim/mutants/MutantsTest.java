@@ -62,6 +62,12 @@ final class MutantsTest {
           .put("the guard does not look at the clock", 161L)
           .put("a drill begins while another one is under way", 309L)
           .put("an address that waits for a person logs in again by itself", 331L)
+          .put("a server fault is followed by the next password at once", 8L)
+          .put("a server fault spends the budget", 8L)
+          .put("a probe that is wrong keeps the login away", 8L)
+          .put("server faults have no cap for a day", 16L)
+          .put("a refused password is taken for a server fault", 21L)
+          .put("the return of IBKR does not end the wait", 99L)
           .buildOrThrow();
 
   static ImmutableList<Mutant> mutants() {
