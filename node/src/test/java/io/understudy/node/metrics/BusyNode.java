@@ -88,6 +88,13 @@ final class BusyNode implements AutoCloseable {
         .until(() -> scrape(ScrapeFormat.TEXT).contains("ib_last_reconnect_unix{"));
   }
 
+  /** It leads, and IBKR takes no login. */
+  void meetsAnOutage() {
+    cluster.cell(A, Phase.LOGGING_IN, 8);
+    cluster.notReady(A, "IbkrAway", "servers not ready");
+    publish();
+  }
+
   /** It stands by again, and could not take over. */
   void losesItsProgram() {
     cluster.cell(A, Phase.STANDBY, 0);

@@ -70,8 +70,10 @@ class MetricsPageTest {
     Map<String, Family> families = new TreeMap<>();
     Map<String, String> helps = new LinkedHashMap<>();
     String asLeader = node.scrape(ScrapeFormat.TEXT);
+    node.meetsAnOutage();
+    String inOutage = node.scrape(ScrapeFormat.TEXT);
     node.losesItsProgram();
-    List<String> lines = (node.scrape(ScrapeFormat.TEXT) + asLeader).lines().toList();
+    List<String> lines = (node.scrape(ScrapeFormat.TEXT) + inOutage + asLeader).lines().toList();
     for (String line : lines) {
       Matcher help = HELP.matcher(line);
       Matcher type = TYPE.matcher(line);
