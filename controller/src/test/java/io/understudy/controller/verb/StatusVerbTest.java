@@ -89,6 +89,33 @@ final class StatusVerbTest {
   }
 
   @Test
+  void aResultShowsItsFillsItsAgeAndItsBooks() {
+    Cluster.Builder cluster = Clusters.serving().toBuilder();
+    cluster
+        .getGatewaysBuilder(0)
+        .getCellsBuilder(0)
+        .getReconciliationBuilder()
+        .setCompared(2)
+        .setAt(Clusters.at(Clusters.NOW.minusSeconds(20)))
+        .setBooksAt(Clusters.at(Clusters.NOW.minusSeconds(50)))
+        .setBooksCarriedFrom("b")
+        .getExplanationBuilder()
+        .setPassed(1)
+        .setFills(4)
+        .addFirst("sold 5 of 265598");
+    harness.node("127.0.0.1:7101", cluster.build());
+    assertThat(harness.run("status").out())
+        .containsSubsequence(
+            "2 compared on a, none differs after the fills",
+            "fills of API orders explain 1 difference",
+            "sold 5 of 265598",
+            "and 3 more fills",
+            "result of 2026-11-20 11:59:45 (20",
+            "books of 2026-11-20 11:59:15 (50",
+            " ago), carried from b");
+  }
+
+  @Test
   void aFailedComparisonReplacesTheResultBeforeIt() {
     Cluster.Builder cluster = Clusters.serving().toBuilder();
     Cell.Builder cell = cluster.getGatewaysBuilder(0).getCellsBuilder(0);

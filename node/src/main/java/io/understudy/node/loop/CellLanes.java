@@ -279,19 +279,28 @@ final class CellLanes implements AutoCloseable {
 
   private Observation.PositionsCompared compared(Effect.ComparePositions compare) {
     MonotonicTime begun = clocks.monotonic();
-    BooleanSupplier wanted = () -> compare.id().equals(patient);
+    BooleanSupplier wanted =
+        () -> compare.id().equals(patient) && !(compare.givesWay() && action.hasWaiting());
     Comparer.Patience patience =
         new Comparer.Patience(
             wanted,
             () -> wanted.getAsBoolean() && clocks.monotonic().isBefore(begun.plus(FILLS_MAX)),
             found -> wanted.getAsBoolean() && mayWaitForOrders(found, begun));
+    Observation.PositionsCompared end;
     try {
       Assessment found = comparer.compare(compare, patience);
-      return new Observation.PositionsCompared(
-          compare.id(), Optional.of(found.report()), "", found.allowances());
+      end =
+          new Observation.PositionsCompared(
+              compare.id(), Optional.of(found.report()), "", found.allowances());
     } catch (DriverException e) {
-      return new Observation.PositionsCompared(compare.id(), Optional.empty(), e.getMessage());
+      end = new Observation.PositionsCompared(compare.id(), Optional.empty(), e.getMessage());
     }
+    // One that was cut short may lack the fills that explain its differences.
+    boolean gaveWay =
+        compare.givesWay()
+            && !wanted.getAsBoolean()
+            && end.report().filter(ReconciliationReport::clean).isEmpty();
+    return gaveWay ? new Observation.PositionsCompared(compare.id(), Optional.empty(), "") : end;
   }
 
   /** The gate opens or shuts only with the report, so a list that is merely shown gets a limit. */

@@ -311,8 +311,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         case POSITIONS_DIFFER ->
             new Need(
                 "positions on " + node + " differ from what is expected",
-                commands.command("reconcile")
-                    + " compares positions again when the books are right, and "
+                "correct the books, which the node notices by itself, or "
                     + commands.command("reconcile --accept ID")
                     + " accepts a difference");
         case COMPETING_SESSION ->

@@ -3,7 +3,6 @@ package io.understudy.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -43,6 +42,7 @@ final class ComparingPositionsTest {
 
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
   private boolean gateIsOpen;
+  private boolean givesWay;
   private Leniency leniency = Leniency.NONE;
 
   private static ImmutableList<Position> shares(int quantity) {
@@ -95,11 +95,15 @@ final class ComparingPositionsTest {
               LIVE,
               new Epoch(1),
               strict,
+              givesWay,
               leniency,
               ImmutableList.of(),
               ImmutableList.of()));
+      if (givesWay) {
+        lanes.start(new EffectId(8));
+      }
       MonotonicTime now = clocks.monotonic();
-      Observation seen = Iterables.getOnlyElement(mailbox.take(now, now.plus(PATIENCE)));
+      Observation seen = mailbox.take(now, now.plus(PATIENCE)).getFirst();
       return (Observation.PositionsCompared) seen;
     }
   }
@@ -193,6 +197,15 @@ final class ComparingPositionsTest {
 
     assertThat(orders.count()).isEqualTo(1000);
     assertThat(orders.first()).extracting(WorkingOrder::id).hasSize(20).startsWith("1000", "999");
+  }
+
+  @Test
+  void oneThatGivesWayReportsNeitherADifferenceNorAFailure() throws Exception {
+    givesWay = true;
+    gateway.neverLoadsOrders();
+
+    assertThat(outcome(Optional.of(engine(12, 12)), /* strict= */ true))
+        .isEqualTo(new Observation.PositionsCompared(COMPARE, Optional.empty(), ""));
   }
 
   @Test

@@ -183,6 +183,7 @@ final class HeavyPositionsTest {
               live,
               Epoch.NONE,
               false,
+              false,
               Leniency.EXPLAINED,
               ImmutableList.of(),
               ImmutableList.of());

@@ -135,7 +135,7 @@ final class Edges {
       case Effect.ComparePositions compare -> {
         pace().compares(daemon, cell(compare.gateway()), compare.id());
         boolean forGate =
-            compare.strict() || daemon.cell(compare.gateway()).phase() != Phase.SERVING;
+            !compare.givesWay() || daemon.cell(compare.gateway()).phase() != Phase.SERVING;
         cell(compare.gateway()).action.run(done -> compare(compare, forGate, done));
       }
       case Effect.ReadAccount read ->

@@ -17,6 +17,7 @@ import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
+import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleDrill;
@@ -48,6 +49,17 @@ class AttentionTest {
   @Test
   void aHealthyClusterWantsNothing() {
     assertThat(said()).isEmpty();
+  }
+
+  @Test
+  void aDifferenceWhileServingIsAWarning() {
+    cluster.reconciled(
+        A, new ReconciliationReport(2, 1, ImmutableList.of(), 0, -1, false, Optional.empty()));
+    assertThat(said())
+        .singleElement()
+        .asString()
+        .startsWith("WARNING")
+        .contains("positions on a differ from what is expected, and orders pass");
   }
 
   @Test
@@ -129,8 +141,8 @@ class AttentionTest {
         .gone(B);
     assertThat(said().getFirst())
         .isEqualTo(
-            "CRITICAL gateway live: `understudy reconcile` compares positions again when the books"
-                + " are right, and `understudy reconcile --accept ID` accepts a difference");
+            "CRITICAL gateway live: correct the books, which the node notices by itself,"
+                + " or `understudy reconcile --accept ID` accepts a difference");
     cluster.reason(A, "ADDRESS_NOT_CONFIRMED", "this node's address is not confirmed");
     assertThat(said().getFirst())
         .isEqualTo(

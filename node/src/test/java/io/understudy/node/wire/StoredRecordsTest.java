@@ -40,6 +40,7 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.WorkingOrder;
@@ -146,12 +147,21 @@ final class StoredRecordsTest {
   }
 
   @Test
-  void listedOrdersReturn() throws Exception {
+  void listedOrdersFillsAndAgesReturn() throws Exception {
     WorkingOrder order = new WorkingOrder("9000", "U1", "265598", "BUY", "5", "Submitted", "mine");
     for (OrderListing orders :
         ImmutableList.of(
             new OrderListing(30, ImmutableList.of(order), ""), OrderListing.failed("no answer"))) {
-      ReconciliationReport report = ReconciliationReport.unchecked(2).with(orders);
+      ReconciliationReport report =
+          ReconciliationReport.unchecked(2)
+              .with(orders)
+              .assessed(
+                  ImmutableList.of(), new Explanation(1, 2, 3, ImmutableList.of("sold"), "why"))
+              .with(
+                  new ReconciliationReport.Basis(
+                      Instant.ofEpochSecond(9),
+                      Optional.of(Instant.ofEpochSecond(5)),
+                      Optional.of(new NodeId("b"))));
       NodeRecord record =
           node(
               Optional.empty(),

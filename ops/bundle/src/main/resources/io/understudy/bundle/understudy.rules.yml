@@ -396,6 +396,18 @@ groups:
           description: Node {{ $labels.node }} is logged in and keeps the trading gate shut until they agree or an operator accepts the differences.
           now: *now
           runbook_url: runbooks/alerts/ReconciliationMismatch.md
+      - alert: PositionsDrift
+        expr: >-
+          max by (cluster, gateway, node) (understudy_positions_drift) > 0
+          and on (cluster, gateway, node) understudy:leader_epoch
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $value }} positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} have drifted from what the trading engine expects
+          description: Orders still pass through node {{ $labels.node }}. The next login or return of IBKR may shut the trading gate.
+          now: *now
+          runbook_url: runbooks/alerts/PositionsDrift.md
       - alert: TradingHalted
         expr: max by (cluster, gateway) (understudy:directive{directive="trading_halted"}) == 1
         labels: {severity: warning}

@@ -28,14 +28,14 @@ final class ComparisonRules {
 
   /** Begins one that decides about the gate, and that its phase waits for. */
   static EffectId compare(CellPass cell, boolean strict) {
-    EffectId comparison = effect(cell, strict, atGate(cell));
+    EffectId comparison = effect(cell, strict, /* givesWay= */ false, atGate(cell));
     begun(cell, Optional.empty(), strict);
     return comparison;
   }
 
   /** Begins one for {@link RecheckRules}. */
   static void recheck(CellPass cell, boolean strict, Leniency leniency) {
-    begun(cell, Optional.of(effect(cell, strict, leniency)), strict);
+    begun(cell, Optional.of(effect(cell, strict, /* givesWay= */ true, leniency)), strict);
   }
 
   static Leniency atGate(CellPass cell) {
@@ -47,7 +47,8 @@ final class ComparisonRules {
     return cell.books() instanceof BooksState.Read read ? read.digest() : 0;
   }
 
-  private static EffectId effect(CellPass cell, boolean strict, Leniency leniency) {
+  private static EffectId effect(
+      CellPass cell, boolean strict, boolean givesWay, Leniency leniency) {
     Directives directives = cell.directives();
     ImmutableList<String> accepted =
         directives.acceptedEpoch().equals(cell.epoch())
@@ -59,6 +60,7 @@ final class ComparisonRules {
             cell.gateway(),
             cell.epoch(),
             strict,
+            givesWay,
             leniency,
             accepted,
             cell.watch().allowances()));
@@ -68,7 +70,7 @@ final class ComparisonRules {
     cell.watch(
         cell.watch()
             .begun(
-                new PositionWatch.Begun(recheck, strict, digest(cell)),
+                new PositionWatch.Begun(recheck, strict, digest(cell), cell.now.monotonic()),
                 cell.status().session() == SessionState.ESTABLISHED));
   }
 

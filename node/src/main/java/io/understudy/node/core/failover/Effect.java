@@ -133,6 +133,7 @@ public sealed interface Effect {
    * Compare positions. {@code strict}: after an unclean takeover, open orders too. Ends with {@link
    * Observation.PositionsCompared}, which has no report if it failed.
    *
+   * @param givesWay whether it ends early for any other call, such as an operator's cancellation
    * @param accepted ids of discrepancies
    * @param allowances as the last comparison of this epoch left them
    */
@@ -142,6 +143,7 @@ public sealed interface Effect {
       GatewayId gateway,
       Epoch epoch,
       boolean strict,
+      boolean givesWay,
       Leniency leniency,
       ImmutableList<String> accepted,
       ImmutableList<Allowance> allowances)

@@ -104,7 +104,7 @@ public sealed interface Observation {
   @Immutable
   record OperatorCodeArrived(GatewayId gateway, int count) implements Observation {}
 
-  /** Positions were compared; empty when one side could not be read. */
+  /** Positions were compared. Without a report, the sentence says why, unless it gave way. */
   @Immutable
   record PositionsCompared(
       EffectId effect,

@@ -6,6 +6,7 @@ import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Discrepancy;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -26,7 +27,7 @@ record PositionWatch(
     ImmutableList<Allowance> allowances) {
   static final PositionWatch NONE =
       new PositionWatch(
-          new Begun(Optional.empty(), false, 0),
+          new Begun(Optional.empty(), false, 0, new MonotonicTime(0)),
           Absence.NONE,
           new MonotonicTime(0),
           0,
@@ -40,7 +41,7 @@ record PositionWatch(
    * @param books their digest at that time
    */
   @Immutable
-  record Begun(Optional<EffectId> recheck, boolean strict, long books) {}
+  record Begun(Optional<EffectId> recheck, boolean strict, long books, MonotonicTime at) {}
 
   /** Whether IBKR was away, so that positions may have changed unseen. */
   enum Absence {
@@ -49,6 +50,11 @@ record PositionWatch(
     SEEN,
     /** One has begun, and none has had a clear result. */
     COMPARING
+  }
+
+  /** How long the last one took, once it has ended. */
+  Duration took() {
+    return endedAt.since(last.at());
   }
 
   PositionWatch away() {
@@ -63,7 +69,7 @@ record PositionWatch(
   PositionWatch ended(Observation.PositionsCompared end, MonotonicTime now) {
     boolean clean = end.report().filter(report -> report.clean()).isPresent();
     return new PositionWatch(
-        new Begun(Optional.empty(), last.strict(), last.books()),
+        new Begun(Optional.empty(), last.strict(), last.books(), last.at()),
         absence,
         now,
         clean ? 0 : round + 1,

@@ -18,9 +18,13 @@ import java.util.Optional;
 final class RecheckRules {
   private static final Duration PAUSE_MAX = Duration.ofMinutes(5);
   private static final int DOUBLINGS_MAX = 6;
+  private static final int FEW_MAX = 500;
 
   /** The books of an engine that trades change often, and its requests go first. */
   private static final Duration AFTER_CHANGE_WHILE_SERVING = Duration.ofSeconds(30);
+
+  /** A large account takes many requests. Reading it gets a tenth of the time at most. */
+  private static final int PAUSE_PER_READING = 10;
 
   private RecheckRules() {}
 
@@ -37,16 +41,28 @@ final class RecheckRules {
       ended(cell, end.orElseThrow()).ifPresent(report -> resultWhileShut(cell, report));
       return;
     }
-    Duration pause =
-        booksChanged(cell) ? ComparisonRules.COMPARE_AGAIN : doubled(cell.watch().round() - 1);
-    if (due(cell, pause)) {
+    if (due(cell, pauseWhileShut(cell))) {
       ComparisonRules.recheck(cell, cell.watch().last().strict(), ComparisonRules.atGate(cell));
     }
+  }
+
+  /** Very many differences are no lag that passes, and an operator may be paging through them. */
+  private static Duration pauseWhileShut(CellPass cell) {
+    if (booksChanged(cell)) {
+      return ComparisonRules.COMPARE_AGAIN;
+    }
+    boolean many = cell.report().filter(report -> report.differing() > FEW_MAX).isPresent();
+    return many ? PAUSE_MAX : doubled(cell.watch().round() - 1);
   }
 
   private static void resultWhileShut(CellPass cell, ReconciliationReport report) {
     ComparisonRules.conclude(cell, report);
     if (report.clean()) {
+      cell.transition(
+          Signal.RECONCILE_WANTED,
+          Stage.Reconciling.from(cell.watch().last().strict(), cell.now.monotonic()),
+          ReasonCode.COMPARING.text(),
+          "compared positions again, and no difference remains");
       ComparisonRules.serve(cell);
     } else {
       cell.explain(ReasonCode.POSITIONS_DIFFER, ComparisonRules.differing(report));
@@ -76,10 +92,17 @@ final class RecheckRules {
     if (cell.accountPoll().read().isPresent() || cell.switchover().isPresent()) {
       return false;
     }
-    return cell.watch().round() > 0
-        ? due(cell, pauseWhileServing(cell))
-        : interval.isPositive()
-            && due(cell, Comparators.max(interval, ComparisonRules.COMPARE_AGAIN));
+    if (cell.watch().round() > 0) {
+      // The look that confirms a difference is not put off.
+      Duration least = cell.watch().round() > 1 ? leastPause(cell) : Duration.ZERO;
+      return due(cell, Comparators.max(pauseWhileServing(cell), least));
+    }
+    return interval.isPositive() && due(cell, Comparators.max(interval, leastPause(cell)));
+  }
+
+  private static Duration leastPause(CellPass cell) {
+    return Comparators.max(
+        ComparisonRules.COMPARE_AGAIN, cell.watch().took().multipliedBy(PAUSE_PER_READING));
   }
 
   private static Duration pauseWhileServing(CellPass cell) {
@@ -118,7 +141,7 @@ final class RecheckRules {
   /** One failure after a clean result is not worth a warning: the next try follows soon. */
   private static Optional<ReconciliationReport> ended(
       CellPass cell, Observation.PositionsCompared end) {
-    if (end.report().isEmpty() && cell.watch().round() > 0) {
+    if (!end.sentence().isEmpty() && end.report().isEmpty() && cell.watch().round() > 0) {
       cell.notRechecked(end.sentence());
     }
     ComparisonRules.ended(cell, end);

@@ -160,6 +160,15 @@ final class RecheckRulesTest {
   }
 
   @Test
+  void anAccountThatTakesLongToReadIsComparedLessOften() {
+    node.reconciles();
+    node.waits(ofSeconds(33));
+    node.compares();
+
+    assertThat(secondsUntilItCompares()).isBetween(330, 340);
+  }
+
+  @Test
   void explainingFillsAreRecordedOnce() throws DriverException {
     node.reconciles();
     explains();

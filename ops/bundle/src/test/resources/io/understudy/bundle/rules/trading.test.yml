@@ -17,6 +17,7 @@ tests:
       - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x500'}
       - {series: 'understudy_discrepancies{cluster="main", gateway="live", node="alpha"}', values: '0x4 2x16 0x20'}
       - {series: 'understudy_discrepancies{cluster="main", gateway="live", node="beta"}', values: '1x50'}
+      - {series: 'understudy_positions_drift{cluster="main", gateway="live", node="alpha"}', values: '0x40 1x16 0x20'}
     alert_rule_test:
       - alertname: ReconciliationMismatch
         eval_time: 1m15s
@@ -31,6 +32,20 @@ tests:
               runbook_url: "runbooks/alerts/ReconciliationMismatch.md"
       - alertname: ReconciliationMismatch
         eval_time: 8m
+      # Later they drift while orders pass.
+      - alertname: PositionsDrift
+        eval_time: 12m
+      - alertname: PositionsDrift
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
+            exp_annotations:
+              summary: "1 positions of gateway live of cluster main have drifted from what the trading engine expects"
+              description: "Orders still pass through node alpha. The next login or return of IBKR may shut the trading gate."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/PositionsDrift.md"
+      - alertname: PositionsDrift
+        eval_time: 16m
 
   # An operator halts trading, and resumes it.
   - interval: 15s
