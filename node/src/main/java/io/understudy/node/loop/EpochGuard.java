@@ -46,8 +46,11 @@ public final class EpochGuard implements LeaseGuard {
   @Override
   public boolean permits(GatewayId gateway, Epoch epoch) {
     View now = view;
-    return epoch.equals(now.epochs.get(gateway))
-        && now.end(gateway).filter(end -> clock.get().isBefore(end)).isPresent();
+    return epoch.equals(now.epochs.get(gateway)) && leaseRuns(now, gateway);
+  }
+
+  private boolean leaseRuns(View now, GatewayId gateway) {
+    return now.end(gateway).filter(end -> clock.get().isBefore(end)).isPresent();
   }
 
   /**
@@ -56,10 +59,7 @@ public final class EpochGuard implements LeaseGuard {
    */
   Optional<NodeRecord.CellRecord> leased(GatewayId gateway) {
     View now = view;
-    return now.end(gateway)
-        .filter(end -> clock.get().isBefore(end))
-        .flatMap(_ -> now.self)
-        .flatMap(self -> self.cell(gateway));
+    return now.self.filter(_ -> leaseRuns(now, gateway)).flatMap(self -> self.cell(gateway));
   }
 
   @Override
