@@ -9,12 +9,12 @@ ib.on(EventName.error, (e, code, id) => say('error', id, code, e.message));
 ib.on(EventName.nextValidId, id => { orderId = id; ib.reqCurrentTime(); });
 ib.on(EventName.currentTime, t => { say('time', Math.abs(t - Date.now() / 1000) < 60); ib.reqPositions(); });
 ib.on(EventName.position, (acc, c, pos, cost) => say('position', acc, c.conId, c.localSymbol, pos, cost));
-ib.on(EventName.positionEnd, () => ib.reqAllOpenOrders());
+ib.on(EventName.positionEnd, () => ib.cancelPositions().reqAllOpenOrders());
 ib.on(EventName.openOrder, (id, c, o, s) => say('openOrder', id, c.localSymbol, o.action, o.totalQuantity, o.orderType, s.status));
 ib.on(EventName.orderStatus, (id, status, filled, left) => say('orderStatus', id, status, filled, left));
 ib.on(EventName.openOrderEnd, () => ib.reqAccountSummary(9, 'All', 'NetLiquidation,TotalCashValue'));
 ib.on(EventName.accountSummary, (id, acc, tag, value, currency) => say('summary', acc, tag, value, currency));
-ib.on(EventName.accountSummaryEnd, () => ib.placeOrder(orderId,
+ib.on(EventName.accountSummaryEnd, () => ib.cancelAccountSummary(9).placeOrder(orderId,
   { conId: 265598, symbol: 'AAPL', secType: 'STK', exchange: 'SMART', currency: 'USD' },
   { action: 'BUY', totalQuantity: 10, orderType: 'MKT', tif: 'DAY', account: 'U1234567', transmit: true }));
 ib.on(EventName.execDetails, (id, c, e) => say('execution', c.symbol, e.side, e.shares, e.price));
