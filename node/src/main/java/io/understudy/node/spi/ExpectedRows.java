@@ -41,7 +41,8 @@ public final class ExpectedRows {
                     position.account(),
                     position.instrument(),
                     position.instrumentClass(),
-                    position.quantity().toString()))
+                    // Not toString, whose result the number would keep in memory.
+                    position.quantity().unscaledValue() + "e" + position.quantity().scale()))
             .asLong();
     if (count <= keptMax) {
       kept.add(position);
