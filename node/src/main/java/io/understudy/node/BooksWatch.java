@@ -80,7 +80,9 @@ final class BooksWatch implements AutoCloseable {
 
   /** Reads the source if that is due, and looks after the copy that the cluster carries. */
   void look() {
-    readIfDue();
+    if (!books.comparingMany()) {
+      readIfDue();
+    }
     books.carry();
     BooksState found =
         own instanceof BooksState.Unusable failure && failure.missing()

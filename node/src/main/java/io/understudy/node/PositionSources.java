@@ -57,8 +57,11 @@ final class PositionSources {
 
   /** Reads the source once, with little memory. */
   static Tried tried(GatewayId gateway, WatchedSource source) {
+    return tried(gateway, source, ExpectedRows.few());
+  }
+
+  private static Tried tried(GatewayId gateway, WatchedSource source, ExpectedRows rows) {
     try {
-      ExpectedRows rows = ExpectedRows.few();
       Expected books = source.read(rows).expected();
       return new Tried(
           new BooksState.Read(rows.digest(books.openOrders()), books.writtenAt()),
@@ -78,7 +81,7 @@ final class PositionSources {
   static Optional<InputCheck.Finding> check(GatewayId gateway, PositionsConfig.Source source) {
     return file(source)
         .flatMap(file ->
-            tried(gateway, file).state() instanceof BooksState.Unusable failure
+            tried(gateway, file, ExpectedRows.all()).state() instanceof BooksState.Unusable failure
                 ? Optional.of(
                     new InputCheck.Finding(
                         new UnusableInput(gateway, failure.sentence()), failure.missing()))

@@ -86,10 +86,16 @@ final class Comparer {
     if (discrepancies.size() > KEPT_MEANWHILE_MAX) {
       discrepancies = ImmutableList.of();
     }
-    Assessment found =
-        cell.expected().isEmpty()
-            ? unchecked()
-            : compared(compare, cell.expected().orElseThrow(), patience);
+    Assessment found;
+    cell.books().comparing(true);
+    try {
+      found =
+          cell.expected().isEmpty()
+              ? unchecked()
+              : compared(compare, cell.expected().orElseThrow(), patience);
+    } finally {
+      cell.books().comparing(false);
+    }
     discrepancies = found.discrepancies();
     ReconciliationReport report = found.report();
     return compare.strict() && report.orders().isEmpty() && cell.gateway().listsOrders()

@@ -65,6 +65,7 @@ public final class KnownBooks {
   /** Whether the store lacks something that this node knows. */
   private boolean unsent;
 
+  private boolean comparing;
   private Epoch epoch = Epoch.NONE;
   private Optional<Long> lookedAt = Optional.empty();
 
@@ -126,6 +127,15 @@ public final class KnownBooks {
           Optional.of(
               new Own(own.get().version().asOf(carried.get().version().asOf()), own.get().books()));
     }
+  }
+
+  /** Whether many rows are being compared, which leaves no memory to read them again meanwhile. */
+  public synchronized boolean comparingMany() {
+    return comparing && own.filter(last -> last.books().isEmpty()).isPresent();
+  }
+
+  synchronized void comparing(boolean now) {
+    comparing = now;
   }
 
   /** The carried copy with which the node would compare if its own file were missing. */

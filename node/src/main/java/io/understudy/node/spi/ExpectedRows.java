@@ -25,7 +25,7 @@ public final class ExpectedRows {
     return new ExpectedRows(Integer.MAX_VALUE);
   }
 
-  /** For a regular try, which may run beside a comparison: both together must fit the heap. */
+  /** For a regular try, which must fit the heap beside the differences of a comparison. */
   public static ExpectedRows few() {
     return new ExpectedRows(FEW);
   }

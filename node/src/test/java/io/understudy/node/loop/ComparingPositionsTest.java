@@ -27,12 +27,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a comparison reports to the core. */
 final class ComparingPositionsTest {
@@ -43,6 +47,7 @@ final class ComparingPositionsTest {
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
   private boolean gateIsOpen;
   private boolean givesWay;
+  private volatile KnownBooks books = KnownBooks.local(LIVE);
   private Leniency leniency = Leniency.NONE;
 
   private static ImmutableList<Position> shares(int quantity) {
@@ -82,6 +87,7 @@ final class ComparingPositionsTest {
             new FakeRelay(),
             PATIENCE,
             PATIENCE);
+    books = cell.books();
     try (CellLanes lanes =
         new CellLanes(cell, new DeafPeers(), (_, _) -> true, clocks, mailbox, _ -> {})) {
       if (gateIsOpen) {
@@ -106,6 +112,23 @@ final class ComparingPositionsTest {
       Observation seen = mailbox.take(now, now.plus(PATIENCE)).getFirst();
       return (Observation.PositionsCompared) seen;
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2000, false", "2001, true"})
+  void theRegularTryIsToldToWaitWhileManyRowsAreCompared(int rows, boolean waits) throws Exception {
+    AtomicBoolean told = new AtomicBoolean();
+    PositionSource source =
+        () -> {
+          told.set(books.comparingMany());
+          return new PositionSource.Expected(
+              ImmutableList.copyOf(Collections.nCopies(rows, shares(1).getFirst())),
+              OptionalInt.empty());
+        };
+
+    assertThat(compared(Optional.of(source)).differing()).isOne();
+    assertThat(told.get()).isEqualTo(waits);
+    assertThat(books.comparingMany()).isFalse();
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the positions of one file.
@@ -91,7 +92,7 @@ final class Holdings {
   void portfolio(String place, ExpectedRow row, String model) throws DriverException {
     Position position = position(place, row);
     InModel holding = new InModel(position.account(), position.instrument(), model.strip());
-    Integer before = inPortfolio.putIfAbsent(holding, rows);
+    Integer before = noted(inPortfolio, holding, rows);
     if (before != null) {
       throw refused(
           place,
@@ -113,7 +114,7 @@ final class Holdings {
       }
       case "LOT" -> lots.add(position);
       case "" -> {
-        if (!unlevelled.add(holding)) {
+        if (positions.whole() && !unlevelled.add(holding)) {
           remark(
               "added the lines of one holding as its lots (if the query has Summary and Lot, select LevelOfDetail)");
         }
@@ -128,13 +129,18 @@ final class Holdings {
   }
 
   private void requireOneDay(String place, String account, String day) throws DriverException {
-    String first = days.putIfAbsent(account, day.intern());
+    String first = noted(days, account, day.intern());
     if (first != null && !first.equals(day)) {
       throw refused(
           place,
           "positions of %s, and others of %s above (expected: a Flex query without a breakout by day)"
               .formatted(ExpectedRow.shown(day), ExpectedRow.shown(first)));
     }
+  }
+
+  /** The value that the key had. A reading that has no room for its rows takes no new keys. */
+  private <K, V> @Nullable V noted(Map<K, V> seen, K key, V value) {
+    return positions.whole() ? seen.putIfAbsent(key, value) : seen.get(key);
   }
 
   private Position position(String place, ExpectedRow row) throws DriverException {
