@@ -134,6 +134,7 @@ final class Edges {
       case Effect.FenceGateway fence -> fence(fence);
       case Effect.ComparePositions compare -> {
         pace().compares(daemon, cell(compare.gateway()), compare.id());
+        cluster.judge().positions().comparing(cell(compare.gateway()));
         boolean forGate =
             !compare.givesWay() || daemon.cell(compare.gateway()).phase() != Phase.SERVING;
         cell(compare.gateway()).action.run(done -> compare(compare, forGate, done));
@@ -369,6 +370,7 @@ final class Edges {
                   && program.answers()
                   && program.username().up
                   && !daemon.machine().refusedByIbkr();
+          cluster.judge().positions().comparing(cell(compare.gateway()));
           daemon.observe(readable ? compared(compare, forGate) : comparedInVain(compare));
           done.run();
         });

@@ -57,7 +57,7 @@ final class Portfolio {
     if (!trading || unexplained || !chance.of(probability)) {
       return;
     }
-    int kind = chance.below(8);
+    int kind = chance.below(6);
     Execution.Origin origin =
         kind == 0
             ? Execution.Origin.OTHER
@@ -79,7 +79,8 @@ final class Portfolio {
     // One share more than the fill, which no execution shows.
     held += kind == 2 ? quantity + 1 : quantity;
     unexplained = kind <= 2;
-    catchUpAt = world.now() + chance.millis(2_000, unexplained ? 180_000 : 20_000);
+    catchUpAt =
+        world.now() + chance.millis(2_000, unexplained && chance.of(0.3) ? 180_000 : 20_000);
     changes++;
     world.note(() -> "holding " + held + ", booked " + booked + ", unexplained " + unexplained);
   }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * unexplained difference after a return of IBKR shuts it.
  */
 final class PositionJudge {
+  /** The pause after a comparison that had just failed. */
+  private static final long UNCOMPARED_MAX = 15 * World.SECOND;
+
   /** Three slow comparisons, and the pauses between them. */
   private static final long AFTER_RETURN_MAX = 60 * World.SECOND;
 
@@ -22,6 +25,7 @@ final class PositionJudge {
     private Optional<Epoch> reconciled = Optional.empty();
     private @Nullable Long dirtySince;
     private boolean away;
+    private Optional<Long> uncomparedReturn = Optional.empty();
     private Optional<Return> unexplainedReturn = Optional.empty();
   }
 
@@ -47,7 +51,15 @@ final class PositionJudge {
     } else if (notes.away && portfolio.unexplained()) {
       notes.unexplainedReturn = Optional.of(new Return(world.now(), portfolio.changes()));
     }
+    if (away || notes.away) {
+      notes.uncomparedReturn = away ? Optional.empty() : Optional.of(world.now());
+    }
     notes.away = away;
+  }
+
+  /** A comparison begins or ends. */
+  void comparing(Edges.Cell cell) {
+    cell.notes.uncomparedReturn = Optional.empty();
   }
 
   void comparedInVain(Edges.Cell cell) {
@@ -87,6 +99,12 @@ final class PositionJudge {
     }
     if (judge.tooLate(notes.dirtySince, thawedAt)) {
       throw broken(daemon, "while they differ");
+    }
+    if (notes
+        .uncomparedReturn
+        .filter(at -> world.now() - Math.max(at, thawedAt) > UNCOMPARED_MAX)
+        .isPresent()) {
+      throw broken(daemon, "without a comparison after IBKR's return");
     }
     if (notes
         .unexplainedReturn

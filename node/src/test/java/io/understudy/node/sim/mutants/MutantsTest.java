@@ -71,6 +71,12 @@ final class MutantsTest {
           .put("server faults have no cap for a day", 16L)
           .put("a refused password is taken for a server fault", 21L)
           .put("the return of IBKR does not end the wait", 99L)
+          .put("fills that nearly add up explain a difference", 1L)
+          .put("a difference that remains opens the gate at the next comparison", 11L)
+          .put("a manual trade explains a difference", 12L)
+          .put("an explained difference opens the gate although it is to be held", 16L)
+          .put("a fill of unknown origin explains a difference", 23L)
+          .put("positions are not compared after a return of IBKR", 34L)
           .buildOrThrow();
 
   static ImmutableList<Mutant> mutants() {
