@@ -58,6 +58,7 @@ final class LoginRules {
         || SecretRules.stopsLogin(cell)
         || AddressRules.leftToAnother(cell)
         || AddressRules.shutOut(cell)
+        || OutageRules.awaitsProbe(cell)
         || OutageRules.leftToAnother(cell)) {
       return;
     }

@@ -39,6 +39,11 @@ final class OutageRules {
     return cell.phase() == Phase.VERIFYING && cell.status().session() == SessionState.UNKNOWN;
   }
 
+  /** A new leader that finds failed logins on record hears the probe before it adds another. */
+  static boolean awaitsProbe(CellPass cell) {
+    return !failures(cell).isEmpty() && !cell.lookedInPhase();
+  }
+
   /** Whether logins use keys. IBKR locks nobody because it failed to serve those. */
   static boolean needsNoPassword(CellPass cell) {
     return cell.secrets().all().stream().anyMatch(secret -> secret.kind() == HeldSecret.Kind.KEYS);

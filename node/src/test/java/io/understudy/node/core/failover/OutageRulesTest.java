@@ -88,6 +88,25 @@ final class OutageRulesTest {
   }
 
   @Test
+  void aNewLeaderHearsTheProbeBeforeItRepeatsAFailedLogin() throws DriverException {
+    node.logsIn();
+    fails(Kind.SERVER_FAULT);
+    Instant later = node.now().wall().plus(Duration.ofMinutes(5));
+    ensemble.expire(node.coordination().session().orElseThrow());
+    node = OneNode.begun(ensemble, SecondFactorKind.NONE);
+    node.clockIs(later);
+    node.ibkrIs(Reach.AWAY);
+    node.ends(Effect.FenceGateway.class);
+    while (node.phase() != Phase.LOGGING_IN && node.now().wall().isBefore(later.plusSeconds(5))) {
+      node.waits(Duration.ofMillis(50));
+    }
+    node.ends(Effect.StartGateway.class);
+
+    assertThat(logsInAfter(Duration.ZERO)).isFalse();
+    assertThat(node.record().reason().sentence()).contains("when IBKR is back");
+  }
+
+  @Test
   void aProbeThatIsWrongOnlyDelaysTheLogin() {
     node.logsIn();
     node.ibkrIs(Reach.UNREACHABLE);
