@@ -2,6 +2,10 @@ package io.understudy.node.loop;
 
 import static io.understudy.testing.Waits.await;
 
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import io.understudy.node.core.positions.Execution;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -55,7 +59,7 @@ final class FakeGateway implements GatewayDriver {
   private final AtomicInteger waits = new AtomicInteger();
   private final AtomicInteger executionsAsked = new AtomicInteger();
   private volatile String doubt = "";
-  private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
+  private final Map<String, Orders.Ending> ended = new ConcurrentHashMap<>();
   private volatile Optional<Executions> executions = Optional.of(Executions.UNKNOWN);
   private AccountReading account = new AccountReading(ImmutableList.of(), OrderCounts.NONE, true);
   private Optional<LoginResult> refusal = Optional.empty();
@@ -211,8 +215,22 @@ final class FakeGateway implements GatewayDriver {
     }
     return new Orders(
         orders.orElseThrow(() -> DriverException.transientError("The API is read-only")),
-        Maps.toMap(cancelled, _ -> Orders.Ending.CANCELLED),
+        ImmutableMap.copyOf(Maps.filterKeys(ended, followed::contains)),
         doubt);
+  }
+
+  /** Fills an open order to buy; it is then the only position and the only execution. */
+  void fills(String id) {
+    List<WorkingOrder> open = new ArrayList<>(orders.orElseThrow());
+    WorkingOrder order = open.stream().filter(each -> each.id().equals(id)).findAny().orElseThrow();
+    open.remove(order);
+    orders = Optional.of(ImmutableList.copyOf(open));
+    ended.put(id, Orders.Ending.FILLED);
+    BigDecimal quantity = new BigDecimal(order.quantity());
+    holds(ImmutableList.of(new Position(order.account(), order.instrument(), "STK", quantity, order.description())));
+    Execution fill =
+        new Execution("fill-" + id, Instant.EPOCH, order.account(), order.instrument(), "STK", quantity, BigDecimal.ONE, id, order.reference(), Execution.Origin.API, order.description());
+    executed(Optional.of(new Executions(ImmutableList.of(fill), Optional.of(Instant.EPOCH))));
   }
 
   /** Why its lists of orders may be incomplete from now on. */
@@ -226,7 +244,7 @@ final class FakeGateway implements GatewayDriver {
     if (!mayGoOn.getAsBoolean()) {
       throw DriverException.transientError("IBKR was not asked");
     }
-    orders.ifPresent(all -> all.forEach(order -> cancelled.add(order.id())));
+    orders.ifPresent(all -> all.forEach(order -> ended.put(order.id(), Orders.Ending.CANCELLED)));
     orders = orders.map(_ -> ImmutableList.of());
     return ImmutableMap.of();
   }

@@ -1,5 +1,9 @@
 package io.understudy.node.loop;
 
+import java.util.Optional;
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayProgramContract;
@@ -29,5 +33,20 @@ final class FakeGatewayTest extends GatewayProgramContract {
   @Override
   protected void holdUpLogins() {
     gateway.stallsLogins(true);
+  }
+
+  @Override
+  protected void restTwoOrders() {
+    gateway.lists(Optional.of(ImmutableList.of(order("71"), order("72"))));
+  }
+
+  @Override
+  protected void fillFirstOrder() {
+    gateway.fills("71");
+  }
+
+  private static WorkingOrder order(String id) {
+    Instrument apple = new Instrument("AAPL", "STK", "USD", "", "", "");
+    return new WorkingOrder(id, "U1", "265598", "BUY", "10", "Submitted", "mine-" + id, apple);
   }
 }

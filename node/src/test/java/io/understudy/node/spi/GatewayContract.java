@@ -1,8 +1,18 @@
 package io.understudy.node.spi;
 
+import static org.assertj.core.api.Assertions.tuple;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.testing.LongTier;
+import java.time.Instant;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Execution;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -24,6 +34,22 @@ public abstract class GatewayContract {
   static final Duration END = Duration.ofSeconds(20);
   private static final LoginPermit PERMIT = new LoginPermit("attempt-1", new Epoch(7));
 
+  /** For the simulated broker: the user's fields for {@link #restTwoOrders}. */
+  protected static final String TWO_ORDERS =
+      """
+      {"orders": [
+        {"orderId": 71, "apiClient": 7, "apiOrder": 1, "order_ref": "mine-71", %1$s},
+        {"orderId": 72, "apiClient": 7, "apiOrder": 2, "order_ref": "mine-72", %1$s}]}
+      """
+          .formatted(
+              """
+              "conid": 265598, "ticker": "AAPL", "secType": "STK", "side": "BUY", "price": "200",
+              "totalSize": 10, "remainingQuantity": 10, "status": "Submitted"
+              """);
+
+  /** The same for {@link #fillFirstOrder}. */
+  protected static final String FIRST_ORDER = "{\"orderId\": 71}";
+
   private GatewayDriver driver;
 
   /** A driver of the gateway, as a new run of the daemon makes it. */
@@ -37,6 +63,15 @@ public abstract class GatewayContract {
 
   /** Logins that begin from now on get no answer. */
   protected abstract void holdUpLogins() throws Exception;
+
+  /**
+   * Has a program place the orders 71 and 72, each for 10 of AAPL (265598), with the references
+   * "mine-71" and "mine-72". Before the login.
+   */
+  protected abstract void restTwoOrders() throws Exception;
+
+  /** Fills the order 71. */
+  protected abstract void fillFirstOrder() throws Exception;
 
   /** Ends what stands for the broker; the driver is closed already. */
   protected void closeBroker() throws Exception {}
@@ -120,6 +155,52 @@ public abstract class GatewayContract {
     await("it is stopped").until(() -> driver.probe().process() == ProcessState.STOPPED);
     assertLoggedOut(driver.start());
     assertThat(submissions()).isEqualTo(1);
+  }
+
+  /** The Web API answers each list once in five seconds. */
+  @Test
+  @LongTier
+  void ordersOfOtherClientsAreListedFilledAndCancelled() throws Exception {
+    restTwoOrders();
+    var _ = driver.start();
+    logIn();
+    ImmutableSet<String> both = ImmutableSet.of("71", "72");
+    ImmutableList<WorkingOrder> open = driver.openOrders(() -> true);
+    assertThat(open)
+        .extracting(WorkingOrder::id, WorkingOrder::reference, each -> each.description().symbol())
+        .containsExactlyInAnyOrder(tuple("71", "mine-71", "AAPL"), tuple("72", "mine-72", "AAPL"));
+
+    try {
+      assertThat(driver.cancel(open, () -> false)).containsOnlyKeys(both);
+    } catch (DriverException notSent) {
+      assertThat(notSent).hasMessageContaining("not asked");
+    }
+    fillFirstOrder();
+    await("the fill is listed").until(() -> !executions().all().isEmpty());
+    Executions listed = executions();
+    assertThat(listed.all())
+        .extracting(
+            Execution::orderId,
+            Execution::instrument,
+            each -> each.quantity().intValueExact(),
+            Execution::origin)
+        .containsExactly(tuple("71", "265598", 10, Execution.Origin.API));
+    assertThat(listed.covers(listed.all().getFirst().time())).isTrue();
+    assertThat(driver.positions()).extracting(each -> each.description().symbol()).contains("AAPL");
+
+    ImmutableList<WorkingOrder> left = driver.openOrders(() -> true);
+    assertThat(left).extracting(WorkingOrder::id).containsExactly("72");
+    assertThat(driver.cancel(left, () -> true)).isEmpty();
+    Orders expected =
+        new Orders(
+            ImmutableList.of(),
+            ImmutableMap.of("71", Orders.Ending.FILLED, "72", Orders.Ending.CANCELLED),
+            "");
+    await("both have ended").untilAsserted(() -> assertThat(driver.orders(both, () -> true)).isEqualTo(expected));
+  }
+
+  private Executions executions() throws DriverException {
+    return driver.executions(Instant.EPOCH, () -> true);
   }
 
   final GatewayDriver driver() {

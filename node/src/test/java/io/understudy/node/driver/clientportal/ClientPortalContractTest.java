@@ -40,6 +40,16 @@ final class ClientPortalContractTest extends GatewayProgramContract {
   }
 
   @Override
+  protected void restTwoOrders() throws Exception {
+    ibkr.control("POST", "users/" + PlayedIbkr.USER, TWO_ORDERS);
+  }
+
+  @Override
+  protected void fillFirstOrder() throws Exception {
+    ibkr.control("POST", "fills/" + PlayedIbkr.USER, FIRST_ORDER);
+  }
+
+  @Override
   protected void closeBroker() throws IOException {
     ibkr.close();
     PrivateFiles.deleteTree(folder);

@@ -72,6 +72,16 @@ final class IbGatewayContractTest extends GatewayProgramContract {
   }
 
   @Override
+  protected void restTwoOrders() throws Exception {
+    ibkr.control("users/" + PlayedDesktop.USER, TWO_ORDERS);
+  }
+
+  @Override
+  protected void fillFirstOrder() throws Exception {
+    ibkr.control("fills/" + PlayedDesktop.USER, FIRST_ORDER);
+  }
+
+  @Override
   protected void closeBroker() throws IOException {
     ibkr.close();
     PrivateFiles.deleteTree(folder);

@@ -35,6 +35,16 @@ final class WebApiContractTest extends GatewayContract {
   }
 
   @Override
+  protected void restTwoOrders() throws Exception {
+    ibkr.control("users/" + PlayedWebApi.USER, TWO_ORDERS);
+  }
+
+  @Override
+  protected void fillFirstOrder() throws Exception {
+    ibkr.control("fills/" + PlayedWebApi.USER, FIRST_ORDER);
+  }
+
+  @Override
   protected void closeBroker() throws IOException {
     ibkr.close();
   }
