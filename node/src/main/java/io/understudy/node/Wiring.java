@@ -323,6 +323,9 @@ final class Wiring {
             InstantSource.system());
     metrics.watch(gatewayDrivers::requests);
     gatewayDrivers.orderIdEvents().forEach(metrics::watchOrderIds);
+    for (GatewayId gateway : config.gateways().keySet()) {
+      metrics.watchCancellations(gateway, outcome -> loop.cancellations(gateway, outcome));
+    }
     return HttpEndpoints.start(
         config.http().listen().stream()
             .map(Wiring::address)

@@ -464,7 +464,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     return effects.desk(gateway).cancel(guard, isHalted, reason, history);
   }
 
-  @Override
+  /** How many orders of one of this node's gateways came to this by {@link #cancelOrders}. */
   public long cancellations(GatewayId gateway, Cancellation.Outcome outcome) {
     return effects.cancellations(gateway, outcome);
   }

@@ -77,9 +77,6 @@ public interface NodeControl {
   Cancellation cancelOrders(GatewayId gateway, String operator, String reason)
       throws DriverException;
 
-  /** How many orders of one of this node's gateways came to this by {@link #cancelOrders}. */
-  long cancellations(GatewayId gateway, Cancellation.Outcome outcome);
-
   /** Newest first. Blocks for a read of coordination. */
   ImmutableList<HistoryEntry> history(GatewayId gateway, int limit) throws DriverException;
 

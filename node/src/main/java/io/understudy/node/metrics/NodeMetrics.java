@@ -73,7 +73,6 @@ public final class NodeMetrics implements AutoCloseable {
     meters.bind(gc);
     meters.bind(new DiskSpaceMetrics(stateDirectory.toFile()));
     AccountMeters.register(cells, meters, control, clock);
-    cells.forEach(cell -> registerCancellations(cell.gateway()));
     DrillGauges.register(cells, meters, control);
     this.pauses = new PauseWatch(meters.counter(MeterName.JVM_PAUSE, Tags.empty()));
     this.counters =
@@ -112,13 +111,14 @@ public final class NodeMetrics implements AutoCloseable {
     meters.close();
   }
 
-  private void registerCancellations(GatewayId gateway) {
+  /** Adds the meters of the orders that operators had cancelled. */
+  public void watchCancellations(GatewayId gateway, ToLongFunction<Cancellation.Outcome> counted) {
     for (Cancellation.Outcome outcome : Cancellation.Outcome.values()) {
       meters.counter(
           MeterName.ORDER_CANCELLATIONS,
           Tags.of("gateway", gateway.value(), "outcome", Ascii.toLowerCase(outcome.name())),
-          control,
-          node -> (double) node.cancellations(gateway, outcome));
+          outcome,
+          each -> (double) counted.applyAsLong(each));
     }
   }
 

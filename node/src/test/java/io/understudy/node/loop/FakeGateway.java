@@ -2,10 +2,6 @@ package io.understudy.node.loop;
 
 import static io.understudy.testing.Waits.await;
 
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import io.understudy.node.core.positions.Execution;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -19,6 +15,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Execution;
 import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
@@ -30,8 +27,10 @@ import io.understudy.node.spi.LoginConversation.LoginAbandoned;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -227,9 +226,23 @@ final class FakeGateway implements GatewayDriver {
     orders = Optional.of(ImmutableList.copyOf(open));
     ended.put(id, Orders.Ending.FILLED);
     BigDecimal quantity = new BigDecimal(order.quantity());
-    holds(ImmutableList.of(new Position(order.account(), order.instrument(), "STK", quantity, order.description())));
+    holds(
+        ImmutableList.of(
+            new Position(
+                order.account(), order.instrument(), "STK", quantity, order.description())));
     Execution fill =
-        new Execution("fill-" + id, Instant.EPOCH, order.account(), order.instrument(), "STK", quantity, BigDecimal.ONE, id, order.reference(), Execution.Origin.API, order.description());
+        new Execution(
+            "fill-" + id,
+            Instant.EPOCH,
+            order.account(),
+            order.instrument(),
+            "STK",
+            quantity,
+            BigDecimal.ONE,
+            id,
+            order.reference(),
+            Execution.Origin.API,
+            order.description());
     executed(Optional.of(new Executions(ImmutableList.of(fill), Optional.of(Instant.EPOCH))));
   }
 

@@ -1,12 +1,12 @@
 package io.understudy.node.loop;
 
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.positions.WorkingOrder;
-import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayProgramContract;
+import java.util.Optional;
 
 /** The contract on the fake. */
 final class FakeGatewayTest extends GatewayProgramContract {

@@ -41,6 +41,7 @@ final class BusyNode implements AutoCloseable {
 
   BusyNode() {
     metrics.watchOrderIds(LIVE, _ -> 1);
+    metrics.watchCancellations(LIVE, _ -> 1);
     metrics.watch(() ->
         ImmutableList.of(
             new RequestCount(LIVE, "read", Outcome.TOO_MANY, 2, Duration.ofMillis(1500))));

@@ -1,18 +1,12 @@
 package io.understudy.node.spi;
 
-import static org.assertj.core.api.Assertions.tuple;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import io.understudy.testing.LongTier;
-import java.time.Instant;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.positions.WorkingOrder;
-import io.understudy.node.core.positions.Executions;
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -20,7 +14,13 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.positions.Execution;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Orders;
+import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.testing.LongTier;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -196,7 +196,8 @@ public abstract class GatewayContract {
             ImmutableList.of(),
             ImmutableMap.of("71", Orders.Ending.FILLED, "72", Orders.Ending.CANCELLED),
             "");
-    await("both have ended").untilAsserted(() -> assertThat(driver.orders(both, () -> true)).isEqualTo(expected));
+    await("both have ended")
+        .untilAsserted(() -> assertThat(driver.orders(both, () -> true)).isEqualTo(expected));
   }
 
   private Executions executions() throws DriverException {

@@ -186,11 +186,6 @@ public final class FakeNodeControl implements NodeControl {
   }
 
   @Override
-  public long cancellations(GatewayId gateway, Cancellation.Outcome outcome) {
-    return 0;
-  }
-
-  @Override
   public ImmutableList<HistoryEntry> history(GatewayId gateway, int limit) throws DriverException {
     if (historyError.isPresent()) {
       throw historyError.get();
