@@ -47,9 +47,7 @@ final class ExecutionLists {
       if (answered.contains(account)) {
         continue;
       }
-      String target = ExecutionList.target(days);
-      ExecutionList list =
-          loaded(pages, account, accounts.size() == 1 ? target : target + "&accountId=" + account);
+      ExecutionList list = loaded(pages, account, days, accounts.size() == 1);
       for (JsonNode row : list.rows()) {
         answered.add(list.accountOf(row));
         if (ExecutionList.isCombination(row)) {
@@ -68,19 +66,29 @@ final class ExecutionLists {
     return Executions.of(all, complete ? Optional.of(completeSince) : Optional.empty());
   }
 
-  /** The first answer of a session may be empty in error. */
-  private ExecutionList loaded(Pages pages, String account, String target) throws DriverException {
+  /**
+   * The first answer of a session may be empty in error.
+   *
+   * @param only whether the login has no other account
+   */
+  private ExecutionList loaded(Pages pages, String account, int days, boolean only)
+      throws DriverException {
     long session = sessions.number();
-    ExecutionList list = ask(pages, account, target);
+    ExecutionList list = ask(pages, account, days, only);
     boolean first = askedIn != session;
     askedIn = session;
-    return first && list.rows().isEmpty() ? ask(pages, account, target) : list;
+    return first && list.rows().isEmpty() ? ask(pages, account, days, only) : list;
   }
 
-  private ExecutionList ask(Pages pages, String account, String target) throws DriverException {
+  private ExecutionList ask(Pages pages, String account, int days, boolean only)
+      throws DriverException {
+    String target = ExecutionList.target(days) + (only ? "" : "&accountId=" + account);
     ExecutionList list =
         new ExecutionList(account, pages.list(target, "the executions of " + account));
-    sessions.listed(list);
+    if (only) {
+      // The endpoint would take the list of one account among several for that of all.
+      sessions.listed(list);
+    }
     return list;
   }
 }

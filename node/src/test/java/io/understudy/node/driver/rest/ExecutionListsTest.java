@@ -10,6 +10,8 @@ import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,5 +110,30 @@ final class ExecutionListsTest {
     assertThat(followed.covers(THEN)).isTrue();
     assertThat(ignored.all()).hasSize(1);
     assertThat(ignored.completeSince()).isEmpty();
+  }
+
+  @Test
+  void theEndpointGetsOnlyAListOfAllAccounts() throws Exception {
+    List<ExecutionList> shared = new ArrayList<>();
+    sessions.watch(
+        new Sessions.Watcher() {
+          @Override
+          public void began(boolean afterLogin) {}
+
+          @Override
+          public void listed(OrderList list) {}
+
+          @Override
+          public void listed(ExecutionList list) {
+            shared.add(list);
+          }
+        });
+    ibkr.answer(TRADES, "[" + SOLD + "]");
+    ibkr.answer(TRADES + "&accountId=U1", "[" + SOLD + "]").answer(TRADES + "&accountId=U2", "[]");
+
+    var _ = read("U1", "U2");
+    assertThat(shared).isEmpty();
+    var _ = read("U1");
+    assertThat(shared).hasSize(1);
   }
 }
