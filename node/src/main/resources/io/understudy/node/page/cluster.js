@@ -86,7 +86,7 @@ function positions(cell) {
   if (cell.notCompared) return [make("span", {class: "wrong"}, `the last comparison on ${cell.node} failed`)];
   const report = cell.positions;
   const wrong = report.differing;
-  if (report.unchecked) return [`not checked: IBKR has ${report.compared}, and `, make("code", {}, "positions.source"), " names nothing to compare them with"];
+  if (report.unchecked) return [`not checked: IBKR has ${report.compared}, and `, make("code", {}, "positions.source"), " names nothing to compare them with", ...ages(report)];
   const text = wrong
     ? make("span", {class: "wrong"}, `${wrong} of ${report.compared} differ on ${cell.node}`)
     : `${report.compared} compared on ${cell.node}, none differs`;

@@ -29,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -395,7 +396,7 @@ class StatusPageInChromiumTest {
   }
 
   @Test
-  void positionsThatWereComparedWithNothingAreNotChecked() throws Exception {
+  void positionsSayWhatTheyWereComparedWithAndWhen() throws Exception {
     yesterday(A, B);
     cluster.reconciled(A, ReconciliationReport.unchecked(2));
     publish();
@@ -403,6 +404,20 @@ class StatusPageInChromiumTest {
     assertThat(browser.text("gateways"))
         .contains("not checked: IBKR has 2, and positions.source names nothing to compare them")
         .doesNotContain("none differs");
+
+    Instant now = cluster.now();
+    cluster.reconciled(
+        A,
+        new ReconciliationReport(2, ImmutableList.of(), 0, -1)
+            .with(
+                new ReconciliationReport.Basis(
+                    now.minusSeconds(180), Optional.of(now.minusSeconds(7200)), Optional.of(B))));
+    publish();
+    await("the ages")
+        .untilAsserted(() ->
+            assertThat(browser.text("gateways"))
+                .containsPattern(
+                    "none differs; result 3 min.* old; books carried from b, 2 h.* old"));
   }
 
   @Test
