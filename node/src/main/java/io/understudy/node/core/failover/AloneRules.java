@@ -12,8 +12,8 @@ import java.util.Optional;
  * node can claim.
  *
  * <p>The right is part of custody, so it is on record before it is used. It ends in the reverse
- * order: the cell stops using it, for the rest of its epoch, and then withdraws it from the record.
- * A restart cannot bring it back, since each run fences its gateway and takes custody again. Other
+ * order: the cell stops using it, for the rest of its run, and then withdraws it from the record. A
+ * restart cannot bring it back, since each run fences its gateway and takes custody again. Other
  * nodes do not claim while the record stands, whether its holder is registered or not.
  *
  * <p>The right only keeps what there is. A login still needs the lease and the ledger.
@@ -23,10 +23,12 @@ final class AloneRules {
 
   // ---- the holder
 
-  /** Only the configuration grants the right. Another node that shows itself takes it away. */
+  /**
+   * Only the configuration grants the right. Another node that shows itself proves that the
+   * configuration is outdated, however long that node stays away afterwards.
+   */
   static boolean wanted(CellPass cell) {
-    return cell.node.alone()
-        && cell.seen.contacts().keySet().stream().allMatch(cell.node.self()::equals);
+    return cell.node.alone() && !cell.sawAnotherNode();
   }
 
   /** Ends the use of the right where it must end. Comes before every other rule of the cell. */

@@ -36,6 +36,7 @@ class CellMemory extends CellFacts {
   private MonotonicTime recordsNeededAfter;
   private boolean harmless;
   private boolean alone;
+  private final boolean sawAnotherNode;
   private boolean logoutDoubted;
   private boolean loginOrdered;
   private boolean sharesShutOut;
@@ -59,6 +60,8 @@ class CellMemory extends CellFacts {
     recordsNeededAfter = state.recordsNeededAfter();
     harmless = state.harmless();
     alone = state.alone();
+    sawAnotherNode =
+        state.sawAnotherNode() || !seen.contacts().keySet().stream().allMatch(node.self()::equals);
     logoutDoubted = state.logoutDoubted();
     loginOrdered = state.loginOrdered();
     sharesShutOut = state.sharesShutOut();
@@ -83,6 +86,7 @@ class CellMemory extends CellFacts {
         recordsNeededAfter,
         harmless,
         alone,
+        sawAnotherNode,
         logoutDoubted,
         loginOrdered,
         sharesShutOut,
@@ -184,6 +188,10 @@ class CellMemory extends CellFacts {
   /** The cell uses its right to keep the session without a lease: see {@link AloneRules}. */
   boolean alone() {
     return alone;
+  }
+
+  boolean sawAnotherNode() {
+    return sawAnotherNode;
   }
 
   /** The cell need not fence itself: the lease runs, or it needs none. */

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param recordsNeededAfter records read before that may lack our own last write
  * @param harmless the gateway is known to be unable to hold or open a brokerage session
  * @param alone the cell uses its right to keep the session without a lease
+ * @param sawAnotherNode at any time in this run
  * @param logoutDoubted IBKR did not confirm the logout after the last login, so its session may
  *     last there for some minutes
  * @param loginOrdered an operator asked for a login that has not been tried yet
@@ -45,6 +46,7 @@ record CellState(
     MonotonicTime recordsNeededAfter,
     boolean harmless,
     boolean alone,
+    boolean sawAnotherNode,
     boolean logoutDoubted,
     boolean loginOrdered,
     boolean sharesShutOut,
@@ -205,6 +207,7 @@ record CellState(
         begin,
         /* harmless= */ false,
         /* alone= */ false,
+        /* sawAnotherNode= */ false,
         /* logoutDoubted= */ false,
         /* loginOrdered= */ false,
         /* sharesShutOut= */ false,

@@ -149,6 +149,22 @@ class AloneRulesTest {
   }
 
   @Test
+  void aSecondNodeThatStaysAwayForDaysDoesNotBringTheRightBack() throws DriverException {
+    OneNode node = servesAlone();
+    joinsAsB(node);
+    node.waits(MOMENT);
+    b.close();
+    node.waits(MOMENT);
+
+    node.sleeps(Duration.ofDays(2));
+    node.gatewayIs(ProcessState.STOPPED, SessionState.LOGGED_OUT);
+    node.standsBy();
+
+    assertThat(custody(node).epoch()).isEqualTo(new Epoch(2));
+    assertThat(custody(node).alone()).isFalse();
+  }
+
+  @Test
   void itKeepsTheRightUntilItIsElectedAgain() throws DriverException {
     OneNode node = servesAlone();
     losesItsSession(node);

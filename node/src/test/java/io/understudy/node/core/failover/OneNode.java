@@ -480,6 +480,13 @@ final class OneNode implements CoordinationDriver.Listener {
     }
   }
 
+  /** So much time passes without a pass. */
+  void sleeps(Duration duration) {
+    monotonic = monotonic.plus(duration);
+    wall = wall.plus(duration);
+    pass();
+  }
+
   /** The wall clock is set. */
   void clockIs(Instant time) {
     wall = time;
