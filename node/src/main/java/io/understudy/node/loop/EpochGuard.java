@@ -68,25 +68,16 @@ public final class EpochGuard implements LeaseGuard {
   }
 
   @Override
-  public Duration left() {
-    return until(view.leaseEnd);
-  }
-
-  @Override
   public Duration left(GatewayId gateway) {
-    return until(view.end(gateway));
+    return view.end(gateway)
+        .map(end -> end.since(clock.get()))
+        .filter(Duration::isPositive)
+        .orElse(Duration.ZERO);
   }
 
   @Override
   public boolean alone(GatewayId gateway) {
     return view.ownLeases.containsKey(gateway);
-  }
-
-  private Duration until(Optional<MonotonicTime> leaseEnd) {
-    return leaseEnd
-        .map(end -> end.since(clock.get()))
-        .filter(Duration::isPositive)
-        .orElse(Duration.ZERO);
   }
 
   private record View(

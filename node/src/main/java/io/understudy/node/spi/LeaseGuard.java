@@ -26,16 +26,11 @@ public interface LeaseGuard {
   }
 
   /**
-   * How long the node's lease still runs, whatever its gateways may do; zero without one. For parts
-   * outside this process that must stop by themselves when it dies.
+   * How long the lease for the gateway still runs, whatever its cell may do; zero without one. For
+   * parts outside this process that must stop by themselves when it dies.
    */
-  default Duration left() {
-    return Duration.ZERO;
-  }
-
-  /** As {@link #left()}, for one gateway: it may be longer while the node serves that one alone. */
   default Duration left(GatewayId gateway) {
-    return left();
+    return Duration.ZERO;
   }
 
   /**

@@ -41,7 +41,7 @@ final class IbGatewayContractTest extends GatewayProgramContract {
     }
 
     @Override
-    public Duration left() {
+    public Duration left(GatewayId gateway) {
       return Duration.ofSeconds(30);
     }
   }

@@ -66,7 +66,7 @@ class IbGatewayDriverTest {
     }
 
     @Override
-    public Duration left() {
+    public Duration left(GatewayId gateway) {
       return left;
     }
   }
