@@ -30,7 +30,11 @@ final class FailoverVerb extends ChangeVerb {
       description = "Node to lead (default: the best other one).")
   private @Nullable String target;
 
-  @Option(names = "--force", description = "Even to a node that does not report that it is ready.")
+  @Option(
+      names = "--force",
+      description =
+          "Even to a node that does not report that it is ready. It also overrules a lost node"
+              + " that served alone: switch its host off first.")
   private boolean force;
 
   FailoverVerb(Understudy root) {

@@ -157,12 +157,30 @@ final class MutationVerbsTest {
     Harness.Run run = harness.run("failover", "--to", "b", "--force", "-m", "drill");
     assertThat(run.err())
         .contains("a will log live out, then b logs in")
-        .contains("Type the name of the leading node (a) to continue: ");
+        .contains("Type the name of the leading node (a) to continue: ")
+        .doesNotContain("alone");
     assertThat(run.exitCode()).isZero();
     FailoverRequest request = (FailoverRequest) node.requests.getFirst();
     assertThat(request.getTarget()).isEqualTo("b");
     assertThat(request.getForce()).isTrue();
     assertThat(request.getMutation().getReason()).isEqualTo("drill");
+  }
+
+  @Test
+  void aForcedFailoverWarnsOfALostNodeThatMayStillServeAlone() {
+    Cluster.Builder cluster = Clusters.serving().toBuilder();
+    cluster
+        .getGatewaysBuilder(0)
+        .setLeader("b")
+        .removeCells(0)
+        .getCellsBuilder(0)
+        .setWhy(Clusters.why("HeldAlone", "held"));
+    FakeControlPlane node = harness.node(LEADER, cluster.build());
+    harness.terminal.types("n");
+    Harness.Run run = harness.run("failover", "--to", "b", "--force", "-m", "a is lost");
+    assertThat(run.err())
+        .contains("Node a may still serve alone: go on only if its host is switched off.");
+    assertThat(node.mutations).isEmpty();
   }
 
   @Test
