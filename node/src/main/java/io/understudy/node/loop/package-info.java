@@ -17,6 +17,8 @@
  *   <li>{@code fence-G}: fences it at any moment, and cuts the other calls short. Takes {@code
  *       timings.fence-timeout} at most.
  *   <li>{@code relay-G}, {@code peer-G}: opens and shuts the relay; calls the former leader.
+ *   <li>{@code order-ids-G}, {@code lost-peers}: for the relay, reserves order ids; reads the
+ *       kernel's table of sockets.
  *   <li>{@code drill-G}: the fault of a drill.
  *   <li>{@code watch-N}: probes the node, and asks for the age of its tunnel's handshake.
  *   <li>{@code watch-servers}: looks at the coordination servers every 5 s.

@@ -2,12 +2,15 @@ package io.understudy.node.driver.relay;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.understudy.node.driver.relay.SocketTable.Ends;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Event loop only; the table is read on another thread.
  */
-final class LostPeers {
+final class LostPeers implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(LostPeers.class);
   private static final int LOOK_SECONDS = 2;
 
@@ -58,6 +61,13 @@ final class LostPeers {
     }
   }
 
+  /**
+   * A table of 25,000 sockets takes 0.2 s of CPU time. A virtual thread would keep its carrier for
+   * so long, and on a host with one core every request and command would wait.
+   */
+  private final ExecutorService reader =
+      Executors.newSingleThreadExecutor(new DefaultThreadFactory("lost-peers", /* daemon= */ true));
+
   private final EventLoop loop;
   private final Map<Channel, Watched> watched = new HashMap<>();
   private boolean looking;
@@ -80,6 +90,11 @@ final class LostPeers {
     }
   }
 
+  @Override
+  public void close() {
+    reader.shutdown();
+  }
+
   private void lookLater() {
     looking = !watched.isEmpty();
     if (looking) {
@@ -88,9 +103,7 @@ final class LostPeers {
   }
 
   private void look() {
-    var _ =
-        CompletableFuture.supplyAsync(this::read, Thread.ofVirtual().name("lost-peers")::start)
-            .thenAcceptAsync(this::judge, loop);
+    var _ = CompletableFuture.supplyAsync(this::read, reader).thenAcceptAsync(this::judge, loop);
   }
 
   private Map<Ends, Integer> read() {

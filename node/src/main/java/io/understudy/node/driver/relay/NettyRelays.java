@@ -42,5 +42,6 @@ public final class NettyRelays implements AutoCloseable {
     group
         .shutdownGracefully(0, END_MAX.toMillis(), TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(END_MAX.toMillis());
+    lostPeers.close();
   }
 }
