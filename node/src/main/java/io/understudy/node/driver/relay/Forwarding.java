@@ -9,9 +9,12 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.understudy.node.spi.RelayTap.Passage;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One direction of a connection: reads from its own channel and writes to the other. It reads again
@@ -19,6 +22,8 @@ import java.util.function.Function;
  * each direction holds at most one buffer. Event loop only.
  */
 final class Forwarding extends ChannelInboundHandlerAdapter {
+  private static final Logger log = LoggerFactory.getLogger(Forwarding.class);
+
   private final Connection connection;
   private final Channel own;
   private final Channel other;
@@ -119,6 +124,9 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (!(cause instanceof IOException)) {
+      log.error("Reset a trading client's connection because of a bug", cause);
+    }
     // The connection broke: the other side gets a reset.
     connection.reset();
   }

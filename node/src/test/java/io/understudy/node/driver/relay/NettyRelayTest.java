@@ -150,6 +150,25 @@ final class NettyRelayTest {
     assertThatThrownBy(() -> server.getInputStream().read()).isInstanceOf(SocketException.class);
   }
 
+  @Test
+  void aBugInTheTapResetsTheConnectionAndPassesNothing() throws Exception {
+    tap =
+        () ->
+            new RelayTap.Conversation() {
+              @Override
+              public RelayTap.Passage toClient(ByteBuffer bytes) {
+                throw new IllegalStateException("a bug");
+              }
+            };
+    relay = relay(CHECK_SOON);
+    relay.open(SEVEN);
+    Socket client = greeting();
+    greeted().getOutputStream().write("filled".getBytes(UTF_8));
+
+    assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketException.class);
+    SOON.until(() -> relay.traffic().openConnections() == 0);
+  }
+
   /** Passes the client's bytes on in capitals. */
   private static RelayTap pausingAfterOneByte(CompletableFuture<Void> pause, List<String> events) {
     return new RelayTap() {
