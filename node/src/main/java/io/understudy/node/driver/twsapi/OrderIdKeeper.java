@@ -120,8 +120,9 @@ public final class OrderIdKeeper implements AutoCloseable {
   private void change(OrderIds next) {
     ids = next;
     if (!working && ids.needsRecord()) {
-      working = true;
       var _ = Thread.ofPlatform().daemon().name("order-ids-" + gateway).start(this::work);
+      // Only now: if the host has no thread left, the next call must try again.
+      working = true;
     }
   }
 
