@@ -231,6 +231,7 @@ final class TwsTapTest {
   @Test
   void anExerciseAndAnOrderFromBeforeTheRecordCountAsUsed() {
     Conversation talk = new Node().connect(7);
+    assertThat(given(talk, 1)).as("once the record was read").isEqualTo(1);
     unchanged(talk::toClient, frame("3|900|Submitted|0|1|0|600745656|0|0|8||0|"));
     unchanged(talk::toClient, frame("3|300|Submitted|0|1|0|600745657|0|0|7||0|"));
     assertThat(given(talk, 1)).isEqualTo(301);
