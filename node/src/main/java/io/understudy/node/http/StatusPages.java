@@ -43,7 +43,9 @@ final class StatusPages {
     if (!loopLives) {
       return live(false);
     }
-    if (!status.connected() || status.cluster().isEmpty()) {
+    boolean servesAlone =
+        status.self().cells().stream().anyMatch(status::servesWithoutCoordination);
+    if (!servesAlone && (!status.connected() || status.cluster().isEmpty())) {
       return Answer.text(503, "coordination does not answer");
     }
     ImmutableList<String> hindered =

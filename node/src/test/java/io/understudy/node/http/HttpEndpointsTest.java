@@ -131,6 +131,16 @@ class HttpEndpointsTest {
   }
 
   @Test
+  void aNodeThatServesAloneIsReadyWithoutCoordination() {
+    cluster.cell(A, Phase.SERVING, 7).custodyAlone(A, 7).connected(false);
+    control.publish(cluster.status());
+    assertThat(get("/readyz").statusCode()).isEqualTo(200);
+    cluster.cell(A, Phase.LOGGING_IN, 7);
+    control.publish(cluster.status());
+    assertThat(get("/readyz").statusCode()).isEqualTo(503);
+  }
+
+  @Test
   void healthTellsOfTheLoginFromCachedState() throws IOException {
     Instant at = Instant.parse("2026-11-20T11:59:00Z");
     cluster
