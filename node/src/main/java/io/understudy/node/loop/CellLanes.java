@@ -281,10 +281,13 @@ final class CellLanes implements AutoCloseable {
     MonotonicTime begun = clocks.monotonic();
     BooleanSupplier wanted =
         () -> compare.id().equals(patient) && !(compare.givesWay() && action.hasWaiting());
+    // Not from the beginning: the positions of a large account alone take longer.
+    Supplier<MonotonicTime> fillsUntil =
+        Suppliers.memoize(() -> clocks.monotonic().plus(FILLS_MAX));
     Comparer.Patience patience =
         new Comparer.Patience(
             wanted,
-            () -> wanted.getAsBoolean() && clocks.monotonic().isBefore(begun.plus(FILLS_MAX)),
+            () -> wanted.getAsBoolean() && clocks.monotonic().isBefore(fillsUntil.get()),
             found -> wanted.getAsBoolean() && mayWaitForOrders(found, begun));
     Observation.PositionsCompared end;
     try {

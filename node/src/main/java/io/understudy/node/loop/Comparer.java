@@ -139,19 +139,29 @@ final class Comparer {
     if (first.clean().isPresent()) {
       return first.clean().orElseThrow();
     }
+    demandWanted(patience);
     BooleanSupplier mayWait =
         compare.leniency() == Leniency.NONE
             ? () -> patience.forDisplay().test(first.report())
             : patience.forFills();
     Listed listed =
         executions(Fills.since(first.booksAsOf(), first.held().at(), compare.leniency()), mayWait);
+    demandWanted(patience);
     return assessed(compare, cell.books().newest(source, compare.epoch()), first.held(), listed);
+  }
+
+  /** IB Gateway and a database finish a call that has begun, and a logout waits behind it. */
+  private static void demandWanted(Patience patience) throws DriverException {
+    if (!patience.forHoldings().getAsBoolean()) {
+      throw DriverException.transientError("the comparison gave way to other work");
+    }
   }
 
   private FirstTry firstTry(
       Effect.ComparePositions compare, PositionSource source, Patience patience)
       throws DriverException {
     KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
+    demandWanted(patience);
     Held held =
         new Held(
             wall.instant(),

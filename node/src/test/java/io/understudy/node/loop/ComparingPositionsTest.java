@@ -1,6 +1,7 @@
 package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.failover.Effect;
@@ -21,6 +22,7 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PositionSource;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -32,11 +34,14 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a comparison reports to the core. */
 final class ComparingPositionsTest {
@@ -72,21 +77,36 @@ final class ComparingPositionsTest {
     return outcome(expected, /* strict= */ false).report().orElseThrow();
   }
 
+  private CellDrivers drivers(Optional<PositionSource> expected) {
+    return new CellDrivers(
+        LIVE,
+        gateway,
+        SecondFactorKind.NONE,
+        Optional.empty(),
+        expected,
+        Tolerances.EXACT,
+        new FakeRelay(),
+        PATIENCE,
+        PATIENCE);
+  }
+
+  private Effect.ComparePositions effect(boolean strict) {
+    return new Effect.ComparePositions(
+        COMPARE,
+        LIVE,
+        new Epoch(1),
+        strict,
+        givesWay,
+        leniency,
+        ImmutableList.of(),
+        ImmutableList.of());
+  }
+
   private Observation.PositionsCompared outcome(Optional<PositionSource> expected, boolean strict)
       throws Exception {
     Clocks clocks = new Clocks(InstantSource.system());
     Mailbox mailbox = new Mailbox();
-    CellDrivers cell =
-        new CellDrivers(
-            LIVE,
-            gateway,
-            SecondFactorKind.NONE,
-            Optional.empty(),
-            expected,
-            Tolerances.EXACT,
-            new FakeRelay(),
-            PATIENCE,
-            PATIENCE);
+    CellDrivers cell = drivers(expected);
     books = cell.books();
     try (CellLanes lanes =
         new CellLanes(cell, new DeafPeers(), (_, _) -> true, clocks, mailbox, _ -> {})) {
@@ -95,16 +115,7 @@ final class ComparingPositionsTest {
         MonotonicTime asked = clocks.monotonic();
         assertThat(mailbox.take(asked, asked.plus(PATIENCE))).hasSize(1);
       }
-      lanes.compare(
-          new Effect.ComparePositions(
-              COMPARE,
-              LIVE,
-              new Epoch(1),
-              strict,
-              givesWay,
-              leniency,
-              ImmutableList.of(),
-              ImmutableList.of()));
+      lanes.compare(effect(strict));
       if (givesWay) {
         lanes.start(new EffectId(8));
       }
@@ -229,6 +240,19 @@ final class ComparingPositionsTest {
 
     assertThat(outcome(Optional.of(engine(12, 12)), /* strict= */ true))
         .isEqualTo(new Observation.PositionsCompared(COMPARE, Optional.empty(), ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void oneThatIsNoLongerWantedAsksNothingMore(int steps) {
+    AtomicInteger left = new AtomicInteger(steps);
+    BooleanSupplier wanted = () -> left.getAndDecrement() > 0;
+    Comparer comparer = new Comparer(drivers(Optional.of(engine(12))), InstantSource.system());
+
+    assertThatThrownBy(() ->
+            comparer.compare(effect(false), new Comparer.Patience(wanted, wanted, _ -> false)))
+        .isInstanceOf(DriverException.class);
+    assertThat(gateway.executionsAsked()).isZero();
   }
 
   @Test
