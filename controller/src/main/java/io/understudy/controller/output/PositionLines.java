@@ -62,7 +62,7 @@ final class PositionLines {
     int explained = explanation.getPassed() + explanation.getHeld();
     if (explained > 0) {
       lines.add(
-          "fills of API orders explain "
+          "fills explain "
               + (explained == 1 ? "1 difference" : explained + " differences")
               + (explanation.getHeld() > 0 ? "; `positions.explained` is hold" : ""));
     }

@@ -40,9 +40,15 @@ public final class Fills {
   private final ImmutableListMultimap<Holding, Execution> byHolding;
   private final Instant booksAsOf;
   private final Instant heldAt;
+  private final Leniency leniency;
   private final String doubt;
 
-  private Fills(ImmutableList<Execution> fills, Instant booksAsOf, Instant heldAt, String doubt) {
+  private Fills(
+      ImmutableList<Execution> fills,
+      Instant booksAsOf,
+      Instant heldAt,
+      Leniency leniency,
+      String doubt) {
     this.byHolding =
         fills.stream()
             .collect(
@@ -50,12 +56,13 @@ public final class Fills {
                     fill -> new Holding(fill.account(), fill.instrument()), fill -> fill));
     this.booksAsOf = booksAsOf;
     this.heldAt = heldAt;
+    this.leniency = leniency;
     this.doubt = doubt;
   }
 
   /** They explain nothing, for this reason; empty if IBKR was not asked. */
   public static Fills unknown(String why) {
-    return new Fills(ImmutableList.of(), Instant.EPOCH, Instant.EPOCH, why);
+    return new Fills(ImmutableList.of(), Instant.EPOCH, Instant.EPOCH, Leniency.NONE, why);
   }
 
   /**
@@ -73,7 +80,7 @@ public final class Fills {
         listed.all().stream()
             .filter(fill -> !fill.time().isBefore(since))
             .collect(toImmutableList());
-    return new Fills(fills, booksAsOf, heldAt, "");
+    return new Fills(fills, booksAsOf, heldAt, leniency, "");
   }
 
   /** The time of the earliest fill that can explain anything. */
@@ -82,13 +89,14 @@ public final class Fills {
         leniency == Leniency.IN_FLIGHT
             ? Comparators.max(booksAsOf, heldAt.minus(IN_FLIGHT))
             : booksAsOf;
-    return from.minus(ENGINE_LAG);
+    // A large account takes long to read, so the books may be far ahead of its positions.
+    return Comparators.min(from.minus(ENGINE_LAG), heldAt.minus(BLUR));
   }
 
   /** The fills that add up to {@code difference} in that holding. */
   Optional<ImmutableList<Execution>> explaining(Discrepancy holding, BigDecimal difference) {
     ImmutableList<Execution> fills = in(holding);
-    if (fills.stream().anyMatch(fill -> fill.origin() != Execution.Origin.API)) {
+    if (!fills.stream().allMatch(this::counts)) {
       return Optional.empty();
     }
     BigDecimal[] sums = new BigDecimal[fills.size() + 1];
@@ -96,10 +104,11 @@ public final class Fills {
     for (int i = 0; i < fills.size(); i++) {
       sums[i + 1] = sums[i].add(fills.get(i).quantity());
     }
+    int bookedMin = before(fills, booksAsOf.minus(ENGINE_LAG));
     int bookedMax = before(fills, booksAsOf.plus(BLUR));
     int heldMin = before(fills, heldAt.minus(BLUR));
     for (int held = fills.size(); held >= heldMin; held--) {
-      for (int booked = bookedMax; booked >= 0; booked--) {
+      for (int booked = bookedMax; booked >= bookedMin; booked--) {
         BigDecimal rest = difference.subtract(sums[held].subtract(sums[booked]));
         if (Reconciliation.agrees(rest, holding.tolerance())) {
           return Optional.of(fills.subList(Math.min(booked, held), Math.max(booked, held)));
@@ -132,14 +141,20 @@ public final class Fills {
   /** Why they do not explain this difference, where there is more to say than that. */
   String obstacle(Discrepancy holding) {
     return in(holding).stream()
-        .filter(fill -> fill.origin() != Execution.Origin.API)
+        .filter(fill -> !counts(fill))
         .findFirst()
         .map(fill ->
             (fill.origin() == Execution.Origin.OTHER
                     ? "no API order made this fill: "
-                    : "IBKR does not say that an API order made this fill: ")
+                    : "IBKR does not say that an API order made this fill, since the order had no cOID: ")
                 + Explanation.words(fill))
         .orElse(doubt);
+  }
+
+  /** Any program's fill may be in flight. Only one that is known as such may open a gate. */
+  private boolean counts(Execution fill) {
+    return fill.origin() == Execution.Origin.API
+        || (fill.origin() == Execution.Origin.UNKNOWN && leniency == Leniency.IN_FLIGHT);
   }
 
   private ImmutableList<Execution> in(Discrepancy holding) {

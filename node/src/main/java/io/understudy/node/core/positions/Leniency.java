@@ -7,7 +7,8 @@ public enum Leniency {
   /** Those that fills of API orders since the books were written explain. */
   EXPLAINED,
   /**
-   * Those that such fills of the last minutes explain: the engine should have booked older ones.
+   * Those that fills of the last minutes explain, also of unknown origin: the engine should have
+   * booked older ones.
    */
   IN_FLIGHT
 }

@@ -99,6 +99,27 @@ final class AssessmentTest {
     assertThat(compared(105, 100).clean()).isTrue();
   }
 
+  @Test
+  void booksMayBeFarAheadOfAPositionThatTookLongToRead() {
+    booksAsOf = BOOKS.plusSeconds(700);
+    fill(620, 5);
+    fill(690, 3);
+
+    assertThat(compared(108, 100).clean()).isTrue();
+    allowances = ImmutableList.of();
+    assertThat(compared(100, 105).clean()).as("the first is long since booked").isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNKNOWN, 590, true", "UNKNOWN, 400, false", "OTHER, 590, false"})
+  void aFillWithoutAnOriginMayBeInFlight(Origin origin, int second, boolean passes) {
+    leniency = Leniency.IN_FLIGHT;
+    fill("U1", second, 5, origin);
+
+    assertThat(compared(100, 105).clean()).isEqualTo(passes);
+    assertThat(allowances).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({"OTHER, no API order made", "UNKNOWN, IBKR does not say"})
   void onlyApiOrdersExplain(Origin origin, String obstacle) {
