@@ -195,7 +195,8 @@ class OperationsOverTwoNodesTest extends LivePair {
     a.gateway.lists(
         Optional.of(ImmutableList.of(new WorkingOrder("7", "U1", "1", "BUY", "1", "", ""))));
     a.expects(ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.TEN)));
-    var _ = reconcile(apiOfA);
+    Result differs = reconcile(apiOfA);
+    assertThat(differs.getOutcome()).as(differs.getSentence()).isEqualTo(Outcome.OUTCOME_DEGRADED);
     await().until(() -> a.cell().phase() == Phase.NEEDS_OPERATOR && !a.cell().gateOpen());
 
     assertThatThrownBy(() -> leader.cancelOrders(cancel)).hasMessageContaining("is not halted");

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import io.understudy.node.core.failover.CellStates;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.Confirmations;
@@ -139,6 +140,11 @@ final class Daemon {
 
   NodeRecord.CellRecord cell(GatewayId gateway) {
     return self.cell(gateway).orElseThrow();
+  }
+
+  /** The last request to reconcile for which it began a comparison. */
+  String handledReconcile(GatewayId gateway) {
+    return CellStates.handledReconcile(state, gateway);
   }
 
   /** What it says when it is probed. */

@@ -67,10 +67,6 @@ final class PaceJudge {
     cell.pace.comparedInVain = world.now();
   }
 
-  private String reconcileRequest(GatewayId gateway) {
-    return cluster.ensemble().directives(gateway).reconcileRequest();
-  }
-
   void decided(Daemon daemon, Decision.Transition transition) {
     if (transition.to() == Phase.NEEDS_OPERATOR
         && transition.reason().code().equals("ADDRESS_NOT_CONFIRMED")) {
@@ -93,15 +89,13 @@ final class PaceJudge {
           Promise.ALLOWED_PACE,
           daemon.id() + " compares positions although it knows that IBKR refuses everything");
     }
-    if (world.now() - notes.comparedInVain < PAUSE_MIN) {
-      // Each request of an operator excuses one.
-      String request = reconcileRequest(cell.gateway);
-      if (request.equals(notes.reconcileRequest)) {
-        throw new PromiseBroken(
-            Promise.ALLOWED_PACE, daemon.id() + " compares positions again at once");
-      }
-      notes.reconcileRequest = request;
+    // An operator's request excuses only the comparison that carries it out.
+    String request = daemon.handledReconcile(cell.gateway);
+    if (request.equals(notes.reconcileRequest) && world.now() - notes.comparedInVain < PAUSE_MIN) {
+      throw new PromiseBroken(
+          Promise.ALLOWED_PACE, daemon.id() + " compares positions again at once");
     }
+    notes.reconcileRequest = request;
     notes.comparison = Optional.of(comparison);
   }
 
