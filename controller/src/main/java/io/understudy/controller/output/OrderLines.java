@@ -1,5 +1,6 @@
 package io.understudy.controller.output;
 
+import com.google.protobuf.Timestamp;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.OrderListing;
@@ -8,19 +9,23 @@ import io.understudy.v1.WorkingOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The orders that were open at the last comparison of positions. */
+/** The orders that were open at the last comparison of positions that listed them. */
 final class OrderLines {
-  /** The status keeps these lines until the next comparison, and has to fit on a screen. */
+  /** The status keeps these lines until the next list, and has to fit on a screen. */
   private static final int IN_STATUS_MAX = 3;
 
   private OrderLines() {}
 
   /** For each node that listed the orders of this gateway. */
-  static List<String> of(Gateway gateway) {
+  static List<String> of(Gateway gateway, Timestamp now, Canvas canvas) {
     List<String> lines = new ArrayList<>();
     for (Cell cell : gateway.getCellsList()) {
       if (cell.getReconciliation().hasOrders()) {
-        lines.addAll(lines("", cell.getReconciliation().getOrders(), IN_STATUS_MAX));
+        OrderListing orders = cell.getReconciliation().getOrders();
+        lines.addAll(lines("", orders, IN_STATUS_MAX));
+        if (orders.hasAt()) {
+          lines.add("list of " + Times.ago(orders.getAt(), now, canvas.zone()));
+        }
       }
     }
     return lines;

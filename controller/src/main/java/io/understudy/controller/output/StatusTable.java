@@ -132,7 +132,8 @@ final class StatusTable {
     lines.add(Map.entry("takeover", takeover(gateway)));
     PositionLines.of(gateway, cluster.getAt(), remedies, canvas)
         .forEach(text -> lines.add(Map.entry("positions", text)));
-    OrderLines.of(gateway).forEach(text -> lines.add(Map.entry("orders", text)));
+    OrderLines.of(gateway, cluster.getAt(), canvas)
+        .forEach(text -> lines.add(Map.entry("orders", text)));
     int width = Math.max(7, gateway.getId().length());
     String last = "";
     for (int index = 0; index < lines.size(); index++) {

@@ -107,7 +107,7 @@ final class StatusVerbTest {
     assertThat(harness.run("status").out())
         .containsSubsequence(
             "2 compared on a, none differs after the fills",
-            "fills of API orders explain 1 difference",
+            "fills explain 1 difference",
             "sold 5 of 265598",
             "and 3 more fills",
             "result of 2026-11-20 11:59:45 (20",
@@ -155,6 +155,10 @@ final class StatusVerbTest {
             "9020: BUY 5 of 265598 in U1, Submitted (mine",
             "and 27 more; `-o json` has 20")
         .doesNotContain("9017", "\u001b");
+
+    orders.setAt(cluster.getAt().toBuilder().setSeconds(cluster.getAt().getSeconds() - 600));
+    node.become(cluster.build());
+    assertThat(harness.run("status").out()).contains("list of 2026-11-20 11:50:05 (10 min ago)");
 
     orders.clear().setFailure("no answer");
     node.become(cluster.build());

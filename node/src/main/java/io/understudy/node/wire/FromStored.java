@@ -184,7 +184,8 @@ final class FromStored {
     return new OrderListing(
         message.getCount(),
         message.getFirstList().stream().map(FromStored::order).collect(toImmutableList()),
-        message.getFailure());
+        message.getFailure(),
+        message.hasAt() ? Optional.of(WireTimes.instant(message.getAt())) : Optional.empty());
   }
 
   private static WorkingOrder order(io.understudy.v1.WorkingOrder message) {

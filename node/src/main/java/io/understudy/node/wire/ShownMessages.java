@@ -138,6 +138,7 @@ public final class ShownMessages {
         io.understudy.v1.OrderListing.newBuilder()
             .setCount(orders.count())
             .setFailure(orders.failure());
+    orders.at().map(WireTimes::timestamp).ifPresent(message::setAt);
     for (WorkingOrder order : orders.first()) {
       message.addFirst(AccountMessages.order(order));
     }

@@ -151,7 +151,9 @@ final class StoredRecordsTest {
     WorkingOrder order = new WorkingOrder("9000", "U1", "265598", "BUY", "5", "Submitted", "mine");
     for (OrderListing orders :
         ImmutableList.of(
-            new OrderListing(30, ImmutableList.of(order), ""), OrderListing.failed("no answer"))) {
+            new OrderListing(
+                30, ImmutableList.of(order), "", Optional.of(Instant.ofEpochSecond(7))),
+            OrderListing.failed("no answer"))) {
       ReconciliationReport report =
           ReconciliationReport.unchecked(2)
               .with(orders)

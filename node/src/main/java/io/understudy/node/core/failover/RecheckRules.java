@@ -7,8 +7,10 @@ import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.ReconciliationReport;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The comparisons that a cell makes by itself: while a difference keeps the gate shut, after IBKR
@@ -89,7 +91,9 @@ final class RecheckRules {
 
   private static boolean periodicDue(CellPass cell) {
     Duration interval = cell.settings.comparisons().interval();
-    if (cell.accountPoll().read().isPresent() || cell.switchover().isPresent()) {
+    if (!interval.isPositive()
+        || cell.accountPoll().read().isPresent()
+        || cell.switchover().isPresent()) {
       return false;
     }
     if (cell.watch().round() > 0) {
@@ -97,7 +101,7 @@ final class RecheckRules {
       Duration least = cell.watch().round() > 1 ? leastPause(cell) : Duration.ZERO;
       return due(cell, Comparators.max(pauseWhileServing(cell), least));
     }
-    return interval.isPositive() && due(cell, Comparators.max(interval, leastPause(cell)));
+    return due(cell, Comparators.max(interval, leastPause(cell)));
   }
 
   private static Duration leastPause(CellPass cell) {
@@ -110,25 +114,35 @@ final class RecheckRules {
     return booksChanged(cell) ? Comparators.min(pause, AFTER_CHANGE_WHILE_SERVING) : pause;
   }
 
-  /** A difference counts only when two comparisons in a row find it: it may be in flight. */
+  /**
+   * A difference counts only when two comparisons in a row find it: it may be in flight. One that
+   * changes while its line of the books stands still is shown, but shuts no gate.
+   */
   private static void resultWhileServing(
       CellPass cell, PositionWatch before, ReconciliationReport report) {
-    boolean lasting =
-        report.discrepancies().stream()
-            .anyMatch(found -> before.suspects().stream().anyMatch(seen -> same(seen, found)));
-    if (!report.clean() && !lasting) {
-      return;
+    boolean lasting = foundAgain(before, report, Discrepancy::difference);
+    if (report.clean() || lasting) {
+      ComparisonRules.conclude(cell, report);
+    } else if (foundAgain(before, report, Discrepancy::expected)) {
+      cell.compared(report);
     }
-    ComparisonRules.conclude(cell, report);
     if (lasting && before.absence() == Absence.COMPARING) {
       ComparisonRules.shut(cell, report);
     }
   }
 
-  private static boolean same(Discrepancy one, Discrepancy other) {
-    return one.account().equals(other.account())
-        && one.instrument().equals(other.instrument())
-        && one.difference().compareTo(other.difference()) == 0;
+  /** Whether a holding differs in both comparisons, with the same such quantity. */
+  private static boolean foundAgain(
+      PositionWatch before,
+      ReconciliationReport report,
+      Function<Discrepancy, BigDecimal> quantity) {
+    return report.discrepancies().stream()
+        .anyMatch(found ->
+            before.suspects().stream()
+                .anyMatch(seen ->
+                    seen.account().equals(found.account())
+                        && seen.instrument().equals(found.instrument())
+                        && quantity.apply(seen).compareTo(quantity.apply(found)) == 0));
   }
 
   private static Optional<Observation.PositionsCompared> end(CellPass cell) {
@@ -146,7 +160,8 @@ final class RecheckRules {
     }
     ComparisonRules.ended(cell, end);
     cell.wakeIn(ComparisonRules.COMPARE_AGAIN);
-    return end.report();
+    // After a crash, an operator looks for a lost order in that list, perhaps hours later.
+    return end.report().map(report -> cell.report().map(report::keepingOrdersOf).orElse(report));
   }
 
   private static boolean due(CellPass cell, Duration pause) {

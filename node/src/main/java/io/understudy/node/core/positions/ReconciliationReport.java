@@ -98,6 +98,15 @@ public record ReconciliationReport(
         basis);
   }
 
+  /** The same with the orders of the earlier one, unless it has its own. */
+  public ReconciliationReport keepingOrdersOf(ReconciliationReport earlier) {
+    return earlier
+        .orders
+        .filter(_ -> orders.isEmpty())
+        .map(listing -> with(listing.keptFrom(earlier.basis.map(Basis::at))))
+        .orElse(this);
+  }
+
   public ReconciliationReport with(Basis value) {
     return new ReconciliationReport(
         compared,

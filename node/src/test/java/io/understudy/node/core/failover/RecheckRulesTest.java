@@ -14,10 +14,12 @@ import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.Leniency;
+import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -136,8 +138,11 @@ final class RecheckRulesTest {
     node.compares(differs(3));
     assertThat(secondsUntilItCompares()).isEqualTo(12);
     node.compares(differs(4));
-
     assertThat(node.record().gateOpen()).isTrue();
+
+    assertThat(secondsUntilItCompares()).isEqualTo(24);
+    node.compares(differs(4));
+    assertThat(node.record().gateOpen()).as("once it stays").isFalse();
   }
 
   @Test
@@ -157,6 +162,41 @@ final class RecheckRulesTest {
     assertThat(secondsUntilItCompares()).isEqualTo(24);
     node.compares();
     assertThat(node.record().drifts()).isFalse();
+  }
+
+  @Test
+  void booksThatStandStillAlertWhileTheEngineTradesOn() {
+    node.serves();
+    assertThat(secondsUntilItCompares()).isBetween(290, 301);
+    node.compares(differs(3));
+    assertThat(secondsUntilItCompares()).isEqualTo(12);
+    node.compares(differs(4));
+
+    assertThat(node.record().drifts()).isTrue();
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  @Test
+  void theOrdersOfATakeoverOutlastThePeriodicComparisons() {
+    node.reconciles();
+    OrderListing orders = OrderListing.failed("IBKR did not list them in time");
+    Effect compare = node.asked(Effect.ComparePositions.class);
+    node.forgets(Effect.ComparePositions.class);
+    ReconciliationReport report =
+        new ReconciliationReport(2, ImmutableList.of(), 0, -1)
+            .with(orders)
+            .with(
+                new ReconciliationReport.Basis(Instant.EPOCH, Optional.empty(), Optional.empty()));
+    node.sees(new Observation.PositionsCompared(compare.id(), Optional.of(report), ""));
+
+    for (int i = 0; i < 2; i++) {
+      assertThat(secondsUntilItCompares()).isBetween(290, 301);
+      node.compares();
+      assertThat(node.record().reconciliation().orElseThrow().orders())
+          .contains(
+              new OrderListing(
+                  0, ImmutableList.of(), orders.failure(), Optional.of(Instant.EPOCH)));
+    }
   }
 
   @Test
