@@ -8,13 +8,13 @@ import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.spi.WatchedSource;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.Driver;
 
 /**
  * Reads expected positions by one query. Connects on first use, keeps at most two connections for a
@@ -78,7 +78,9 @@ public final class PostgresqlPositionSource implements WatchedSource {
 
   private HikariDataSource pool() throws DriverException {
     if (pool == null) {
-      if (!new Driver().acceptsURL(config.url())) {
+      try {
+        var _ = DriverManager.getDriver(config.url());
+      } catch (SQLException _) {
         throw errors.permanent(
             "not a valid address (expected in positions.url: HOST:PORT/DATABASE)");
       }
