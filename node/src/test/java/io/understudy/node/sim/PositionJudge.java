@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * GateAfterReconcile, by what is true and not by what a report says: a gate opens only if both
  * sides agree, or if fills of API orders explain the difference and the settings allow that. An
- * unexplained difference after a return of IBKR shuts it.
+ * unexplained difference after an outage of IBKR shuts it.
  */
 final class PositionJudge {
   /** The pause after a comparison that had just failed. */
@@ -20,11 +20,16 @@ final class PositionJudge {
   /** Three slow comparisons, and the pauses between them. */
   private static final long AFTER_RETURN_MAX = 60 * World.SECOND;
 
+  /** From the first look without a session to the last: ten seconds, and a margin. */
+  private static final long OUTAGE_MIN = 11 * World.SECOND;
+
   /** What was seen of one cell in one run of its daemon. */
   static final class Notes {
     private Optional<Epoch> reconciled = Optional.empty();
     private @Nullable Long dirtySince;
     private boolean away;
+    private long firstAwayAt;
+    private long lastAwayAt;
     private Optional<Long> uncomparedReturn = Optional.empty();
     private Optional<Return> unexplainedReturn = Optional.empty();
   }
@@ -48,7 +53,11 @@ final class PositionJudge {
     boolean away = status.session() != SessionState.ESTABLISHED;
     if (away) {
       notes.unexplainedReturn = Optional.empty();
-    } else if (notes.away && portfolio.unexplained()) {
+      notes.firstAwayAt = notes.away ? notes.firstAwayAt : world.now();
+      notes.lastAwayAt = world.now();
+    } else if (notes.away
+        && notes.lastAwayAt - notes.firstAwayAt >= OUTAGE_MIN
+        && portfolio.unexplained()) {
       notes.unexplainedReturn = Optional.of(new Return(world.now(), portfolio.changes()));
     }
     if (away || notes.away) {

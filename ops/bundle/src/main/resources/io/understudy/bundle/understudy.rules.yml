@@ -405,7 +405,7 @@ groups:
         annotations:
           summary: >-
             {{ $value }} positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} have drifted from what the trading engine expects
-          description: Orders still pass through node {{ $labels.node }}. The next login or return of IBKR may shut the trading gate.
+          description: Orders still pass through node {{ $labels.node }}. The next login or outage of IBKR may shut the trading gate.
           now: *now
           runbook_url: runbooks/alerts/PositionsDrift.md
       - alert: TradingHalted

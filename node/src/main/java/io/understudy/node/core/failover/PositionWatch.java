@@ -43,26 +43,21 @@ record PositionWatch(
   @Immutable
   record Begun(Optional<EffectId> recheck, boolean strict, long books, MonotonicTime at) {}
 
-  /** Whether IBKR was away, so that positions may have changed unseen. */
-  enum Absence {
-    NONE,
-    /** No comparison has begun since. */
-    SEEN,
-    /** One has begun, and none has had a clear result. */
-    COMPARING
-  }
-
   /** How long the last one took, once it has ended. */
   Duration took() {
     return endedAt.since(last.at());
   }
 
-  PositionWatch away() {
-    return new PositionWatch(last, Absence.SEEN, endedAt, 0, suspects, allowances);
+  PositionWatch away(MonotonicTime look) {
+    return new PositionWatch(last, absence.seenAt(look), endedAt, 0, suspects, allowances);
+  }
+
+  PositionWatch back() {
+    return new PositionWatch(last, absence.over(), endedAt, round, suspects, allowances);
   }
 
   PositionWatch begun(Begun next, boolean established) {
-    Absence now = absence == Absence.SEEN && established ? Absence.COMPARING : absence;
+    Absence now = established ? absence.comparing() : absence;
     return new PositionWatch(next, now, endedAt, round, suspects, allowances);
   }
 
@@ -79,8 +74,7 @@ record PositionWatch(
 
   /** The comparison that has just ended had a clear result. */
   PositionWatch concluded() {
-    Absence now = absence == Absence.COMPARING ? Absence.NONE : absence;
-    return new PositionWatch(last, now, endedAt, round, suspects, allowances);
+    return new PositionWatch(last, absence.concluded(), endedAt, round, suspects, allowances);
   }
 
   /** The gate shuts: the pauses begin short again. */

@@ -1,7 +1,6 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.Comparators;
-import io.understudy.node.core.failover.PositionWatch.Absence;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.positions.Discrepancy;
@@ -31,8 +30,10 @@ final class RecheckRules {
   private RecheckRules() {}
 
   static void noticeAbsence(CellPass cell) {
-    if (cell.status().session() != SessionState.ESTABLISHED) {
-      cell.watch(cell.watch().away());
+    if (cell.status().session() == SessionState.ESTABLISHED) {
+      cell.watch(cell.watch().back());
+    } else {
+      cell.lookedAt().ifPresent(look -> cell.watch(cell.watch().away(look)));
     }
   }
 
@@ -80,7 +81,7 @@ final class RecheckRules {
     PositionWatch watch = cell.watch();
     if (end.isPresent()) {
       ended(cell, end.orElseThrow()).ifPresent(report -> resultWhileServing(cell, watch, report));
-    } else if (watch.absence() != Absence.NONE) {
+    } else if (watch.absence().wantsComparison()) {
       if (due(cell, pauseWhileServing(cell))) {
         ComparisonRules.recheck(cell, false, Leniency.EXPLAINED);
       }
@@ -90,10 +91,7 @@ final class RecheckRules {
   }
 
   private static boolean periodicDue(CellPass cell) {
-    Duration interval = cell.settings.comparisons().interval();
-    if (!interval.isPositive()
-        || cell.accountPoll().read().isPresent()
-        || cell.switchover().isPresent()) {
+    if (cell.accountPoll().read().isPresent() || cell.switchover().isPresent()) {
       return false;
     }
     if (cell.watch().round() > 0) {
@@ -101,7 +99,8 @@ final class RecheckRules {
       Duration least = cell.watch().round() > 1 ? leastPause(cell) : Duration.ZERO;
       return due(cell, Comparators.max(pauseWhileServing(cell), least));
     }
-    return due(cell, Comparators.max(interval, leastPause(cell)));
+    Duration interval = cell.settings.comparisons().interval();
+    return interval.isPositive() && due(cell, Comparators.max(interval, leastPause(cell)));
   }
 
   private static Duration leastPause(CellPass cell) {
@@ -126,7 +125,7 @@ final class RecheckRules {
     } else if (foundAgain(before, report, Discrepancy::expected)) {
       cell.compared(report);
     }
-    if (lasting && before.absence() == Absence.COMPARING) {
+    if (lasting && before.absence().mayShutGate()) {
       ComparisonRules.shut(cell, report);
     }
   }

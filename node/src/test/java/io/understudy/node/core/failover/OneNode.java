@@ -135,6 +135,14 @@ final class OneNode implements CoordinationDriver.Listener {
             ensemble, SecondFactorKind.TOTP, DrillSettings.DEFAULT, ImmutableList.of(window)));
   }
 
+  static OneNode begunWithoutPeriodicComparisons(FakeEnsemble ensemble) throws DriverException {
+    ensemble.useBefore();
+    CellSettings cell = cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of());
+    return begun(
+        new OneNode(
+            ensemble, cell.withComparisons(new ComparisonSettings(false, Duration.ZERO)), false));
+  }
+
   /** The only node of its cluster. */
   static OneNode begunAlone(FakeEnsemble ensemble) throws DriverException {
     ensemble.useBefore();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The comparisons that no login and no operator asks for. */
 final class RecheckRulesTest {
-  private final OneNode node =
+  private OneNode node =
       OneNode.begun(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.NONE);
 
   RecheckRulesTest() throws DriverException {}
@@ -51,8 +51,14 @@ final class RecheckRulesTest {
   }
 
   private void ibkrReturns() {
+    sessionIsUnknownFor(13);
+  }
+
+  private void sessionIsUnknownFor(int seconds) {
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
-    node.waits(ofSeconds(7));
+    for (int i = 0; i < seconds; i++) {
+      node.waits(ofSeconds(1));
+    }
     assertThat(node.asks(Effect.ComparePositions.class)).isFalse();
     node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
     assertThat(secondsUntilItCompares()).isLessThanOrEqualTo(2);
@@ -128,6 +134,49 @@ final class RecheckRulesTest {
     node.compares(differs(3));
 
     assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
+    assertThat(node.record().gateOpen()).isFalse();
+  }
+
+  @Test
+  void afterBriefAbsencesADifferenceOnlyAlerts() {
+    node.serves();
+    for (int i = 0; i < 2; i++) {
+      sessionIsUnknownFor(7);
+      node.compares(differs(3));
+      assertThat(secondsUntilItCompares()).isEqualTo(12);
+      node.compares(differs(3));
+
+      assertThat(node.record().drifts()).isTrue();
+      assertThat(node.record().gateOpen()).isTrue();
+    }
+  }
+
+  @Test
+  void theAlertEndsAlsoWithoutPeriodicComparisons() throws DriverException {
+    node =
+        OneNode.begunWithoutPeriodicComparisons(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)));
+    node.serves();
+    sessionIsUnknownFor(7);
+    node.compares(differs(3));
+    assertThat(secondsUntilItCompares()).isEqualTo(12);
+    node.compares(differs(3));
+    assertThat(node.record().drifts()).isTrue();
+
+    assertThat(secondsUntilItCompares()).isEqualTo(24);
+    node.compares();
+
+    assertThat(node.record().drifts()).isFalse();
+    assertThat(secondsUntilItCompares()).as("never").isEqualTo(400);
+  }
+
+  @Test
+  void aBriefAbsenceDoesNotHideTheOutageBeforeIt() {
+    node.serves();
+    ibkrReturns();
+    node.compares(differs(3));
+    sessionIsUnknownFor(7);
+    node.compares(differs(3));
+
     assertThat(node.record().gateOpen()).isFalse();
   }
 

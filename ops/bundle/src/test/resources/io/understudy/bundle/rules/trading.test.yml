@@ -41,7 +41,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
             exp_annotations:
               summary: "1 positions of gateway live of cluster main have drifted from what the trading engine expects"
-              description: "Orders still pass through node alpha. The next login or return of IBKR may shut the trading gate."
+              description: "Orders still pass through node alpha. The next login or outage of IBKR may shut the trading gate."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/PositionsDrift.md"
       - alertname: PositionsDrift
