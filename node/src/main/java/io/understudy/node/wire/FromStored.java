@@ -289,7 +289,8 @@ final class FromStored {
         WireTimes.instant(message.getAt()),
         verdict(message.getVerdict()),
         message.getUnproven(),
-        message.getIbkrFault());
+        message.getIbkrFault(),
+        message.getSecondCode());
   }
 
   static Directives directives(StoredDirectives message) {

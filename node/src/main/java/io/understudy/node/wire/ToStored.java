@@ -127,6 +127,7 @@ final class ToStored {
         .setVerdict(verdict(attempt.verdict()))
         .setUnproven(attempt.unproven())
         .setIbkrFault(attempt.ibkrFault())
+        .setSecondCode(attempt.secondCode())
         .build();
   }
 

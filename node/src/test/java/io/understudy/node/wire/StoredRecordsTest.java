@@ -293,7 +293,9 @@ final class StoredRecordsTest {
     LoginLedger ledger =
         LoginLedger.EMPTY
             .withAttempt(new LoginAttempt("1", NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN))
-            .withIbkrFault("1");
+            .withIbkrFault("1")
+            .withSecondCode("1");
+    assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger)).failuresInRow()).isZero();
 
     StoredLedger.Builder rewritten = ToStored.ledger(ledger).toBuilder();

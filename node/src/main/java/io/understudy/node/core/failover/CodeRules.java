@@ -1,7 +1,9 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -67,11 +69,22 @@ final class CodeRules {
     if (recorded.isPresent()) {
       return handOut(cell, login, recorded.orElseThrow());
     }
+    if (isOneTooMany(cell, login, ledger)) {
+      return refuse(cell, login, "another refused one-time code could lock the user");
+    }
     if (isOperators(cell) && operatorCodes(cell) <= login.operatorCodesUsed()) {
       cell.explain(ReasonCode.CODE_AWAITED, "waiting for a one-time code from an operator");
       return login;
     }
     return recordStep(cell, login, fresh.orElseThrow());
+  }
+
+  /** A second code must fit under the cap for a day, unless the ledger counts it already. */
+  private static boolean isOneTooMany(
+      CellPass cell, LoggingIn.Submitting login, LoginLedger ledger) {
+    return login.codesGranted() > 0
+        && ledger.attempt(login.attempt()).filter(LoginAttempt::secondCode).isEmpty()
+        && LoginPauses.cappedUntil(ledger, cell.now.wall()).isPresent();
   }
 
   /**
@@ -96,12 +109,13 @@ final class CodeRules {
           "waiting for the next one-time code, at " + usable + login.tries().because());
       return login;
     }
+    LoginLedger next = login.codesGranted() > 0 ? ledger.withSecondCode(login.attempt()) : ledger;
     Optional<EffectId> write =
         cell.write(
             records,
             cell.stillEntitled(records),
             ImmutableList.of(
-                new GuardedWrite.LedgerUpdate(ledger.withStep(step), records.ledger().version())),
+                new GuardedWrite.LedgerUpdate(next.withStep(step), records.ledger().version())),
             Optional.empty());
     return login.withGrant(Optional.of(new LoggingIn.CodeGrant(step, write)));
   }

@@ -12,6 +12,7 @@ import java.time.Instant;
  * @param ibkrFault IBKR's own trouble ended it: with the verdict {@code UNKNOWN} a server fault was
  *     the answer, with {@code SUCCEEDED} IBKR ended the session. It is no verdict of its own, so
  *     that a version which does not know it counts the attempt in full
+ * @param secondCode it was granted a second one-time code, so IBKR may count it twice
  */
 @Immutable
 public record LoginAttempt(
@@ -21,10 +22,11 @@ public record LoginAttempt(
     Instant at,
     Verdict verdict,
     boolean unproven,
-    boolean ibkrFault) {
+    boolean ibkrFault,
+    boolean secondCode) {
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true, false);
+    this(id, node, epoch, at, verdict, true, false, false);
   }
 
   /**
@@ -66,15 +68,19 @@ public record LoginAttempt(
   }
 
   public LoginAttempt withVerdict(Verdict value) {
-    return new LoginAttempt(id, node, epoch, at, value, unproven, ibkrFault);
+    return new LoginAttempt(id, node, epoch, at, value, unproven, ibkrFault, secondCode);
   }
 
   LoginAttempt withIbkrFault() {
-    return new LoginAttempt(id, node, epoch, at, verdict, unproven, true);
+    return new LoginAttempt(id, node, epoch, at, verdict, unproven, true, secondCode);
+  }
+
+  LoginAttempt withSecondCode() {
+    return new LoginAttempt(id, node, epoch, at, verdict, unproven, ibkrFault, true);
   }
 
   /** It has led to a stable service, or its end was intended. */
   public LoginAttempt proven() {
-    return new LoginAttempt(id, node, epoch, at, verdict, false, ibkrFault);
+    return new LoginAttempt(id, node, epoch, at, verdict, false, ibkrFault, secondCode);
   }
 }

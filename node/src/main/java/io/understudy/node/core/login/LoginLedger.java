@@ -6,6 +6,7 @@ import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -107,9 +108,17 @@ public record LoginLedger(
 
   /** With the note that IBKR's own trouble ended the attempt of that id, or its session. */
   public LoginLedger withIbkrFault(String id) {
+    return changing(id, LoginAttempt::withIbkrFault);
+  }
+
+  public LoginLedger withSecondCode(String id) {
+    return changing(id, LoginAttempt::withSecondCode);
+  }
+
+  private LoginLedger changing(String id, UnaryOperator<LoginAttempt> change) {
     return new LoginLedger(
         attempts.stream()
-            .map(attempt -> attempt.id().equals(id) ? attempt.withIbkrFault() : attempt)
+            .map(attempt -> attempt.id().equals(id) ? change.apply(attempt) : attempt)
             .collect(ImmutableList.toImmutableList()),
         lastStep,
         lockedUntil,

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How a password is rationed while IBKR is in trouble. Ten failed logins in a row within a day lock
@@ -39,11 +40,15 @@ public final class LoginPauses {
     return PAUSES.get(Math.min(failures, PAUSES.size() - 1));
   }
 
-  /** All that IBKR may hold against the user now, oldest first. An unlock changes nothing there. */
+  /**
+   * All that IBKR may hold against the user now, oldest first. An unlock changes nothing there. A
+   * login with two codes is listed twice.
+   */
   public static ImmutableList<LoginAttempt> failuresOfTheDay(LoginLedger ledger, Instant now) {
     return ledger.sinceSuccess().stream()
         .filter(attempt -> attempt.verdict() != LoginAttempt.Verdict.NOT_SUBMITTED)
         .filter(attempt -> attempt.at().isAfter(now.minus(DAY)))
+        .flatMap(attempt -> attempt.secondCode() ? Stream.of(attempt, attempt) : Stream.of(attempt))
         .collect(ImmutableList.toImmutableList());
   }
 

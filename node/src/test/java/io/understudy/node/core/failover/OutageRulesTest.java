@@ -74,6 +74,39 @@ final class OutageRulesTest {
     assertThat(logsInAfter(Duration.ofHours(1))).isTrue();
   }
 
+  /** IBKR may count each refused code. One earlier login used two, so it sees one failure more. */
+  @ParameterizedTest
+  @CsvSource({"5, 2", "6, 1"})
+  void aSecondCodeCountsAndIsNeverTheTenthFailure(int faults, int codes) throws DriverException {
+    node = OneNode.begun(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.TOTP);
+    node.logsIn();
+    asksForTwoCodes();
+    fails(Kind.CODE_REFUSED);
+    for (int i = 0; i < faults; i++) {
+      assertThat(logsInAfter(i == 0 ? Duration.ofMinutes(1) : Duration.ofHours(i + 1))).isTrue();
+      fails(Kind.SERVER_FAULT);
+    }
+    node.ibkrIs(Reach.AWAY);
+    node.waits(MOMENT);
+    node.ibkrIs(Reach.THERE);
+    assertThat(logsInAfter(Duration.ZERO)).isTrue();
+    int before = node.grants().size();
+
+    asksForTwoCodes();
+    assertThat(node.grants()).hasSize(before + codes);
+    fails(Kind.CODE_REFUSED);
+    assertThat(logsInAfter(Duration.ofMinutes(5))).isFalse();
+    assertThat(node.record().reason().sentence()).contains("could lock the user");
+  }
+
+  private void asksForTwoCodes() {
+    for (int code = 1; code <= 2; code++) {
+      node.sees(
+          new Observation.CodeRequested(node.asked(Effect.Login.class).id(), OneNode.LIVE, code));
+      node.waits(Duration.ofSeconds(32));
+    }
+  }
+
   @Test
   void theReturnOfIbkrEndsTheWait() {
     node.logsIn();
