@@ -55,11 +55,7 @@ final class PageText {
                   + "|username or password",
               LoginResult.Kind.CREDENTIALS_REFUSED,
               PASSWORD_REFUSED),
-          // The server faults; docs/ibkr.md names the source of each.
-          Phrase.of(
-              "maintenance|server restart|servers? not ready",
-              LoginResult.Kind.SERVER_FAULT,
-              "IBKR accepts no logins at the moment"),
+          // The only server fault that has a source; docs/ibkr.md names it.
           Phrase.of(
               "network connectivity error|unable to reach server",
               LoginResult.Kind.SERVER_FAULT,
@@ -69,7 +65,8 @@ final class PageText {
               LoginResult.Kind.CREDENTIALS_REFUSED,
               PASSWORD_REFUSED),
           Phrase.of(
-              "not available|unavailable|login has expired",
+              "maintenance|server restart|servers? not ready|not available|unavailable"
+                  + "|login has expired",
               LoginResult.Kind.NO_ANSWER,
               "IBKR accepts no logins at the moment"));
 

@@ -167,7 +167,8 @@ final class LoginDesk {
         // Whether IBKR counts these towards its lock is not known, so the worse is assumed.
         user.failed(now);
       }
-      return refuse(name, visitor, "maintenance", LoginTexts.MAINTENANCE, false);
+      // No source says what the page shows then. This is its only known text for a server fault.
+      return refuse(name, visitor, "maintenance", LoginTexts.NETWORK_ERROR, false);
     }
     if (faults.takeVariant(PageVariant.NETWORK_ERROR, source).isPresent()) {
       return refuse(name, visitor, "network-error", LoginTexts.NETWORK_ERROR, false);

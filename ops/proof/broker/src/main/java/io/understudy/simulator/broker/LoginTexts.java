@@ -19,8 +19,6 @@ final class LoginTexts {
   static final String PAPER_FOR_LIVE =
       "You have selected the Paper Trading Account Mode, but the specified user is a Live user. "
           + "Please select the correct Login mode.";
-  static final String MAINTENANCE =
-      "The system is undergoing maintenance. Please try to log in again later.";
   static final String NETWORK_ERROR = "Network connectivity error: Unable to reach server";
   static final String START_AGAIN = "Your login has expired. Please log in again.";
 
@@ -35,8 +33,6 @@ final class LoginTexts {
           "Falscher Sicherheitscode",
           LOCKED,
           "Ihr Konto ist nach zu vielen fehlgeschlagenen Anmeldeversuchen gesperrt.",
-          MAINTENANCE,
-          "Das System wird gewartet. Bitte melden Sie sich später an.",
           AUTHENTICATOR_APP,
           "Mobile Authentifizierungs-App");
 

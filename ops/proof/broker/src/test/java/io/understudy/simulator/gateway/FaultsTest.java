@@ -125,7 +125,7 @@ final class FaultsTest {
     assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(401);
     world.control("POST", "clock", "{\"offset\": \"21s\"}");
     assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(503);
-    assertThat(gateway.submitCredentials(PASSWORD).path("text").asText()).contains("maintenance");
+    assertThat(gateway.submitCredentials(PASSWORD).path("text").asText()).contains("reach server");
     world.control("DELETE", "faults/outage", "");
 
     assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(401);
@@ -140,7 +140,7 @@ final class FaultsTest {
 
     assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(503);
     assertThat(gateway.get("/v1/api/iserver/accounts").text()).contains("IBKR server restart");
-    assertThat(gateway.submitCredentials(PASSWORD).path("text").asText()).contains("maintenance");
+    assertThat(gateway.submitCredentials(PASSWORD).path("text").asText()).contains("reach server");
     world.control("DELETE", "faults/maintenance", "");
 
     assertThat(gateway.status().path("authenticated").asBoolean()).isFalse();
