@@ -73,7 +73,9 @@ final class NodeConfigReader {
     ImmutableMap<GatewayId, GatewayConfig> gateways = gateways(root, lease);
     if (coordination.alone()
         && gateways.values().stream().anyMatch(g -> !g.get(GatewayKeys.RELAY_PEERS).isEmpty())) {
-      servers.reject("alone", "true, but relay.peers names another node (remove this key)");
+      servers.reject(
+          "alone",
+          "true, but relay.peers names another node (remove this key from understudyd.yaml)");
     }
     listeners.reportClashes();
     return new NodeConfig(

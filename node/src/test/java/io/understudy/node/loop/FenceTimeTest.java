@@ -26,6 +26,11 @@ class FenceTimeTest {
     public boolean permits(GatewayId gateway, Epoch epoch) {
       return true;
     }
+
+    @Override
+    public Duration left(GatewayId gateway) {
+      return left;
+    }
   }
 
   @ParameterizedTest
