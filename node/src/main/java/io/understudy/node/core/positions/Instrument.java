@@ -14,6 +14,8 @@ import java.util.Locale;
  * @param expiry the last day as yyyyMMdd, or the month as yyyyMM where the broker says no more
  * @param strike without trailing zeros; empty, and not 0, for a contract that has none
  * @param right C or P
+ * @param otherMonth the contract month as yyyyMM, where the broker shows that it is not the month
+ *     of the expiry: crude oil for January ends in December
  */
 @Immutable
 public record Instrument(
@@ -22,7 +24,8 @@ public record Instrument(
     String currency,
     String expiry,
     String strike,
-    String right) {
+    String right,
+    String otherMonth) {
   private static final int TEXT_MAX = 40;
 
   public static final Instrument UNKNOWN = new Instrument("", "", "", "", "", "");
@@ -39,6 +42,18 @@ public record Instrument(
           case "P", "PUT" -> "P";
           default -> "";
         };
+    otherMonth = expiry.startsWith(otherMonth) ? "" : code(otherMonth);
+  }
+
+  /** One that ends in its contract month, as far as is known. */
+  public Instrument(
+      String symbol,
+      String instrumentClass,
+      String currency,
+      String expiry,
+      String strike,
+      String right) {
+    this(symbol, instrumentClass, currency, expiry, strike, right, "");
   }
 
   /** Interned, because thousands of holdings share a few codes. */

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 public final class Symbols {
   private static final int SHOWN_MAX = 3;
+  private static final int MONTH_LENGTH = "yyyyMM".length();
 
   /** IBKR writes BRK B, where vendors of market data write BRK.B or BRK-B. */
   private static final CharMatcher SEPARATOR = CharMatcher.anyOf(" .-");
@@ -37,7 +38,7 @@ public final class Symbols {
   @Immutable
   public record Resolved(ImmutableList<Position> positions) implements Resolution {}
 
-  /** A row fits several holdings; the sentence names it and them. */
+  /** A row may mean several contracts; the sentence names it and them. */
   @Immutable
   public record Ambiguous(String sentence) implements Resolution {}
 
@@ -70,6 +71,9 @@ public final class Symbols {
       }
       if (fitting.isEmpty()) {
         fitting = closed.fitting(row.account(), name.orElseThrow());
+      }
+      if (fitting.size() == 1 && fitting.getFirst().lacksDayOf(name.orElseThrow())) {
+        return withoutDay(i + 1, row, fitting.getFirst());
       }
       resolved.add(fitting.size() == 1 ? byConid(row, fitting.getFirst()) : row);
     }
@@ -106,6 +110,16 @@ public final class Symbols {
     return new Ambiguous(
         "expected position %d, %s, fits several holdings: %s (add what tells them apart, or write the conid)"
             .formatted(number, row.instrument(), candidates));
+  }
+
+  private static Ambiguous withoutDay(int number, Position row, Contract contract) {
+    return new Ambiguous(
+        "expected position %d, %s, may not be %s = %s, whose last day IBKR has not said (if this lasts, write the contract month or the conid)"
+            .formatted(
+                number,
+                row.instrument(),
+                contract.conid(),
+                InstrumentName.of(contract.description())));
   }
 
   private static String spelled(String symbol) {
@@ -154,8 +168,16 @@ public final class Symbols {
           && endsAt(row.expiry());
     }
 
-    /** Either side may say only the month. */
+    /** A contract month does not show the day: that may be one of the neighbouring contract. */
+    boolean lacksDayOf(Instrument row) {
+      return row.expiry().length() > description.expiry().length();
+    }
+
+    /** Either side may say only the contract month. */
     private boolean endsAt(String expiry) {
+      if (expiry.length() == MONTH_LENGTH && !description.otherMonth().isEmpty()) {
+        return expiry.equals(description.otherMonth());
+      }
       String own = description.expiry();
       return own.startsWith(expiry) || (!own.isEmpty() && expiry.startsWith(own));
     }

@@ -33,14 +33,16 @@ final class PositionDescription {
     String currency = row.path("currency").asText("");
     String expiry = row.path("expiry").asText("");
     Matcher text = DERIVATIVE.matcher(row.path("contractDesc").asText(""));
-    if (expiry.isEmpty() && text.matches()) {
+    boolean derivative = text.matches();
+    if (expiry.isEmpty() && derivative) {
       return new Instrument(
           row.path("ticker").asText(text.group("symbol")),
           kind,
           currency,
           expiry(text),
           Strings.nullToEmpty(text.group("strike")),
-          Strings.nullToEmpty(text.group("right")));
+          Strings.nullToEmpty(text.group("right")),
+          month(text));
     }
     return new Instrument(
         symbol(row, kind),
@@ -48,16 +50,19 @@ final class PositionDescription {
         currency,
         expiry,
         row.path("strike").asText(""),
-        row.path("putOrCall").asText(""));
+        row.path("putOrCall").asText(""),
+        derivative ? month(text) : "");
   }
 
   /** Only the code of an option in the United States has the day. */
   private static String expiry(Matcher text) {
     String day = text.group("day");
-    return day == null
-        ? String.format(
-            Locale.ROOT, "%s%02d", text.group("year"), MONTHS.indexOf(text.group("month")) + 1)
-        : "20" + day;
+    return day == null ? month(text) : "20" + day;
+  }
+
+  private static String month(Matcher text) {
+    return String.format(
+        Locale.ROOT, "%s%02d", text.group("year"), MONTHS.indexOf(text.group("month")) + 1);
   }
 
   private static String symbol(JsonNode row, String kind) {

@@ -189,9 +189,10 @@ final class Dialect {
     // Multiplier, exchange.
     fields.skip(2, name);
     String currency = fields.longText(name);
-    // Local symbol, trading class.
-    fields.skip(2, name);
-    return new Instrument(symbol, instrumentClass, currency, expiry, strike, right);
+    String month = ContractMonth.of(fields.longText(name), expiry);
+    // Trading class.
+    fields.skip(1, name);
+    return new Instrument(symbol, instrumentClass, currency, expiry, strike, right, month);
   }
 
   /** One that cannot be read makes a list incomplete, and does not end the connection. */

@@ -85,7 +85,7 @@ final class SymbolsTest {
     "BRK-B (any), 8",
     "SHOP (STK CAD), 10",
     "7203 (any), 11",
-    "NQ (FUT 20261218), 12"
+    "NQ (FUT 202612), 12"
   })
   void aRowMeansTheOneHoldingThatFits(String name, String conid) {
     assertThat(meant(name)).isEqualTo(conid);
@@ -138,6 +138,31 @@ final class SymbolsTest {
     assertThat(Symbols.resolve(ImmutableList.of(row("AAPL (any)", 1)), HELD, ImmutableList.of()))
         .asString()
         .contains(" and more (add");
+  }
+
+  @Test
+  void aMonthIsTheContractMonthAndNotTheNeighboursLastDay() {
+    Instrument february = new Instrument("CL", "FUT", "USD", "20270120", "", "", "202702");
+    ImmutableList<Position> rows =
+        ImmutableList.of(
+            row("CL (FUT 202701)", 1), row("CL (FUT 202702)", 1), row("CL (FUT 20270120)", 1));
+
+    assertThat(
+            resolved(
+                rows, ImmutableList.of(new Position("U1", "21", "FUT", BigDecimal.ONE, february))))
+        .extracting(Position::instrument)
+        .containsExactly("CL (FUT 202701)", "21", "21");
+  }
+
+  @Test
+  void aDayIsNotTakenForAContractOfWhichOnlyTheMonthIsKnown() {
+    assertThat(
+            Symbols.resolve(
+                ImmutableList.of(row("CL (FUT 20261221)", 1)),
+                ImmutableList.of(held("U1", "20", "CL (FUT 202612 USD)", 1)),
+                ImmutableList.of()))
+        .asString()
+        .contains("may not be 20 = CL (FUT 202612 USD), whose last day IBKR has not said");
   }
 
   @Test

@@ -41,5 +41,6 @@ final class PositionDescriptionTest {
         firstAnswer("FUT", "CL       DEC2026").put("ticker", "CL").put("expiry", "20261120");
 
     assertThat(InstrumentName.of(PositionDescription.of(row))).isEqualTo("CL (FUT 20261120 USD)");
+    assertThat(PositionDescription.of(row).otherMonth()).isEqualTo("202612");
   }
 }
