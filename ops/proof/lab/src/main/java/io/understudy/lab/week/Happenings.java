@@ -183,14 +183,23 @@ final class Happenings {
   private void loseNode(LabNode node, Duration limit) {
     resumes(trading.interrupt(() -> hosts.powerOff(node.id())), limit);
     narrator.say("The engine trades again, and the host gets its power back.");
-    hosts.powerOn(node.id());
+    powerOn(node.id());
   }
 
   private void loseWitness() {
     hosts.powerOff(LabNetwork.WITNESS);
     trading.goOnFor(cluster.pace().stretch(WATCHED));
     trading.awaitTrades(Instant.now(), Waiting.PATIENCE);
-    hosts.powerOn(LabNetwork.WITNESS);
+    powerOn(LabNetwork.WITNESS);
+  }
+
+  /** The next host may be lost only when this one votes again. */
+  private void powerOn(String host) {
+    hosts.powerOn(host);
+    trading.await(
+        "the ZooKeeper server of " + host,
+        Waiting.PATIENCE,
+        () -> cluster.zookeeper().serves(host));
   }
 
   private void plantDifference() {
