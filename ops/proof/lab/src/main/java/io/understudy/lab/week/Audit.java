@@ -25,15 +25,24 @@ record Audit(EngineLog engine, JsonNode broker) {
     ImmutableSet<String> references = texts(atBroker, "reference");
     return Stream.of(
             repeated(atBroker, "reference").map(ref -> "the order " + ref + " was placed twice"),
-            // The broker counts an id that it sees twice as a violation. But it never sees the id
-            // of
-            // a working order again: the gateway takes that for a change.
-            repeated(engine.of("numbered"), "id")
-                .map(id -> "the engine was given the order id " + id + " twice"),
+            sharedIds().map(id -> "the engine was given the order id " + id + " twice"),
             Sets.difference(texts(engine.of("placed"), "reference"), references).stream()
                 .map(ref -> "the order " + ref + " was confirmed, and IBKR does not have it"))
         .flatMap(Function.identity())
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /**
+   * The broker counts an id that it sees twice as a violation, but the gateway takes the id of a
+   * working order for a change. An order that was lost before any node saw it may get its id again.
+   */
+  private Stream<String> sharedIds() {
+    Set<List<JsonNode>> seen = new HashSet<>();
+    return repeated(
+        engine.of("numbered").stream()
+            .filter(line -> seen.add(List.of(line.path("id"), line.path("reference"))))
+            .toList(),
+        "id");
   }
 
   /** What is still to come while a fill is on its way. */

@@ -51,6 +51,16 @@ final class AuditTest {
   }
 
   @Test
+  void anOrderThatWasLostOnItsWayMayGetItsIdAgain() throws Exception {
+    String lost =
+        """
+        {"at":0,"event":"numbered","reference":"week-1","id":1}
+        """;
+
+    assertThat(findings(lost + ENGINE, BROKER)).isEmpty();
+  }
+
+  @Test
   void findsAMissedFillEvenIfThePositionsAgree() throws Exception {
     assertThat(
             findings(
