@@ -24,7 +24,7 @@ module.exports = [
     languageOptions: {ecmaVersion: 5, sourceType: "script", globals: globals.browser},
   },
   {
-    files: ["**/foreign-client.js", "**/*.cjs"],
+    files: ["**/foreign-*.js", "**/*.cjs"],
     languageOptions: {sourceType: "commonjs", globals: globals.node},
   },
 ];
