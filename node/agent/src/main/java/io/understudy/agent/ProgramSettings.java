@@ -97,7 +97,8 @@ final class ProgramSettings implements Task {
     JTextComponent master = field(settings, "Master API client ID");
     if (master == null) {
       missing.add("Master API client ID");
-    } else {
+    } else if (master.getText().trim().isEmpty()) {
+      // A user's program may rely on being the master client.
       master.setText(masterClient);
     }
     apiSetAt = System.nanoTime();

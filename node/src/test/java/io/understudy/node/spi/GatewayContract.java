@@ -35,7 +35,7 @@ public abstract class GatewayContract {
   private static final LoginPermit PERMIT = new LoginPermit("attempt-1", new Epoch(7));
 
   /** For the simulated broker: the user's fields for {@link #restTwoOrders}. */
-  protected static final String TWO_ORDERS =
+  public static final String TWO_ORDERS =
       """
       {"orders": [
         {"orderId": 71, "apiClient": 7, "apiOrder": 1, "order_ref": "mine-71", %1$s},
@@ -48,7 +48,7 @@ public abstract class GatewayContract {
               """);
 
   /** The same for {@link #fillFirstOrder}. */
-  protected static final String FIRST_ORDER = "{\"orderId\": 71}";
+  public static final String FIRST_ORDER = "{\"orderId\": 71}";
 
   private GatewayDriver driver;
 

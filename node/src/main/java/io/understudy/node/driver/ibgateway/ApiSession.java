@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * shown, while nobody is logged in. Any thread.
  */
 final class ApiSession {
-  /** Each login makes this the program's "Master API client ID". */
+  /** A login makes this the program's "Master API client ID", unless the user has set one. */
   static final int MASTER_CLIENT_ID = 10_007;
 
   /**
@@ -83,7 +83,8 @@ final class ApiSession {
 
   /**
    * Only the master client gets the executions of other clients. It is also told of everything that
-   * they do, so it connects for this request alone.
+   * they do, so it connects for this request alone. Where the user has another master client, the
+   * answer is empty, which counts as incomplete.
    */
   Executions executions() throws DriverException {
     Duration limit = settings.timings().call();

@@ -16,7 +16,10 @@ import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.spi.GatewayContract;
+import java.time.Instant;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
@@ -376,7 +379,22 @@ class IbGatewayDriverTest {
         .pollInterval(PROBE_PAUSE)
         .until(() -> !ibkr().configuration().isEmpty());
     assertThat(ibkr().configuration())
-        .contains("read-only=false", "restart=true", "time=12\\:05", "morning=true");
+        .contains("read-only=false", "restart=true", "time=12\\:05", "morning=true")
+        .contains("master-client=10007");
+  }
+
+  @IndependentTest
+  void aUsersMasterClientKeepsItsRoleAndTheExecutionsAreUnknown() throws Exception {
+    IbGatewayDriver driver = started("set master-client 0");
+    ibkr().control("users/" + PlayedDesktop.USER, GatewayContract.TWO_ORDERS);
+    ibkr().control("fills/" + PlayedDesktop.USER, GatewayContract.FIRST_ORDER);
+    var _ = loggedIn(driver);
+    await("the program is configured")
+        .pollInterval(PROBE_PAUSE)
+        .until(() -> !ibkr().configuration().isEmpty());
+
+    assertThat(ibkr().configuration()).contains("master-client=0", "restart=true");
+    assertThat(driver.executions(Instant.EPOCH, () -> true)).isEqualTo(Executions.UNKNOWN);
   }
 
   @IndependentTest
