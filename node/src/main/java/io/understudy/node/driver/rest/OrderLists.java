@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Reads the day's orders, account by account. Lists are empty until IBKR has loaded them for the
- * session: an empty list counts only if IBKR marks it complete, or if it has stayed empty for a
+ * session: an empty list counts only if IBKR marks it loaded, or if it has stayed empty for a
  * while. For one thread.
  */
 final class OrderLists {
@@ -68,6 +68,10 @@ final class OrderLists {
   /**
    * The orders of all accounts; reads lists again that may not be loaded yet.
    *
+   * <p>IBKR documents a list of all working orders, and those of a former session were recorded in
+   * it. But users have seen an empty list while an order was working, and IBKR does not say that a
+   * "snapshot" is complete. So only a row, of any account or status, shows that it works.
+   *
    * @param followed ids of those whose end matters
    */
   Orders orders(Pages pages, ImmutableSet<String> accounts, ImmutableSet<String> followed)
@@ -75,6 +79,7 @@ final class OrderLists {
     Map<String, WorkingOrder> open = new LinkedHashMap<>();
     Map<String, Orders.Ending> ended = new LinkedHashMap<>();
     String doubt = "";
+    boolean anyRow = false;
     Queue<String> left = new ArrayDeque<>(accounts);
     while (!left.isEmpty()) {
       String account = left.remove();
@@ -84,11 +89,12 @@ final class OrderLists {
         continue;
       }
       if (!list.get().isLoaded()) {
-        doubt = "IBKR's list is empty, and IBKR does not say that it is complete";
+        doubt = "IBKR may still be loading the orders of an account";
       } else if (list.get().rows().size() >= ROWS_MAX) {
         doubt = "IBKR lists at most " + ROWS_MAX + " of the day's orders";
       }
       for (JsonNode order : list.get().rows()) {
+        anyRow = true;
         String id = order.path("orderId").asText("");
         OrderState state = OrderState.of(order);
         if (state == OrderState.OPEN) {
@@ -98,6 +104,9 @@ final class OrderLists {
               id, state == OrderState.FILLED ? Orders.Ending.FILLED : Orders.Ending.CANCELLED);
         }
       }
+    }
+    if (!anyRow) {
+      doubt = "IBKR lists no order, but its Web API is known to do so while orders are open";
     }
     return new Orders(ImmutableList.copyOf(open.values()), ImmutableMap.copyOf(ended), doubt);
   }

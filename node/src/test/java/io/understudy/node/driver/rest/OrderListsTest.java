@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class OrderListsTest {
   private static final String COLD = "{'orders': [], 'snapshot': false}";
-  private static final String COMPLETE = "{'orders': [], 'snapshot': true}";
+  private static final String LOADED = "{'orders': [], 'snapshot': true}";
   private static final Duration FOR_EVER = Duration.ofHours(1);
 
   private final PlayedPages ibkr = new PlayedPages();
@@ -79,7 +79,7 @@ final class OrderListsTest {
   @Test
   void eachAccountIsAskedAndNoOrderCountsTwice() throws Exception {
     orders("U1", COLD, listOf("Submitted"));
-    orders("U2", COMPLETE);
+    orders("U2", LOADED);
     orders("U3", listOf("Submitted", "Submitted"));
 
     assertThat(
@@ -135,14 +135,25 @@ final class OrderListsTest {
   }
 
   @Test
-  void anEmptyListIsDoubtedUnlessIbkrMarksItComplete() throws Exception {
+  void aListWithoutAnyOrderIsDoubtedEvenAsASnapshot() throws Exception {
     OrderLists lists = new OrderLists(Duration.ZERO, _ -> {});
-    orders("U1", COLD, COMPLETE);
+    orders("U1", LOADED, listOf("Cancelled"));
 
     assertThat(lists.orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of()).doubt())
-        .contains("does not say that it is complete");
+        .contains("lists no order");
     assertThat(lists.orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of()).doubt())
         .isEmpty();
+  }
+
+  @Test
+  void anIdleAccountBesideOneWithOrdersIsDoubtedOnlyUntilItIsLoaded() throws Exception {
+    OrderLists lists = new OrderLists(Duration.ZERO, _ -> {});
+    ImmutableSet<String> both = ImmutableSet.of("U1", "U2");
+    orders("U1", COLD, LOADED);
+    orders("U2", listOf("Submitted"));
+
+    assertThat(lists.orders(ibkr.pages(), both, ImmutableSet.of()).doubt()).contains("loading");
+    assertThat(lists.orders(ibkr.pages(), both, ImmutableSet.of()).doubt()).isEmpty();
   }
 
   @Test
