@@ -31,11 +31,11 @@ public record Instrument(
   public static final Instrument UNKNOWN = new Instrument("", "", "", "", "", "");
 
   public Instrument {
-    symbol = Sentence.cut(symbol.strip(), TEXT_MAX);
+    symbol = Sentence.cut(symbol.strip(), TEXT_MAX).intern();
     instrumentClass = code(instrumentClass);
     currency = code(currency);
     expiry = code(expiry);
-    strike = number(code(strike));
+    strike = number(code(strike)).intern();
     right =
         switch (code(right)) {
           case "C", "CALL" -> "C";
