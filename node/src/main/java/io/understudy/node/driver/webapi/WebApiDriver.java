@@ -274,7 +274,10 @@ public final class WebApiDriver implements GatewayDriver {
       conversation.checkEntitled();
       TokenRequest.Outcome outcome = requestToken(present, isCut);
       if (!outcome.agreed()) {
-        return outcome.result();
+        // A request that this node has cut says nothing about IBKR.
+        return outcome.result().kind() == LoginResult.Kind.PAGE_NOT_LOADED && isCut.getAsBoolean()
+            ? LoginResult.of(LoginResult.Kind.ABANDONED, "The request for a token was cut short")
+            : outcome.result();
       }
       conversation.progress("Opening the brokerage session");
       SessionReading reading = openFirstSession(present, conversation, isCut);
