@@ -295,13 +295,13 @@ final class Mutants {
           new Mutant(
               "a manual trade explains a difference",
               "core/positions/Fills.java",
-              "anyMatch(fill -> fill.origin() != Execution.Origin.API)",
-              "anyMatch(fill -> fill.origin() == Execution.Origin.UNKNOWN)"),
+              "return fill.origin() == Execution.Origin.API",
+              "return fill.origin() != Execution.Origin.UNKNOWN"),
           new Mutant(
               "a fill of unknown origin explains a difference",
               "core/positions/Fills.java",
-              "anyMatch(fill -> fill.origin() != Execution.Origin.API)",
-              "anyMatch(fill -> fill.origin() == Execution.Origin.OTHER)"),
+              "return fill.origin() == Execution.Origin.API",
+              "return fill.origin() != Execution.Origin.OTHER"),
           new Mutant(
               "an explained difference opens the gate although it is to be held",
               "core/failover/ComparisonRules.java",
