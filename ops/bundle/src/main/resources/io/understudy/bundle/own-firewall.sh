@@ -106,7 +106,7 @@ admits_port() {
 }
 
 check() { # RULES
-  local tables table rules port ports subnet
+  local tables table rules port ports subnet bridge
   ports=$(sed -n 's/^ *udp dport { \(.*\) } accept comment "WireGuard"$/\1/p' "$1" | tr -d ,)
   subnet=$(sed -n 's/^ *ip saddr \([0-9./]*\) drop .*/\1/p' "$1")
   tables=$(ruleset | firewalls)
@@ -121,6 +121,11 @@ check() { # RULES
     if grep -q '^ *ip saddr {.* accept' "$1" && ! grep -qE "iif(name)? [^!]*(\"wg[01*]\"|@)|ip saddr [^!]*$subnet" <<<"$rules"; then
       printf 'The table %s seems to block the tunnel.\tiifname { "wg0", "wg1" } accept\n' "$table"
     fi
+    sed -n 's/^ *iifname \("[^"]*"\) .* ip daddr [0-9.]* \(tcp dport [0-9]*\) accept .*/\1 \2/p' "$1" |
+      while read -r bridge port; do
+        grep -qF "$bridge" <<<"$rules" ||
+          printf 'The table %s seems to block the containers of %s.\tiifname %s %s accept\n' "$table" "$bridge" "$bridge" "$port"
+      done
   done <<<"$tables"
 }
 

@@ -42,8 +42,8 @@ final class GateTable {
               chain input {
                 type filter hook input priority filter; policy accept;
                 iif != "lo" tcp dport { %1$s } drop comment "gateway programs"
-            %2$s%3$s  }
-
+            %2$s%3$s%6$s  }
+            %7$s
               chain output {
                 type filter hook output priority filter; policy accept;
                 oif "lo" tcp dport { %1$s } meta skuid != "understudy" reject with tcp reset comment "gateway programs"
@@ -72,7 +72,9 @@ final class GateTable {
                     firstLogin(place),
                     viewers(place),
                     LABEL,
-                    list(knownPorts(place))));
+                    list(knownPorts(place)),
+                    ContainerDoor.othersRefused(place),
+                    ContainerDoor.noWayAround(place)));
   }
 
   /**

@@ -41,7 +41,7 @@ final class NftablesRules {
             type filter hook input priority filter; policy drop;
             iif "lo" accept
             iifname != { %1$s } ip saddr %2$s drop comment "tunnel addresses from elsewhere"
-            iifname != { %1$s } ip daddr %2$s drop comment "tunnel addresses from elsewhere"
+        %7$s    iifname != { %1$s } ip daddr %2$s drop comment "tunnel addresses from elsewhere"
             ct state established,related accept
             ct state invalid drop
         %5$s    icmp type { echo-request, destination-unreachable, time-exceeded, parameter-problem } accept
@@ -63,7 +63,7 @@ final class NftablesRules {
 
           chain forward {
             type filter hook forward priority filter; policy accept;
-            iifname { %1$s } drop comment "the tunnel leads to this host alone"
+        %8$s    iifname { %1$s } drop comment "the tunnel leads to this host alone"
             oifname { %1$s } drop comment "the tunnel leads to this host alone"
             ip saddr %2$s drop comment "tunnel addresses from elsewhere"
             ct original ip daddr %2$s drop comment "tunnel addresses from elsewhere"
@@ -81,7 +81,9 @@ final class NftablesRules {
                 closed(
                     "meta l4proto { tcp, udp } th dport",
                     Firewall.clusterPorts(place),
-                    "ports of the cluster"));
+                    "ports of the cluster"),
+                ContainerDoor.input(place),
+                ContainerDoor.forward(place));
   }
 
   private static String closed(String match, ImmutableSortedSet<Integer> ports, String purpose) {

@@ -114,6 +114,9 @@ final class UfwRules {
         }
       }
     }
+    if (place.host().role().node()) {
+      ContainerDoor.of(place).forEach(door -> rules.add(door.ufw()));
+    }
     return rules.build();
   }
 }

@@ -81,6 +81,9 @@ gateways:
     # 65535.
     program-port: 5000
 
+    # The bridge whose containers may reach the relay, by the name of its interface.
+    # container-network: br-engine
+
     # The second factor of a login. Only with driver client-portal or ib-gateway. A single value in
     # place of this section sets kind.
     second-factor:

@@ -57,6 +57,7 @@ public final class GatewayKeys {
   private static final String OWN_CERTIFICATE =
       "is derived by render (remove it; the cluster's authority issues the relays' certificates)";
   private static final String SECRETS = "/etc/understudy/secrets/";
+  private static final String BRIDGE = "(?!(lo|wg0|wg1)$)[A-Za-z][A-Za-z0-9_-]{0,14}";
   private static final URI IBKR = URI.create("https://api.ibkr.com");
   private static final Type<Duration> STEP = duration(ofMillis(100), ofMinutes(10));
   private static final Type<Duration> WITHIN_LEAD = duration(ofMillis(50), ofSeconds(30));
@@ -90,6 +91,17 @@ public final class GatewayKeys {
               "The port of the gateway program on each node. Each gateway needs its own.")
           .inClusterOnly()
           .byDefault(5000);
+  public static final Key<String> CONTAINER_NETWORK =
+      key(
+              "container-network",
+              Type.matching(
+                  Format.text(
+                      "the name of a bridge as `ip link` shows it, with up to 15 letters, digits, - or _",
+                      BRIDGE),
+                  "^" + BRIDGE + "$"),
+              "The bridge whose containers may reach the relay, by the name of its interface.")
+          .inClusterOnly()
+          .shown("br-engine");
   public static final Key<String> USERNAME_FILE =
       secret("username-file", FileKind.USERNAME, "The IBKR user name.", "live-username");
   public static final Key<String> PASSWORD_FILE =

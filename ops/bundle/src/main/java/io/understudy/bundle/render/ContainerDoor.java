@@ -1,0 +1,87 @@
+package io.understudy.bundle.render;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.HostRole;
+import io.understudy.settings.gateway.GatewayKeys;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The way from a gateway's {@code container-network} to its relay. Containers use the relay's
+ * tunnel address, so no listener has to wait for the bridge. Rules match the bridge's name and not
+ * its index, so it may appear later, or be made again.
+ *
+ * @param bridge the name of the interface
+ */
+record ContainerDoor(Place place, String bridge, int port) {
+  static ImmutableList<ContainerDoor> of(Place place) {
+    return place.cluster().gateways().values().stream()
+        .flatMap(gateway ->
+            gateway.values().find(GatewayKeys.CONTAINER_NETWORK).stream()
+                .map(bridge -> new ContainerDoor(place, bridge, gateway.relayPort())))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** For the input chain of a node. The name of a network card, given by mistake, opens nothing. */
+  static String input(Place place) {
+    return rules(
+        place,
+        place.host().role().node(),
+        door ->
+            "    iifname \"%s\" meta iifkind \"bridge\" ip daddr %s tcp dport %d accept comment \"containers\"\n"
+                .formatted(door.bridge, place.host().address(), door.port));
+  }
+
+  /** For the forward chain of a trading host, whose containers reach the relays of all nodes. */
+  static String forward(Place place) {
+    String nodes = Joiner.on(", ").join(place.addresses(HostRole::node));
+    return rules(
+        place,
+        place.host().role() == HostRole.TRADING,
+        door ->
+            """
+                iifname "%1$s" meta iifkind "bridge" ip daddr { %2$s } tcp dport %3$d accept comment "containers"
+                oifname "%1$s" ct direction reply ip saddr { %2$s } tcp sport %3$d accept comment "containers"
+            """
+                .formatted(door.bridge, nodes, door.port));
+  }
+
+  /** For the input chain of the gate's table, which holds whatever another firewall allows. */
+  static String othersRefused(Place place) {
+    return rules(
+        place,
+        place.host().role().node(),
+        door ->
+            "    iifname != { \"lo\", \"%s\" } ip saddr != %s tcp dport %d drop comment \"other containers\"\n"
+                .formatted(door.bridge, place.cluster().tunnel().subnet(), door.port));
+  }
+
+  /**
+   * A chain for the gate's table. Beside ufw, Docker forwards any container into the tunnel, where
+   * it has the address of this node.
+   */
+  static String noWayAround(Place place) {
+    String rules =
+        rules(
+            place,
+            place.host().role().node(),
+            door ->
+                "    ip daddr %s tcp dport %d drop comment \"containers use the relay of their own node\"\n"
+                    .formatted(place.cluster().tunnel().subnet(), door.port));
+    return rules.isEmpty()
+        ? ""
+        : "\n  chain forward {\n    type filter hook forward priority filter; policy accept;\n"
+            + rules
+            + "  }\n";
+  }
+
+  /** The rule of a node, as ufw prints it. */
+  String ufw() {
+    return "allow in on %s to %s port %d proto tcp".formatted(bridge, place.host().address(), port);
+  }
+
+  private static String rules(Place place, boolean wanted, Function<ContainerDoor, String> rule) {
+    return wanted ? of(place).stream().map(rule).collect(Collectors.joining()) : "";
+  }
+}
