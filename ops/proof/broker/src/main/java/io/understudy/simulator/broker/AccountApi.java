@@ -26,9 +26,9 @@ final class AccountApi {
   private final Faults faults;
   private final OrderApi orderApi;
 
-  AccountApi(Faults faults) {
+  AccountApi(Faults faults, Judge judge) {
     this.faults = faults;
-    this.orderApi = new OrderApi(faults);
+    this.orderApi = new OrderApi(faults, judge);
   }
 
   Optional<HttpResponse> answer(Call call, SsoSession session) {

@@ -93,7 +93,7 @@ public final class Broker implements AutoCloseable {
     loginDesk =
         new LoginDesk(clock, users, faults, judge, report, this::isLoggedIn, presence::arrivals);
     sessionApi = new SessionApi(brokerageDesk, faults, judge, report);
-    accountApi = new AccountApi(faults);
+    accountApi = new AccountApi(faults, judge);
     loginServer = new LoginServer(settings.address().getAddress(), this::isAway);
     desktopApi =
         new DesktopApi(clock, faults, judge, report, loginDesk, brokerageDesk, loginServer.port());

@@ -30,6 +30,7 @@ final class DesktopOrders {
         .filter(other -> same(order, other, "apiClient") && same(order, other, "apiOrder"))
         .findFirst()
         .ifPresent(first -> reused(session, first, now));
+    judge.orderPlaced(session.user().name(), session.source(), wanted.path("cOID").asText(), now);
     holdings.orders().add(holdings.contracts().describe(order));
     Fills.ifAtMarket(holdings, order, now);
     return lastOrder;

@@ -3,8 +3,10 @@ package io.understudy.simulator.broker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 
 /**
@@ -58,6 +60,11 @@ import java.util.function.Consumer;
  *
  * <p>UniqueOrderIds is broken when a client of the TWS API uses one order id for two orders.
  *
+ * <p>SingleEngine is broken by an order of an instance of the trading engine that arrives after an
+ * order of a later instance. An order names its instance at the end of its reference, after an
+ * {@code @}. The names mean nothing to the broker: the later instance is the one whose first order
+ * came later.
+ *
  * <p>Guarded by the broker's lock.
  */
 final class Judge {
@@ -66,6 +73,7 @@ final class Judge {
   private final Consumer<Violation> verdicts;
   private final Map<String, Map<String, Tenure>> tenures = new LinkedHashMap<>();
   private final Map<String, Integer> failuresInARow = new LinkedHashMap<>();
+  private final Map<String, SequencedSet<String>> engines = new LinkedHashMap<>();
 
   Judge(Duration activeWindow, int failuresMax, Consumer<Violation> verdicts) {
     if (activeWindow.isNegative()) {
@@ -82,6 +90,20 @@ final class Judge {
   void orderIdReused(String user, String source, int clientId, int orderId, Instant at) {
     String what = "client " + clientId + " used the order id " + orderId + " for a second order";
     verdicts.accept(new Violation(Violation.Promise.UniqueOrderIds, user, source, "", at, what));
+  }
+
+  void orderPlaced(String user, String source, String reference, Instant at) {
+    int mark = reference.lastIndexOf('@');
+    if (mark < 0) {
+      return;
+    }
+    String instance = reference.substring(mark + 1);
+    SequencedSet<String> seen = engines.computeIfAbsent(user, _ -> new LinkedHashSet<>());
+    seen.add(instance);
+    if (!seen.getLast().equals(instance)) {
+      String what = "the order " + reference + " came after one of the engine " + seen.getLast();
+      report(Violation.Promise.SingleEngine, user, source, "", at, what);
+    }
   }
 
   private static final class Tenure {

@@ -20,9 +20,11 @@ final class OrderApi {
   private static final int SUPPRESSED_MAX = 51;
 
   private final Faults faults;
+  private final Judge judge;
   private int lastOrderId = 1_000_000;
 
-  OrderApi(Faults faults) {
+  OrderApi(Faults faults, Judge judge) {
+    this.judge = judge;
     this.faults = faults;
   }
 
@@ -139,7 +141,7 @@ final class OrderApi {
     if (faults.active(Fault.Kind.ORDER_QUESTION) && !session.questions().isSuppressed(QUESTION)) {
       return ask(session, account, orders);
     }
-    return accept(session, account, orders);
+    return accept(call, session, account, orders);
   }
 
   private boolean isRegistered(SsoSession session, String ownId) {
@@ -176,17 +178,19 @@ final class OrderApi {
       return HttpResponse.json(200, Json.object().put("error", "reply id not found: '" + id + "'"));
     }
     return confirmed.asBoolean()
-        ? accept(session, question.get().account(), question.get().orders())
+        ? accept(call, session, question.get().account(), question.get().orders())
         : HttpResponse.json(200, Json.array());
   }
 
-  private HttpResponse accept(SsoSession session, String account, JsonNode orders) {
+  private HttpResponse accept(Call call, SsoSession session, String account, JsonNode orders) {
     ArrayNode answers = Json.array();
     for (JsonNode wanted : orders) {
       lastOrderId++;
       Holdings holdings = session.user().holdings();
       ObjectNode order = OrderRows.placed(wanted, account, lastOrderId);
       holdings.orders().add(holdings.contracts().describe(order));
+      judge.orderPlaced(
+          session.user().name(), session.source(), wanted.path("cOID").asText(), call.at());
       session.view().placed(lastOrderId);
       answers.add(accepted(order));
     }

@@ -18,7 +18,8 @@ public record Violation(
     OneCodePerStep,
     LoginBudget,
     WithinLimits,
-    UniqueOrderIds
+    UniqueOrderIds,
+    SingleEngine
   }
 
   ObjectNode toJson() {

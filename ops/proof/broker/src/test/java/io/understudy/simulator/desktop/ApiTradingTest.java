@@ -108,6 +108,15 @@ final class ApiTradingTest {
   }
 
   @Test
+  void anOrderOfAnEngineAfterOneOfItsSuccessorIsAViolation() throws IOException {
+    try (ApiTalk client = connect(server, 7)) {
+      var _ = ask(client, buy(1, 10, "1@old"), buy(2, 10, "1@new"), buy(3, 10, "2@old"));
+    }
+
+    assertThat(world.report().at("/violationsByPromise/SingleEngine").asInt()).isOne();
+  }
+
+  @Test
   void fillsWithoutASessionAreReadAfterTheNextLogin() throws IOException {
     try (ApiTalk client = connect(server, 7)) {
       var _ = ask(client, buy(1, 10, "mine"));

@@ -57,6 +57,21 @@ final class TradingTest {
   }
 
   @Test
+  void anOrderOfAnEngineAfterOneOfItsSuccessorIsAViolation() {
+    for (String reference : List.of("1@old", "2@old", "1@new", "by-hand", "2@new")) {
+      gateway.post(ORDERS, ORDER.replace("own-1", reference));
+    }
+    assertThat(world.report().path("violations").asInt(-1)).isZero();
+
+    gateway.post(ORDERS, ORDER.replace("own-1", "3@old"));
+    gateway.post(ORDERS, ORDER.replace("own-1", "3@new"));
+
+    assertThat(world.report().at("/violationsByPromise/SingleEngine").asInt()).isOne();
+    assertThat(world.report().at("/violationList/0/what").asText())
+        .isEqualTo("the order 3@old came after one of the engine new");
+  }
+
+  @Test
   void theStreamTellsAllOrdersOfTheDay() throws Exception {
     gateway.post(ORDERS, ORDER);
 
