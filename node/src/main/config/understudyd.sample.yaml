@@ -421,4 +421,20 @@ gateways:
       # 24h.
       interval: 5m
 
+    # A trading engine that runs on the leader, and on no other node.
+    # engine:
+    #   # The socket of the agent that runs the engine. Required.
+    #   socket: /run/understudy-engine-live.socket
+    #   # The socket of the agent that copies its state.
+    #   state-socket: /run/understudy-state-live.socket
+    #   # With if-current, it waits for an operator if an order or execution is newer than the copy
+    #   # of its state. Values: if-current, always.
+    #   start-after-crash: if-current
+    #   # Whether it is restarted after the relay has reset its connection.
+    #   restart-after-reset: false
+    #   # How long it may take to stop before it is killed. Values: 1s to 2m.
+    #   stop-timeout: 10s
+    #   # An address on its node that answers with a status of 2xx while it is healthy.
+    #   health: http://127.0.0.1:8080/health
+
     # End of the generated keys.

@@ -56,6 +56,8 @@ class RenderedNodeTest {
           second-factor: totp
           competing-session: yield
           warm-standby: false
+          engine: {units: [engine.service], state: [/opt/engine/state], start-after-crash: always,
+            restart-after-reset: true, stop-timeout: 20s, health: "http://127.0.0.1:8080/health"}
           relay: {connections-max: 200}
           timings: {start-timeout: 40s, login-timeout: 3m, verify-timeout: 70s, logout-timeout: 12s,
             fence-timeout: 2150ms, kill-grace: 1s, probe-interval: 2s}

@@ -47,6 +47,13 @@ public record ClusterFile(
         .collect(ImmutableList.toImmutableList());
   }
 
+  /** The engines that follow the leaders of their gateways. */
+  public ImmutableList<TradingEngine> engines() {
+    return gateways.values().stream()
+        .flatMap(gateway -> gateway.engine().stream())
+        .collect(ImmutableList.toImmutableList());
+  }
+
   /** The hosts that run the daemon. */
   public ImmutableList<Host> nodes() {
     return hosts(host -> host.role().node());

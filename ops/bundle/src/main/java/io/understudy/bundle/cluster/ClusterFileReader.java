@@ -188,6 +188,7 @@ final class ClusterFileReader {
     GatewayReader reader =
         new GatewayReader(
             ports,
+            new EngineClaims(),
             hosts.values().stream()
                 .filter(host -> host.role().node())
                 .map(Host::id)

@@ -7,6 +7,7 @@ import io.understudy.settings.gateway.GatewayValues;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.PositionsSource;
 import io.understudy.settings.gateway.SecondFactor;
+import java.util.Optional;
 
 /** One IBKR username, on every node, with the values of its {@link GatewayKeys}. */
 @Immutable
@@ -32,6 +33,10 @@ public record Gateway(String name, GatewayValues values) {
   /** None where keys take the place of a login page. */
   public SecondFactor secondFactor() {
     return values.find(GatewayKeys.SECOND_FACTOR).orElse(SecondFactor.NONE);
+  }
+
+  public Optional<TradingEngine> engine() {
+    return TradingEngine.of(name, values);
   }
 
   public PositionsSource positionsSource() {

@@ -16,7 +16,8 @@ import java.time.Duration;
  * @param nodes their names; empty if the hosts have problems
  * @param sessionTimeout of the nodes
  */
-record GatewayReader(PortPlan ports, ImmutableList<String> nodes, Duration sessionTimeout) {
+record GatewayReader(
+    PortPlan ports, EngineClaims engines, ImmutableList<String> nodes, Duration sessionTimeout) {
   /** Files with a gateway's secrets are named after it. */
   static final Format<String> NAME =
       Format.NAME.within(
@@ -45,6 +46,7 @@ record GatewayReader(PortPlan ports, ImmutableList<String> nodes, Duration sessi
         .values()
         .byNode()
         .forEach((key, each) -> each.keySet().forEach(node -> checkNode(gateway, key, node)));
+    TradingEngine.of(name, gateway.values()).ifPresent(engine -> engines.check(engine, gateway));
     return new Gateway(name, gateway.values());
   }
 

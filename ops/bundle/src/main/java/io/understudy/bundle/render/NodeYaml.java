@@ -154,6 +154,14 @@ final class NodeYaml {
           case IB_GATEWAY -> Map.of(GatewayKeys.IB_NODE_ADDRESSES, nodeAddresses(place));
           case WEB_API -> certificate(place, GatewayKeys.WEB_CERTIFICATE, GatewayKeys.WEB_KEY);
         });
+    gateway
+        .engine()
+        .ifPresent(engine -> {
+          values.put(GatewayKeys.ENGINE_SOCKET, engine.socket());
+          if (!engine.state().isEmpty()) {
+            values.put(GatewayKeys.ENGINE_STATE_SOCKET, engine.stateSocket());
+          }
+        });
     if (gateway.driver() == Driver.WEB_API) {
       publicAddress(place).ifPresent(own -> values.put(GatewayKeys.WEB_PUBLIC_ADDRESS, own));
     }

@@ -378,6 +378,28 @@ gateways:
       # 24h.
       interval: 5m
 
+    # A trading engine that runs on the leader, and on no other node.
+    # engine:
+    #   # Its systemd services and timers. Set either this or compose.
+    #   units: [engine.service, rebalance.timer]
+    #   # Its compose file on the nodes.
+    #   compose: /opt/engine/compose.yaml
+    #   # The folders with its state, which are copied to the standbys.
+    #   state: [/opt/engine/state]
+    #   # With if-current, it waits for an operator if an order or execution is newer than the copy
+    #   # of its state. Values: if-current, always.
+    #   start-after-crash: if-current
+    #   # Whether it is restarted after the relay has reset its connection.
+    #   restart-after-reset: false
+    #   # How long it may take to stop before it is killed. Values: 1s to 2m.
+    #   stop-timeout: 10s
+    #   # An address on its node that answers with a status of 2xx while it is healthy.
+    #   health: http://127.0.0.1:8080/health
+    #   # The address of its metrics, for Prometheus.
+    #   metrics: http://127.0.0.1:8080/metrics
+    #   # A file on the nodes with your own alert rules.
+    #   alert-rules: /opt/engine/alerts.yml
+
     # End of the generated keys.
 
 # Who has a certificate.

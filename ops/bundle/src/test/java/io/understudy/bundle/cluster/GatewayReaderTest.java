@@ -3,6 +3,7 @@ package io.understudy.bundle.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.common.collect.ImmutableList;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.gateway.CountOrders;
 import io.understudy.settings.gateway.GatewayKeys;
@@ -47,6 +48,42 @@ final class GatewayReaderTest {
           """)
   void whatTheDaemonWouldRefuseOrRenderDerivesIsOneProblem(String keys, String problem) {
     assertThat(onlyProblem(TOTP + keys)).isEqualTo(problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                                    | units: missing (expected: units like [engine.service], or compose with a compose file)
+          units: []                             | units: 0 items (expected: 1 to 16)
+          units: engine.service                 | units: a single value (expected: a list)
+          units: [engine]                       | units[0]: engine (expected: a system unit like engine.service or job.timer)
+          units: [a@.service]                   | units[0]: a@.service (expected: a system unit like engine.service or job.timer)
+          units: [--all.service]                | units[0]: --all.service (expected: a system unit like engine.service or job.timer)
+          units: [understudyd.service]          | units[0]: understudyd.service must also run on a standby (name only the engine's units)
+          units: [a.timer, a.timer]             | units: a.timer is already part of the engine of live (name it once)
+          units: [a.timer], compose: /a/b.yml   | units: not used with compose (remove one of them)
+          compose: /opt/$x/%i.yml               | compose: /opt/$x/%i.yml (expected: an absolute path on the nodes, made of letters, digits and . _ + -)
+          compose: /a.yml, state: [/a/../etc]   | state[0]: /a/../etc (expected: an absolute path on the nodes, made of letters, digits and . _ + -)
+          compose: /a.yml, state: [/var/lib/]   | state[0]: /var/lib belongs to the system (name a folder that holds only the engine's state)
+          compose: /a.yml, state: [/a/b/, /a]   | state: /a overlaps /a/b of the engine of live (name each folder once)
+          compose: /a.yml, health: "http://a:0" | health: http://a:0 (expected: http://HOST:PORT/PATH, without a query)
+          compose: /a.yml, socket: /run/a       | socket: is derived by render (remove it; it follows from units or compose)
+          """)
+  void aMistakeInAnEngineIsOneProblem(String keys, String problem) {
+    assertThat(onlyProblem(TOTP + "engine: {" + keys + "}")).isEqualTo("engine." + problem);
+  }
+
+  @Test
+  void aGatewayHasAnEngineOnlyIfItDeclaresOne() {
+    assertThat(Gateways.of("live", TOTP).engine()).isEmpty();
+    assertThat(
+            Gateways.of(
+                    "live", TOTP + "engine: {compose: /a.yml, state: [/home/a/.b/, /home/a/.bc]}")
+                .engine()
+                .map(TradingEngine::state))
+        .contains(ImmutableList.of("/home/a/.b", "/home/a/.bc"));
   }
 
   @Test

@@ -41,6 +41,7 @@ gateways:
     relay-port: 4002
     program-port: 5002
     second-factor: none
+    engine: {units: [engine.service, rebalance.timer], state: [/opt/engine/state]}
     positions:
       source: csv-file
       path: /srv/positions.csv

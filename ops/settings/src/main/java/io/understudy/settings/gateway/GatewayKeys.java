@@ -631,6 +631,84 @@ public final class GatewayKeys {
               "Between two comparisons while a node serves, which only alert. 0s makes none.")
           .byDefault(ofMinutes(5));
 
+  static {
+    var _ =
+        key(
+            "engine",
+            new Type.Group(Optional.empty(), /* optional= */ true),
+            "A trading engine that runs on the leader, and on no other node.");
+  }
+
+  public static final Key<ImmutableList<String>> ENGINE_UNITS =
+      key(
+              "engine.units",
+              new Type.Items(EngineFormats.UNIT, 1),
+              "Its systemd services and timers. Set either this or compose.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of())
+          .shown("[engine.service, rebalance.timer]");
+  public static final Key<String> ENGINE_COMPOSE =
+      key("engine.compose", EngineFormats.FILE, "Its compose file on the nodes.")
+          .inClusterOnly()
+          .shown("/opt/engine/compose.yaml");
+  public static final Key<ImmutableList<String>> ENGINE_STATE =
+      key(
+              "engine.state",
+              new Type.Items(EngineFormats.FOLDER, 0),
+              "The folders with its state, which are copied to the standbys.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of())
+          .shown("[/opt/engine/state]");
+
+  /** It has a value exactly if the daemon manages an engine. */
+  public static final Key<String> ENGINE_SOCKET =
+      path("engine.socket", FileKind.FILE, "The socket of the agent that runs the engine.")
+          .mandatory()
+          .shown("/run/understudy-engine-live.socket")
+          .derived("is derived by render (remove it; it follows from units or compose)");
+
+  /** It has a value exactly if the daemon's engine has state. */
+  public static final Key<String> ENGINE_STATE_SOCKET =
+      path("engine.state-socket", FileKind.FILE, "The socket of the agent that copies its state.")
+          .shown("/run/understudy-state-live.socket")
+          .derivedFrom(ENGINE_STATE);
+
+  public static final Key<CrashPolicy> ENGINE_START_AFTER_CRASH =
+      key(
+              "engine.start-after-crash",
+              oneOf(CrashPolicy.class),
+              "With if-current, it waits for an operator if an order or execution is newer than the copy of its state.")
+          .byDefault(CrashPolicy.IF_CURRENT);
+  public static final Key<Boolean> ENGINE_RESTART_AFTER_RESET =
+      key(
+              "engine.restart-after-reset",
+              TRUTH,
+              "Whether it is restarted after the relay has reset its connection.")
+          .byDefault(false);
+  public static final Key<Duration> ENGINE_STOP_TIMEOUT =
+      key(
+              "engine.stop-timeout",
+              duration(ofSeconds(1), ofMinutes(2)),
+              "How long it may take to stop before it is killed.")
+          .byDefault(ofSeconds(10));
+  public static final Key<URI> ENGINE_HEALTH =
+      key(
+              "engine.health",
+              EngineFormats.URL,
+              "An address on its node that answers with a status of 2xx while it is healthy.")
+          .shown("http://127.0.0.1:8080/health");
+  public static final Key<URI> ENGINE_METRICS =
+      key("engine.metrics", EngineFormats.URL, "The address of its metrics, for Prometheus.")
+          .inClusterOnly()
+          .shown("http://127.0.0.1:8080/metrics");
+  public static final Key<String> ENGINE_ALERT_RULES =
+      key(
+              "engine.alert-rules",
+              EngineFormats.FILE,
+              "A file on the nodes with your own alert rules.")
+          .inClusterOnly()
+          .shown("/opt/engine/alerts.yml");
+
   private GatewayKeys() {}
 
   /** All keys and their sections, in the order in which they are read. */
@@ -676,12 +754,12 @@ public final class GatewayKeys {
 
   @CanIgnoreReturnValue
   private static Key<Section> section(String path, String description) {
-    return key(path, new Type.Group(Optional.empty()), description);
+    return key(path, new Type.Group(Optional.empty(), /* optional= */ false), description);
   }
 
   @CanIgnoreReturnValue
   private static Key<Section> section(String path, String mainKey, String description) {
-    return key(path, new Type.Group(Optional.of(mainKey)), description);
+    return key(path, new Type.Group(Optional.of(mainKey), /* optional= */ false), description);
   }
 
   private static Key<String> path(String path, FileKind kind, String description) {

@@ -115,6 +115,32 @@ sealed interface Type<T> {
     }
   }
 
+  /** A short list of texts of one form. If it is written, it has at least {@code min} items. */
+  record Items(Single<String> each, int min) implements Type<ImmutableList<String>> {
+    private static final int MAX = 16;
+
+    @Override
+    public Optional<ImmutableList<String>> read(
+        Section section,
+        Key<ImmutableList<String>> key,
+        Optional<ImmutableList<String>> standard,
+        GatewayFile file) {
+      ImmutableList<String> items = section.list(key.name(), each.format(), standard.orElseThrow());
+      if (section.has(key.name())
+          && section.sound(key.name(), key.name() + "[0]")
+          && (items.size() < min || items.size() > MAX)) {
+        section.reject(
+            key.name(), "%d items (expected: %d to %d)".formatted(items.size(), min, MAX));
+      }
+      return Optional.of(items);
+    }
+
+    @Override
+    public Object tree(ImmutableList<String> value) {
+      return value;
+    }
+  }
+
   /** Values under names that the operator chooses. They are added to those of the default. */
   record Named<V>(Single<V> each, Predicate<String> names, String expectedName)
       implements Type<ImmutableMap<String, V>> {
@@ -167,11 +193,15 @@ sealed interface Type<T> {
    * A section, whose keys follow it in the table.
    *
    * @param mainKey the key whose value may be written in place of the section
+   * @param optional whether its keys have no value, not even a default, unless the file has it
    */
-  record Group(Optional<String> mainKey) implements Type<Section> {
+  record Group(Optional<String> mainKey, boolean optional) implements Type<Section> {
     @Override
     public Optional<Section> read(
         Section section, Key<Section> key, Optional<Section> standard, GatewayFile file) {
+      if (optional) {
+        return section.optionalSection(key.name());
+      }
       return Optional.of(
           mainKey
               .map(main -> section.section(key.name(), main))

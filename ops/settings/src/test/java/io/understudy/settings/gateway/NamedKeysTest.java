@@ -41,7 +41,7 @@ final class NamedKeysTest {
   private static final Pattern WORD =
       Pattern.compile("(?<![\\w./$-])[a-z][\\w%-]*+(?:\\.[\\w%-]++)*+");
   private static final Pattern FILE_NAME =
-      Pattern.compile(".*\\.(md|json|csv|crt|key|txt|html|proto)");
+      Pattern.compile(".*\\.(md|json|csv|crt|key|txt|html|proto|service|timer)");
 
   private final Set<String> accepted = new HashSet<>();
   private final Set<String> refused = new HashSet<>();

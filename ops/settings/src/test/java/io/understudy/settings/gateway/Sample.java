@@ -51,6 +51,9 @@ final class Sample {
     if (dialect == Dialect.CLUSTER && key.path().equals("client-portal.selectors")) {
       return false;
     }
+    if (key.type() instanceof Type.Group group && group.optional()) {
+      return false;
+    }
     boolean applies =
         key.condition()
             .map(condition ->

@@ -75,6 +75,7 @@ final class Schema {
       case Type.Single<?> single -> single(single);
       case Type.File _ -> typed("string").put("pattern", "^/[^\\s\"'\\\\]+$");
       case Type.Texts _ -> typed("array").set("items", typed("string"));
+      case Type.Items items -> typed("array").set("items", single(items.each()));
       case Type.Named<?> named -> named(single(named.each()), "For " + named.expectedName() + ".");
       case Type.Windows _ -> typed("array").set("items", window());
       case Type.Group _ -> section(key.key().path());

@@ -1,0 +1,44 @@
+package io.understudy.bundle.cluster;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.GatewayValues;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The trading engine that follows the leader of a gateway. It has either units or a compose file.
+ *
+ * @param state folders, without a slash at the end; none lies within another
+ */
+@Immutable
+public record TradingEngine(
+    String gateway,
+    ImmutableList<String> units,
+    Optional<String> compose,
+    ImmutableList<String> state,
+    Duration stopTimeout) {
+
+  static Optional<TradingEngine> of(String gateway, GatewayValues values) {
+    return values
+        .find(GatewayKeys.ENGINE_UNITS)
+        .map(units ->
+            new TradingEngine(
+                gateway,
+                units,
+                values.find(GatewayKeys.ENGINE_COMPOSE),
+                values.get(GatewayKeys.ENGINE_STATE),
+                values.get(GatewayKeys.ENGINE_STOP_TIMEOUT)));
+  }
+
+  /** Where the daemon asks root to run the engine. */
+  public String socket() {
+    return "/run/understudy-engine-" + gateway + ".socket";
+  }
+
+  /** Where the daemon asks root to copy the engine's state. */
+  public String stateSocket() {
+    return "/run/understudy-state-" + gateway + ".socket";
+  }
+}
