@@ -1,114 +1,107 @@
 package io.understudy.simulator.desktop;
 
+import io.understudy.simulator.desktop.Scenario.Setting;
 import java.awt.Component;
+import java.awt.Dimension;
+import java.awt.GridLayout;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
 import javax.swing.ButtonGroup;
+import javax.swing.JButton;
 import javax.swing.JCheckBox;
 import javax.swing.JLabel;
 import javax.swing.JPanel;
 import javax.swing.JRadioButton;
 import javax.swing.JTextField;
+import javax.swing.JToggleButton;
 import javax.swing.JTree;
 import javax.swing.tree.DefaultMutableTreeNode;
-import javax.swing.tree.TreePath;
 import twslaunch.feature.messages.MessageDialog;
+import twslaunch.jtscomponents.JtsButton;
 
 /**
- * The dialog behind <em>Configure, Settings</em>: a tree, and a panel that follows what is chosen
- * in it. Port, read-only mode and master client take effect, the daily restart is only saved, and
- * the other controls only exist.
+ * The dialog behind <em>Configure, Settings</em>: a tree, and a page that follows what is chosen in
+ * it. All values are saved, and {@link ApiConfiguration} says which of them take effect.
  */
 final class ConfigurationDialog {
-  private static final String[] BYPASSES = {
-    "Bypass Order Precautions for API Orders",
-    "Bypass Bond warning for API Orders",
-    "Bypass negative yield to worst confirmation for API Orders",
-    "Bypass Called Bond warning for API Orders",
-    "Bypass \"same action pair trade\" warning for API orders",
-    "Bypass price-based volatility risk warning for API Orders",
-    "Bypass US Stocks market data in shares warning for API Orders",
-    "Bypass Redirect Order warning for Stock API Orders",
-    "Bypass No Overfill Protection precaution for destinations where implied natively"
+  /** Names and captions. IBC compares captions exactly, and only some end in a full stop. */
+  private static final String[][] BYPASSES = {
+    {"order-precautions", "Order Precautions for API Orders"},
+    {"bond", "Bond warning for API Orders."},
+    {"negative-yield", "negative yield to worst confirmation for API Orders."},
+    {"called-bond", "Called Bond warning for API Orders"},
+    {"pair-trade", "\"same action pair trade\" warning for API orders."},
+    {"volatility", "price-based volatility risk warning for API Orders."},
+    {"shares", "US Stocks market data in shares warning for API Orders"},
+    {"redirect", "Redirect Order warning for Stock API Orders"},
+    {"overfill", "No Overfill Protection precaution for destinations where implied natively."},
+    {"marketable", "Route Marketable to BBO warning for API orders"}
   };
 
-  private final JTextField port = new JTextField(6);
-  private final JTextField master = new JTextField(6);
-  private final JCheckBox readOnly = new JCheckBox("Read-Only API");
-  private final JTextField time = new JTextField(5);
-  private final JRadioButton restart = new JRadioButton("Auto restart");
-  private final JRadioButton logoff = new JRadioButton("Auto logoff");
-  private final JRadioButton morning = new JRadioButton("AM");
-  private final JRadioButton evening = new JRadioButton("PM");
-  private final JPanel panel = new JPanel();
+  private final Properties saved;
+  private final Scenario scenario;
+  private final Map<String, JToggleButton> toggles = new LinkedHashMap<>();
+  private final Map<String, JTextField> fields = new LinkedHashMap<>();
+  private final Map<String, Component> pages;
+  private final JPanel shown = new JPanel();
 
-  private ConfigurationDialog(Properties configuration) {
-    port.setName("Socket port");
-    port.setText(configuration.getProperty("port"));
-    master.setText(configuration.getProperty("master-client"));
-    readOnly.setSelected(Boolean.parseBoolean(configuration.getProperty("read-only")));
-    time.setText(configuration.getProperty("time", "11:45"));
-    either(morning, evening, configuration.getProperty("morning", "false"));
-    either(restart, logoff, configuration.getProperty("restart", "false"));
+  private ConfigurationDialog(Properties saved, Scenario scenario) {
+    this.saved = saved;
+    this.scenario = scenario;
+    this.pages =
+        Map.of("Settings", api(), "Precautions", precautions(), "Lock and Exit", lockAndExit());
   }
 
-  private static void either(JRadioButton first, JRadioButton second, String isFirst) {
-    ButtonGroup group = new ButtonGroup();
-    group.add(first);
-    group.add(second);
-    (Boolean.parseBoolean(isFirst) ? first : second).setSelected(true);
-  }
-
-  /** Shows the dialog, and gives {@code changed} what was chosen with OK or Apply. */
-  static void show(String title, Properties configuration, Consumer<Properties> changed) {
-    ConfigurationDialog dialog = new ConfigurationDialog(configuration);
-    Prompt prompt =
-        Prompt.show(shown ->
-            Prompt.fill(
-                new MessageDialog(Texts.noOwner(), title),
-                dialog.tree(),
-                dialog.panel,
-                shown.button("OK"),
-                shown.button("Apply"),
-                shown.button("Cancel")));
+  /** Shows the dialog, and gives {@code changed} what was chosen with OK or Apply. Event thread. */
+  static void show(
+      Properties saved, Scenario scenario, LostClicks lost, Consumer<Properties> changed) {
+    if (lost.loses("menu")) {
+      return;
+    }
+    ConfigurationDialog dialog = new ConfigurationDialog(saved, scenario);
+    Prompt prompt = Prompt.show(opening -> dialog.window(opening, lost, changed));
     var _ =
         Thread.ofVirtual()
             .name("configuration")
             .start(() -> {
               try {
-                String pressed = prompt.await();
-                if (pressed.equals("OK") || pressed.equals("Apply")) {
-                  dialog.confirm(configuration, changed);
-                }
+                var _ = prompt.await();
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
               }
             });
   }
 
-  private void confirm(Properties before, Consumer<Properties> changed)
-      throws InterruptedException {
-    Properties chosen = new Properties();
-    chosen.putAll(before);
-    chosen.setProperty("read-only", Boolean.toString(readOnly.isSelected()));
-    chosen.setProperty("master-client", master.getText().strip());
-    chosen.setProperty("time", time.getText());
-    chosen.setProperty("morning", Boolean.toString(morning.isSelected()));
-    chosen.setProperty("restart", Boolean.toString(restart.isSelected()));
-    if (!port.getText().equals(before.getProperty("port"))) {
-      String pressed =
-          Prompt.show(prompt ->
-                  Prompt.fill(
-                      new MessageDialog(Texts.noOwner(), "IBKR Gateway"),
-                      new JLabel("Do you want to apply the new socket port setting?"),
-                      prompt.button("Yes"),
-                      prompt.button("No")))
-              .await();
-      if (pressed.equals("Yes")) {
-        chosen.setProperty("port", port.getText());
+  private MessageDialog window(Prompt prompt, LostClicks lost, Consumer<Properties> changed) {
+    JButton apply = new JtsButton("Apply");
+    apply.addActionListener(_ -> changed.accept(chosen()));
+    JButton ok = new JtsButton("OK");
+    ok.addActionListener(_ -> {
+      if (!lost.loses("ok")) {
+        if (!lost.loses("save")) {
+          changed.accept(chosen());
+        }
+        prompt.answer("OK");
       }
-    }
-    changed.accept(chosen);
+    });
+    // The pages are swapped in later, and the window keeps its size.
+    shown.setPreferredSize(new Dimension(600, 280));
+    return Prompt.fill(
+        new MessageDialog(Texts.noOwner(), "IBKR Gateway Configuration"),
+        tree(),
+        shown,
+        ok,
+        apply,
+        prompt.button("Cancel"));
+  }
+
+  private Properties chosen() {
+    Properties chosen = new Properties();
+    toggles.forEach((name, box) -> chosen.setProperty(name, Boolean.toString(box.isSelected())));
+    fields.forEach((name, field) -> chosen.setProperty(name, field.getText().strip()));
+    return chosen;
   }
 
   private JTree tree() {
@@ -119,51 +112,88 @@ final class ConfigurationDialog {
     root.add(api);
     root.add(new DefaultMutableTreeNode("Lock and Exit"));
     JTree tree = new JTree(root);
-    tree.addTreeSelectionListener(event -> choose(event.getPath()));
+    tree.addTreeSelectionListener(event -> {
+      String name = String.valueOf(event.getPath().getLastPathComponent());
+      shown.removeAll();
+      shown.add(pages.getOrDefault(name, new JPanel()));
+      shown.revalidate();
+      shown.repaint();
+    });
     return tree;
   }
 
-  private void choose(TreePath path) {
-    Component[] shown =
-        switch (String.valueOf(path.getLastPathComponent())) {
-          case "Settings" ->
-              new Component[] {
-                readOnly,
-                new JLabel("Socket port"),
-                port,
-                new JLabel("Master API client ID"),
-                master,
-                new JCheckBox("Create API message log file"),
-                new JCheckBox("Include market data in API log file")
-              };
-          case "Precautions" -> boxes();
-          case "Lock and Exit" -> lockAndExit();
-          default -> new Component[0];
-        };
-    panel.removeAll();
-    for (Component component : shown) {
-      panel.add(component);
-    }
-    panel.revalidate();
-    panel.repaint();
+  private JPanel api() {
+    return column(
+        box("read-only", "Read-Only API"),
+        labelled("port", "Socket port"),
+        box("api-log", "Create API message log file"),
+        box("api-log-market-data", "Include market data in API log file"),
+        labelled("master-client", "Master API client ID"),
+        box("queue-orders", "Maintain and resubmit orders when connection is restored"));
   }
 
-  private static Component[] boxes() {
-    Component[] boxes = new Component[BYPASSES.length];
-    for (int i = 0; i < BYPASSES.length; i++) {
-      boxes[i] = new JCheckBox(BYPASSES[i]);
+  private JPanel precautions() {
+    JPanel page = column();
+    for (String[] bypass : BYPASSES) {
+      page.add(box("bypass-" + bypass[0], "Bypass " + bypass[1]));
     }
-    return boxes;
+    return page;
   }
 
-  private Component[] lockAndExit() {
-    return new Component[] {
-      new JLabel("Set Auto " + (restart.isSelected() ? "Restart" : "Log Off") + " Time (HH:MM)"),
-      time,
-      morning,
-      evening,
-      restart,
-      logoff
-    };
+  /** IBC looks for the controls two levels above the label. */
+  private JPanel lockAndExit() {
+    String action = ApiConfiguration.isOn(saved, "restart") ? "Restart" : "Log Off";
+    return column(
+        row(new JLabel("Set Auto " + action + " Time (HH:MM)"), field("time", "11:45")),
+        either("morning", "AM", "PM"),
+        either("restart", "Auto restart", "Auto logoff"));
+  }
+
+  private JCheckBox box(String name, String caption) {
+    JCheckBox box = new JCheckBox(caption(name, caption), ApiConfiguration.isOn(saved, name));
+    toggles.put(name, box);
+    return box;
+  }
+
+  /** The container has the name, not the field. */
+  private JPanel labelled(String name, String label) {
+    JPanel row = row(new JLabel(caption(name, label)), field(name, ""));
+    row.setName(caption(name, label));
+    return row;
+  }
+
+  private String caption(String name, String usual) {
+    return scenario.is(Setting.RENAMED_CONTROL, name) ? "A caption of a later version" : usual;
+  }
+
+  private JTextField field(String name, String usual) {
+    JTextField field = new JTextField(saved.getProperty(name, usual), 6);
+    fields.put(name, field);
+    return field;
+  }
+
+  private JPanel either(String name, String on, String off) {
+    JRadioButton first = new JRadioButton(on, ApiConfiguration.isOn(saved, name));
+    JRadioButton second = new JRadioButton(off, !first.isSelected());
+    ButtonGroup group = new ButtonGroup();
+    group.add(first);
+    group.add(second);
+    toggles.put(name, first);
+    return row(first, second);
+  }
+
+  private static JPanel row(Component first, Component second) {
+    JPanel row = new JPanel();
+    row.add(first);
+    row.add(second);
+    return row;
+  }
+
+  private static JPanel column(Component... components) {
+    JPanel column = new JPanel(new GridLayout(0, 1));
+    for (Component component : components) {
+      column.add(component);
+    }
+    return column;
   }
 }

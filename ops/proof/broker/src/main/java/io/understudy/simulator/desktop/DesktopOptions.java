@@ -18,7 +18,7 @@ import java.util.Properties;
  * @param broker where the simulated IBKR listens
  * @param name how the program calls itself to the broker; the settings directory if not given
  * @param address from where IBKR sees it come
- * @param apiPort replaces the port that the configuration dialog sets
+ * @param apiPort the API's port until the configuration dialog sets another one
  * @param apiVersion the highest server version of the API
  * @param scenario what the windows do, see {@link Scenario}
  */

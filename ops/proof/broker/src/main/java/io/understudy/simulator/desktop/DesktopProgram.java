@@ -146,11 +146,7 @@ public final class DesktopProgram {
     return MainWindow.open(entry -> {
       switch (entry) {
         case "File/Close" -> confirmExit();
-        case "Configure/Settings" ->
-            ConfigurationDialog.show(
-                "IBKR Gateway Configuration",
-                session.configuration(paper),
-                chosen -> session.configure(chosen, paper));
+        case "Configure/Settings" -> session.showConfiguration(paper);
         default -> {}
       }
     });

@@ -53,8 +53,12 @@ final class Scenario {
     API_AFTER("300ms"),
     /** How long the program takes to end its session when it is closed. */
     LOGOUT_AFTER("0ms"),
-    /** {@code yes}: the API refuses to change anything. */
-    READ_ONLY_API("no"),
+    /** {@code yes}: the API refuses to change anything, until the configuration allows it. */
+    READ_ONLY_API("yes"),
+    /** {@code yes}: each order waits behind a window, until order precautions are bypassed. */
+    CONFIRM_ORDERS("no"),
+    /** A control of the configuration that has another caption, such as {@code read-only}. */
+    RENAMED_CONTROL(""),
     /** {@code yes}: a client gets its open orders before the accounts. */
     DOWNLOAD_OPEN_ORDERS("no"),
     /** The "Master API client ID" until the configuration dialog sets another one. */

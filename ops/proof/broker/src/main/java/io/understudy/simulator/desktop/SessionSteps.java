@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Properties;
 
 /**
@@ -28,6 +27,7 @@ final class SessionSteps {
   private final Scenario scenario;
   private final Dialogs dialogs;
   private final SettingsFolder folder;
+  private final LostClicks lostClicks = new LostClicks();
   private volatile Optional<ApiServer> api = Optional.empty();
   private volatile ApiFault fault = ApiFault.NONE;
   private volatile boolean connectionLost;
@@ -52,9 +52,7 @@ final class SessionSteps {
     user = name;
     if (!scenario.is(Setting.API_AFTER, "never")) {
       Thread.sleep(scenario.time(Setting.API_AFTER));
-      if (api.isEmpty()) {
-        openApi(paper);
-      }
+      openApi(paper);
       main.showApi(true);
     }
     try {
@@ -109,32 +107,31 @@ final class SessionSteps {
     }
   }
 
-  private void openApi(boolean paper) throws IOException {
+  /** What the real program does if its port is taken is not known; this one goes on without. */
+  private synchronized void openApi(boolean paper) {
+    if (api.isPresent()) {
+      return;
+    }
     Properties saved = configuration(paper);
-    String port = saved.getProperty("port");
-    boolean readOnly = Boolean.parseBoolean(saved.getProperty("read-only"));
-    List<InetAddress> trusted = folder.trusted();
-    ApiServer opened =
-        ApiServer.open(
-            new ApiServer.Settings(
-                new InetSocketAddress(options.apiPort().orElse(Integer.parseInt(port))),
-                options.apiVersion(),
-                readOnly,
-                scenario.is(Setting.DOWNLOAD_OPEN_ORDERS, "yes"),
-                Integer.parseInt(scenario.get(Setting.API_CLIENTS)),
-                trusted::contains),
-            link,
-            OrderIds.in(folder.orderIds(user)));
-    opened.setMasterClient(masterClient(saved));
-    opened.setFault(fault);
-    api = Optional.of(opened);
-  }
-
-  private static OptionalInt masterClient(Properties configuration) {
-    String id = configuration.getProperty("master-client", "");
-    return id.matches("[0-9]{1,10}") && Long.parseLong(id) <= Integer.MAX_VALUE
-        ? OptionalInt.of(Integer.parseInt(id))
-        : OptionalInt.empty();
+    try {
+      List<InetAddress> trusted = folder.trusted();
+      ApiServer opened =
+          ApiServer.open(
+              new ApiServer.Settings(
+                  new InetSocketAddress(Integer.parseInt(saved.getProperty("port"))),
+                  options.apiVersion(),
+                  ApiConfiguration.isOn(saved, "read-only"),
+                  scenario.is(Setting.DOWNLOAD_OPEN_ORDERS, "yes"),
+                  Integer.parseInt(scenario.get(Setting.API_CLIENTS)),
+                  trusted::contains),
+              link,
+              OrderIds.in(folder.orderIds(user)));
+      ApiConfiguration.apply(saved, scenario, opened);
+      opened.setFault(fault);
+      api = Optional.of(opened);
+    } catch (IOException e) {
+      System.err.println("The API's port cannot be opened: " + e.getMessage());
+    }
   }
 
   private void closeApi() {
@@ -142,13 +139,16 @@ final class SessionSteps {
     api = Optional.empty();
   }
 
+  void showConfiguration(boolean paper) {
+    ConfigurationDialog.show(
+        configuration(paper), scenario, lostClicks, chosen -> configure(chosen, paper));
+  }
+
   /** What the configuration dialog changed takes effect at once. */
-  void configure(Properties configuration, boolean paper) {
+  private synchronized void configure(Properties configuration, boolean paper) {
     boolean samePort =
         configuration(paper).getProperty("port", "").equals(configuration.getProperty("port"));
-    api.ifPresent(
-        open -> open.setReadOnly(Boolean.parseBoolean(configuration.getProperty("read-only"))));
-    api.ifPresent(open -> open.setMasterClient(masterClient(configuration)));
+    api.ifPresent(open -> ApiConfiguration.apply(configuration, scenario, open));
     folder.save(user, configuration);
     if (samePort) {
       return;
@@ -160,11 +160,7 @@ final class SessionSteps {
                 + " the new port -"
                 + configuration.getProperty("port")));
     closeApi();
-    try {
-      openApi(paper);
-    } catch (IOException e) {
-      System.err.println("The API's port cannot be opened: " + e.getMessage());
-    }
+    openApi(paper);
   }
 
   Properties configuration(boolean paper) {
@@ -172,6 +168,7 @@ final class SessionSteps {
     saved.putIfAbsent(
         "port", Integer.toString(options.apiPort().orElse(paper ? PAPER_PORT : LIVE_PORT)));
     saved.putIfAbsent("read-only", Boolean.toString(scenario.is(Setting.READ_ONLY_API, "yes")));
+    saved.putIfAbsent("queue-orders", "true");
     saved.putIfAbsent("master-client", scenario.get(Setting.MASTER_CLIENT));
     return saved;
   }
@@ -207,7 +204,7 @@ final class SessionSteps {
         restart();
         yield true;
       }
-      default -> false;
+      default -> lostClicks.obey(words);
     };
   }
 

@@ -50,6 +50,7 @@ public final class ApiServer implements AutoCloseable {
   private final OrderDesk orders;
   private volatile OptionalInt masterClient = OptionalInt.empty();
   private volatile boolean readOnly;
+  private volatile OrderPolicy policy = OrderPolicy.NONE;
   private volatile ApiFault fault = ApiFault.NONE;
   private volatile boolean wedged;
   private volatile long lostSaid = System.nanoTime();
@@ -108,6 +109,14 @@ public final class ApiServer implements AutoCloseable {
 
   public void setReadOnly(boolean wanted) {
     readOnly = wanted;
+  }
+
+  public void setPolicy(OrderPolicy wanted) {
+    policy = wanted;
+  }
+
+  OrderPolicy policy() {
+    return policy;
   }
 
   /** Sets the client that learns of the orders and executions of all others. */
@@ -215,7 +224,11 @@ public final class ApiServer implements AutoCloseable {
 
   private void look() {
     try {
-      if (!read("").connected() && System.nanoTime() - lostSaid > LOST_EVERY.toNanos()) {
+      if (read("").connected()) {
+        synchronized (this) {
+          orders.sendQueued();
+        }
+      } else if (System.nanoTime() - lostSaid > LOST_EVERY.toNanos()) {
         noticeLost();
       }
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.understudy.simulator.tws;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +24,8 @@ import java.util.stream.Collectors;
 final class OrderDesk {
   private record Key(int clientId, int orderId) {}
 
+  private record Queued(ApiClient client, OrderRequest order) {}
+
   private final ApiServer server;
   private final TradingDesk desk;
   private final OrderIds ids;
@@ -31,6 +35,9 @@ final class OrderDesk {
 
   /** Orders that IBKR knows nothing of; they end with the program. */
   private final Map<Key, OrderRequest> untransmitted = new LinkedHashMap<>();
+
+  /** Orders that wait for IBKR's return; they end with the program too. */
+  private final List<Queued> queued = new ArrayList<>();
 
   OrderDesk(ApiServer server, TradingDesk desk, OrderIds ids, Book first) {
     this.server = server;
@@ -58,18 +65,58 @@ final class OrderDesk {
     } else {
       ids.used(key.clientId(), id);
       OrderRequest order = listed.isEmpty() ? request : request.of(listed.getFirst().contract());
+      Optional<OrderPolicy.Objection> objection = server.policy().objection(request, listed);
+      Optional<BooleanSupplier> question = server.policy().question();
       if (order.whatIf()) {
         preview(client, order, book, listed);
       } else if (!order.transmit()) {
         untransmitted.put(key, order);
-      } else if (existing.isPresent()) {
-        change(client, existing.get(), order);
+      } else if (objection.isPresent()) {
+        client.error(id, objection.get().code(), objection.get().text());
+      } else if (question.isPresent()) {
+        var _ = Thread.ofVirtual().name("order").start(() -> ask(question.get(), client, order));
       } else {
-        for (OrderRequest earlier : bracket(order)) {
-          transmit(client, earlier);
-        }
-        transmit(client, order);
+        send(client, order, book);
       }
+    }
+  }
+
+  /** The client gets neither a status nor an error while the window is open. */
+  private void ask(BooleanSupplier question, ApiClient client, OrderRequest order) {
+    boolean agreed = question.getAsBoolean();
+    synchronized (server) {
+      try {
+        if (agreed) {
+          send(client, order, server.read(""));
+        } else {
+          rejected(client, order, new IOException("Order was discarded."));
+        }
+      } catch (IOException e) {
+        rejected(client, order, e);
+      }
+    }
+  }
+
+  private void send(ApiClient client, OrderRequest order, Book book) throws IOException {
+    Optional<Book.Order> existing = find(book, new Key(order.clientId(), order.orderId()));
+    if (!book.connected() && server.policy().queues()) {
+      queued.add(new Queued(client, order));
+    } else if (existing.isPresent()) {
+      change(client, existing.get(), order);
+    } else {
+      for (OrderRequest earlier : bracket(order)) {
+        transmit(client, earlier);
+      }
+      transmit(client, order);
+    }
+  }
+
+  /** Also those of clients that have gone. */
+  void sendQueued() throws IOException {
+    List<Queued> due = List.copyOf(queued);
+    queued.clear();
+    for (Queued each : due) {
+      send(each.client(), each.order(), server.read(""));
     }
   }
 

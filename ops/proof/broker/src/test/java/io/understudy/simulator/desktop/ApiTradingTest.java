@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.simulator.tws.ApiServer;
 import io.understudy.simulator.tws.OrderIds;
+import io.understudy.simulator.tws.OrderPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -168,6 +171,54 @@ final class ApiTradingTest {
           .contains("|SLD|3|200.5|");
       server.setMasterClient(OptionalInt.of(8));
       assertThat(ids(ask(other, EXECUTIONS))).containsExactly("11", "59", "11", "59", "55");
+    }
+  }
+
+  private List<String> references() throws IOException {
+    return world.book().path("orders").findValuesAsText("reference");
+  }
+
+  @Test
+  void precautionsRefuseLargeAndDirectlyRoutedOrdersUntilTheyAreLifted() throws IOException {
+    try (ApiTalk client = connect(server, 7)) {
+      server.setPolicy(new OrderPolicy(true, true, Optional.empty(), false));
+      assertThat(ask(client, buy(1, 70_000, "large"), buy(2, 1, "direct").replace("SMART", "ARCA")))
+          .satisfiesExactly(
+              large -> assertThat(large).startsWith("4|2|1|451|").contains("of 105,000 USD"),
+              direct -> assertThat(direct).startsWith("4|2|2|10311|").contains("to ARCA."));
+      var _ = ask(client, buy(3, 60_000, "small"));
+
+      server.setPolicy(new OrderPolicy(false, false, Optional.empty(), false));
+      var _ = ask(client, buy(4, 70_000, "lifted").replace("SMART", "ARCA"));
+      assertThat(references()).containsExactly("", "small", "lifted");
+    }
+  }
+
+  @Test
+  void anOrderWaitsSilentlyBehindAQuestion() throws IOException {
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    server.setPolicy(new OrderPolicy(false, false, Optional.of(answer::join), false));
+    try (ApiTalk client = connect(server, 7)) {
+      assertThat(ask(client, buy(1, 10, "held"))).isEmpty();
+      assertThat(references()).doesNotContain("held");
+
+      answer.complete(true);
+      var _ = client.readTo("3|1|");
+      assertThat(references()).contains("held");
+    }
+  }
+
+  @Test
+  void anOrderDuringAnOutageGoesOutAfterItOnlyIfTheProgramQueues() throws IOException {
+    try (ApiTalk client = connect(server, 7)) {
+      var _ = world.control("faults", "{\"kind\": \"maintenance\"}");
+      assertThat(ask(client, buy(1, 10, "refused")).getLast()).startsWith("4|2|1|201|");
+      server.setPolicy(new OrderPolicy(false, false, Optional.empty(), true));
+      assertThat(ask(client, buy(2, 10, "queued"))).noneMatch(it -> it.startsWith("4|2|2|"));
+
+      world.noFaults();
+      var _ = client.readTo("3|2|");
+      assertThat(references()).containsExactly("", "queued");
     }
   }
 

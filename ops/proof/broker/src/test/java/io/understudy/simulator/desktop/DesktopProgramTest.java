@@ -311,8 +311,6 @@ final class DesktopProgramTest {
                       "tree Settings",
                       "type 0 " + port,
                       "press OK",
-                      "text apply the new socket port setting",
-                      "press Yes",
                       "gone IBKR Gateway Configuration")));
       approval.join();
 

@@ -39,11 +39,7 @@ final class IbGatewayProgram implements GatewayProgram {
     return "ib-gateway.clock";
   }
 
-  /**
-   * Also gives the stand-in its port, as if an operator had set it in the program before. Otherwise
-   * the programs of both nodes would first open IBKR's default port on this machine. A node
-   * therefore has at most one gateway with this driver.
-   */
+  /** Also gives the stand-in its name, so a node has at most one gateway with this driver. */
   @Override
   public void locate(YamlTree section, Path directory, LabNode.Endpoints endpoints, int gateway) {
     section.set("program", directory);
@@ -51,9 +47,7 @@ final class IbGatewayProgram implements GatewayProgram {
     try {
       Files.write(
           options,
-          ImmutableList.of(
-              "api-port=" + endpoints.gateways().get(gateway).program(),
-              "name=" + LabCluster.source(endpoints.id(), gateway)),
+          ImmutableList.of("name=" + LabCluster.source(endpoints.id(), gateway)),
           StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + options, e);
