@@ -23,6 +23,19 @@ public final class InstallIbGateway {
       -DproductName=IB Gateway
       """;
 
+  /** Since version 10.48, the program cannot read its own settings without the limits for XML. */
+  private static final String PARAMETERS =
+      """
+      <?xml version="1.0" encoding="UTF-8"?>
+      <config>
+        <variables>
+          <variable name="javaOptions" value="--enable-native-access=ALL-UNNAMED \
+      -Djdk.xml.elementAttributeLimit=10000 -Djdk.xml.maxGeneralEntitySizeLimit=0 \
+      -Djdk.xml.totalEntitySizeLimit=0 -DjxBrowserKey=STAND-IN" />
+        </variables>
+      </config>
+      """;
+
   /** As the real launcher, it takes the settings directory from a system property. */
   private static final String LAUNCHER =
       """
@@ -36,6 +49,7 @@ public final class InstallIbGateway {
         esac
       done
       exec "$(cat "$directory/.install4j/inst_jre.cfg")/bin/java" \\
+        $(sed -n 's/.*name="javaOptions" value="\\([^"]*\\)".*/\\1/p' "$directory/.install4j/i4jparams.conf") \\
         $(grep '^-X' "$directory/ibgateway.vmoptions") $INSTALL4J_ADD_VM_PARAMS \\
         -DjtsConfigDir="$settings" -cp "$directory/jars/*:$directory/.install4j/i4jruntime.jar" \\
         ibgateway.GWClient "$settings"
@@ -65,6 +79,7 @@ public final class InstallIbGateway {
     String runtime = System.getProperty("java.home") + "\n";
     Files.writeString(install4j.resolve("inst_jre.cfg"), runtime);
     Files.writeString(install4j.resolve("pref_jre.cfg"), runtime);
+    Files.writeString(install4j.resolve("i4jparams.conf"), PARAMETERS);
     Files.writeString(directory.resolve("ibgateway.vmoptions"), VM_OPTIONS);
     Path launcher = directory.resolve("ibgateway");
     Files.writeString(launcher, LAUNCHER);

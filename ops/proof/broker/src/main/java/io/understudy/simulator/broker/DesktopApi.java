@@ -96,7 +96,7 @@ final class DesktopApi {
       return problem(403, token.isEmpty() ? "the login is not finished" : "the token has expired");
     }
     if (token.isEmpty()) {
-      tokens.loggedIn(user.get());
+      tokens.loggedIn(user.get(), now);
     } else {
       report.login(now, user.get().name(), source, "restarted");
     }

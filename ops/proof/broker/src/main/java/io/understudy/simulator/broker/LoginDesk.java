@@ -25,7 +25,7 @@ import java.util.function.ToIntFunction;
  * Checks credentials and second factors for the login page.
  *
  * <p>The page's own protocol: {@code POST /sso/Authenticator} with form fields {@code ACTION} =
- * LOGIN (user, password, paper), DEVICE (device), CODE (code), POLL or RESEND; all but LOGIN carry
+ * LOGIN (user, password, paper), DEVICE (device), CODE (code), PASSKEY, POLL or RESEND; all but LOGIN carry
  * the {@code loginId} of the former answer. Answers are JSON with {@code state}: error (text),
  * wrong-mode (text), code (prompt), choose (devices), push, challenge, unautomatable (block),
  * finished. After finished the page submits {@code POST /sso/Dispatcher} with the loginId, which is
@@ -102,6 +102,7 @@ final class LoginDesk {
       case "CODE" -> code(attempt, form.getOrDefault("code", ""), visitor);
       case "POLL" -> poll(attempt, visitor);
       case "RESEND" -> resend(attempt);
+      case "PASSKEY" -> passkey(attempt);
       default -> HttpResponse.text(400, "unknown ACTION");
     };
   }
@@ -353,6 +354,14 @@ final class LoginDesk {
       return state("challenge", attempt);
     }
     return state("push", attempt);
+  }
+
+  /** The user's authenticator is played like a push, which somebody approves. */
+  private Answer passkey(LoginAttempt attempt) {
+    return attempt.stage() == LoginAttempt.Stage.UNAUTOMATABLE
+            && attempt.user().secondFactor().kind() == SecondFactor.Kind.PASSKEY
+        ? push(attempt)
+        : error(LoginTexts.START_AGAIN);
   }
 
   private Answer resend(LoginAttempt attempt) {

@@ -13,17 +13,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The tokens with which IB Gateway logs in after its daily restart without a second factor. All
- * expire on Sundays at 01:00 in New York. Guarded by the broker's lock.
+ * The tokens with which IB Gateway logs in after its daily restart without a second factor. They
+ * expire on the first Sunday after the whole login, at 01:00 in New York. Guarded by the broker's lock.
  */
 final class RestartTokens {
   private static final int TOKENS_MAX = 1_000;
   private static final ZoneId NEW_YORK = ZoneId.of("America/New_York");
   private static final LocalTime EXPIRY = LocalTime.of(1, 0);
 
-  private record Token(User user, Instant issued) {}
+  private record Token(User user, Instant login) {}
 
   private final Map<String, Token> tokens = new LinkedHashMap<>();
+  private final Map<User, Instant> logins = new LinkedHashMap<>();
   private final Set<User> loginDue = new HashSet<>();
 
   String issue(User user, Instant now) {
@@ -31,7 +32,7 @@ final class RestartTokens {
       tokens.clear();
     }
     String token = Challenge.randomHex(16);
-    tokens.put(token, new Token(user, now));
+    tokens.put(token, new Token(user, logins.getOrDefault(user, now)));
     return token;
   }
 
@@ -40,7 +41,8 @@ final class RestartTokens {
     loginDue.add(user);
   }
 
-  void loggedIn(User user) {
+  void loggedIn(User user, Instant now) {
+    logins.put(user, now);
     if (loginDue.remove(user)) {
       tokens.values().removeIf(token -> token.user() == user);
     }
@@ -49,15 +51,15 @@ final class RestartTokens {
   /** The user of a token that has not expired. */
   Optional<User> redeem(String token, Instant now) {
     return Optional.ofNullable(tokens.get(token))
-        .filter(found -> now.isBefore(expiry(found.issued())))
+        .filter(found -> now.isBefore(expiry(found.login())))
         .map(Token::user)
         .filter(user -> !loginDue.contains(user));
   }
 
-  private static Instant expiry(Instant issued) {
+  private static Instant expiry(Instant login) {
     ZonedDateTime sunday =
-        issued.atZone(NEW_YORK).with(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY)).with(EXPIRY);
+        login.atZone(NEW_YORK).with(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY)).with(EXPIRY);
     Instant expiry = sunday.toInstant();
-    return expiry.isAfter(issued) ? expiry : sunday.plusWeeks(1).toInstant();
+    return expiry.isAfter(login) ? expiry : sunday.plusWeeks(1).toInstant();
   }
 }

@@ -108,12 +108,19 @@ public final class DesktopProgram {
 
   /**
    * After a restart the token takes the place of password and second factor, if it is still good.
+   * The program shows its form first, and goes on by itself.
    */
   private void restart() throws IOException, InterruptedException {
     String folderName = System.getProperty("restart", "");
     Optional<String> token = folderName.isEmpty() ? Optional.empty() : folder.takeToken(folderName);
     if (token.isEmpty()) {
       return;
+    }
+    if (scenario.time(Setting.RESTART_FORM).isPositive()) {
+      LoginForm form = LoginForm.open(scenario).join();
+      form.lock();
+      Thread.sleep(scenario.time(Setting.RESTART_FORM));
+      form.close();
     }
     MainWindow main = openMain(false);
     try {

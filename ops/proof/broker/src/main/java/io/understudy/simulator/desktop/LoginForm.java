@@ -20,7 +20,7 @@ import javax.swing.event.DocumentListener;
 import twslaunch.jtscomponents.JtsButton;
 
 /**
- * The login form. Choosing another trading mode empties the fields and, a moment later, renames the
+ * The login form. Choosing another trading mode empties the fields and renames the
  * button. A form is used once: after a refused login a new one is opened. Built on the event
  * thread.
  */
@@ -36,6 +36,7 @@ final class LoginForm {
   private final JButton submit;
   private final CompletableFuture<Credentials> credentials = new CompletableFuture<>();
   private final GatewayFrame frame;
+  private boolean locked;
 
   private LoginForm(Scenario scenario) {
     this.scenario = scenario;
@@ -121,14 +122,13 @@ final class LoginForm {
 
   /** A name with a blank counts as one with characters that are not allowed. */
   private boolean complete() {
-    return user.getText().matches("\\S+") && password.getDocument().getLength() > 0;
+    return !locked && user.getText().matches("\\S+") && password.getDocument().getLength() > 0;
   }
 
   private void changeMode() {
     user.setText("");
     password.setText("");
-    String caption = scenario.caption(paper.isSelected() ? "Paper Log In" : "Log In");
-    later((int) scenario.time(Setting.STEP).toMillis(), () -> submit.setText(caption));
+    submit.setText(scenario.caption(paper.isSelected() ? "Paper Log In" : "Log In"));
   }
 
   private static void later(int millis, Runnable action) {
@@ -155,6 +155,11 @@ final class LoginForm {
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** The program logs in by itself, so the button stays disabled. */
+  void lock() {
+    SwingUtilities.invokeLater(() -> locked = true);
   }
 
   GatewayFrame frame() {

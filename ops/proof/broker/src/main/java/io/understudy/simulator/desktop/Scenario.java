@@ -59,6 +59,12 @@ final class Scenario {
     CONFIRM_ORDERS("no"),
     /** A control of the configuration that has another caption, such as {@code read-only}. */
     RENAMED_CONTROL(""),
+    /** {@code yes}: "Auto restart" works. It is off so that no test depends on the hour. */
+    RESTART_TIMER("no"),
+    /** How long the program takes to end for a restart, with its API closed. */
+    RESTART_CLOSING("0ms"),
+    /** How long the login form is the only window after a restart. */
+    RESTART_FORM("0ms"),
     /** {@code yes}: a client gets its open orders before the accounts. */
     DOWNLOAD_OPEN_ORDERS("no"),
     /** The "Master API client ID" until the configuration dialog sets another one. */

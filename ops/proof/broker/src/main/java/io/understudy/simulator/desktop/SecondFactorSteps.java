@@ -1,4 +1,7 @@
 package io.understudy.simulator.desktop;
+import twslaunch.jtscomponents.JtsButton;
+import javax.swing.JButton;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -48,7 +51,10 @@ final class SecondFactorSteps {
             case "choose" -> choose(answer);
             case "code" -> code(answer);
             case "push" -> push(answer);
-            case "unautomatable" -> withoutProgram(answer);
+            case "unautomatable" ->
+                answer.path("block").asText().equals("fido")
+                    ? passkey(answer)
+                    : withoutProgram(answer);
             default -> Optional.empty();
           };
       if (next.isEmpty()) {
@@ -178,7 +184,36 @@ final class SecondFactorSteps {
     }
   }
 
-  /** A passkey or a card: the page stays until it is cancelled. */
+  /**
+   * The button starts the embedded browser, which needs its key and asks the user's authenticator.
+   * What a second click does is not known; here it cancels.
+   */
+  private Optional<JsonNode> passkey(JsonNode answer) throws IOException, InterruptedException {
+    AtomicInteger clicks = new AtomicInteger();
+    JButton authenticate = new JtsButton("Authenticate >");
+    authenticate.addActionListener(_ -> clicks.incrementAndGet());
+    Prompt page =
+        page(prompt ->
+            withHeading(
+                new JLabel("Use your Passkey device"), authenticate, prompt.button("Cancel")));
+    try {
+      String action = "PASSKEY";
+      while (page.poll(POLL).isEmpty() && clicks.get() <= 1) {
+        if (clicks.get() == 1 && System.getProperty("jxBrowserKey") != null) {
+          JsonNode next = step(answer, action, "by", "program");
+          if (!next.path("state").asText().equals("push")) {
+            return Optional.of(next);
+          }
+          action = "POLL";
+        }
+      }
+      return Optional.of(cancelled());
+    } finally {
+      page.close();
+    }
+  }
+
+  /** A QR code or a card: the page stays until it is cancelled. */
   private Optional<JsonNode> withoutProgram(JsonNode answer) throws InterruptedException {
     boolean card = answer.path("block").asText().equals("bronze");
     Prompt page =
@@ -189,7 +224,7 @@ final class SecondFactorSteps {
                     new JLabel("Enter security code"),
                     new JTextField(8),
                     prompt.button("Cancel")))
-            : page(prompt -> withHeading(prompt.button("Authenticate"), prompt.button("Cancel")));
+            : page(prompt -> withHeading(prompt.button("Cancel")));
     var _ = page.await();
     return Optional.of(cancelled());
   }

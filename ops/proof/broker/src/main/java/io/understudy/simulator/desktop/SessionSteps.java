@@ -56,9 +56,13 @@ final class SessionSteps {
       main.showApi(true);
     }
     try {
+      RestartTimer timer = new RestartTimer(folder.zone());
       boolean loggedIn = true;
       while (loggedIn) {
         Thread.sleep(LOOK_EVERY);
+        if (scenario.is(Setting.RESTART_TIMER, "yes") && timer.isDue(configuration(paper))) {
+          restart();
+        }
         loggedIn = look(login);
       }
     } finally {
@@ -216,10 +220,18 @@ final class SessionSteps {
   /** Leaves the token for the next process and ends. */
   private void restart() {
     try {
+      Duration closing = scenario.time(Setting.RESTART_CLOSING);
+      if (closing.isPositive()) {
+        var _ = Progress.open(scenario, "Restart in progress");
+        closeApi();
+        Thread.sleep(closing);
+      }
       folder.writeToken(user, link.close(true).path("token").asText());
       ExitOnClose.exit();
     } catch (IOException e) {
       System.err.println("Failed to restart: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 }

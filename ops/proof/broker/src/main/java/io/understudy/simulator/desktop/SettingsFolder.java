@@ -1,4 +1,7 @@
 package io.understudy.simulator.desktop;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.time.ZoneId;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -35,6 +38,8 @@ final class SettingsFolder {
       s3store=true
       """;
 
+  private static final ZoneId FIRST_ZONE = ZoneId.of("Africa/Abidjan");
+
   private final Path directory;
 
   SettingsFolder(Path directory) throws IOException {
@@ -43,6 +48,22 @@ final class SettingsFolder {
     if (!Files.exists(ini)) {
       Files.writeString(ini, JTS_INI);
     }
+    SettingsXml.dropUnreadable(directory, "simulator-configuration.properties");
+  }
+
+  /**
+   * The zone of the session. Without one in {@code jts.ini}, the program takes the first of its
+   * list and saves that, whatever the machine's zone is.
+   */
+  ZoneId zone() throws IOException {
+    Path ini = directory.resolve("jts.ini");
+    String text = Files.readString(ini);
+    Matcher named = Pattern.compile("(?m)^\\[Logon\\][^\\[]*^TimeZone=(\\S+)").matcher(text);
+    if (named.find()) {
+      return ZoneId.of(named.group(1));
+    }
+    Files.writeString(ini, text.replace("[Logon]", "[Logon]\nTimeZone=" + FIRST_ZONE));
+    return FIRST_ZONE;
   }
 
   /** Single addresses; a range is not understood. */
@@ -106,6 +127,7 @@ final class SettingsFolder {
     try (Writer writer =
         Files.newBufferedWriter(folder(user).resolve("simulator-configuration.properties"))) {
       configuration.store(writer, null);
+      SettingsXml.writeTo(folder(user));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,0 +1,191 @@
+package io.understudy.node.driver.ibgateway;
+
+import static io.understudy.node.testing.DriverWaits.await;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.LoginConversation;
+import io.understudy.node.spi.Secret;
+import io.understudy.testing.LongTier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How the real program is reported to start, restart and close, with the stand-in's windows. */
+@LongTier
+class StartAndRestartTest {
+  private static final LoginPermit PERMIT = new LoginPermit("attempt", new Epoch(7));
+  private static final Duration STOP = Duration.ofSeconds(20);
+
+  private static final LeaseGuard LEADING =
+      new LeaseGuard() {
+        @Override
+        public boolean permits(GatewayId gateway, Epoch epoch) {
+          return true;
+        }
+
+        @Override
+        public Duration left(GatewayId gateway) {
+          return Duration.ofSeconds(30);
+        }
+      };
+
+  @TempDir Path directory;
+  private @Nullable PlayedDesktop played;
+  private @Nullable IbGatewayDriver opened;
+
+  private PlayedDesktop ibkr() {
+    return requireNonNull(played);
+  }
+
+  private IbGatewayDriver driver() {
+    return requireNonNull(opened);
+  }
+
+  private void install(String... scenario) throws Exception {
+    assumeTrue(
+        Files.isExecutable(Path.of("/usr/bin/Xvfb")),
+        "IB Gateway needs a display: install the package xvfb for this");
+    played = PlayedDesktop.install(directory, scenario);
+  }
+
+  private void start() throws Exception {
+    opened =
+        new IbGatewayDriver(
+            ibkr().settings(),
+            InstantSource.system(),
+            LEADING,
+            new IbkrLimits(directory, InstantSource.system()),
+            new OrderWatch());
+    var _ = driver().start();
+  }
+
+  private LoginResult login(Consumer<String> progress) {
+    return driver()
+        .login(
+            PERMIT,
+            new LoginConversation() {
+              @Override
+              public Secret requestCode(Duration timeout) {
+                return Secret.of(ibkr().freshCode());
+              }
+
+              @Override
+              public void checkEntitled() {}
+
+              @Override
+              public void progress(String sentence) {
+                progress.accept(sentence);
+              }
+            });
+  }
+
+  private void logIn() {
+    LoginResult result = login(_ -> {});
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
+    assertThat(driver().probe().session()).isEqualTo(SessionState.ESTABLISHED);
+  }
+
+  private void loggedIn(String... scenario) throws Exception {
+    install(scenario);
+    start();
+    logIn();
+  }
+
+  /** Returns what the core would have seen until then. */
+  private List<ProcessState> awaitEnd() throws Exception {
+    List<ProcessState> seen = new ArrayList<>();
+    await("the program has ended")
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(250))
+        .until(() -> seen.add(driver().probe().process()) && seen.contains(ProcessState.STOPPED));
+    var _ = driver().start();
+    return seen;
+  }
+
+  private int submissions() {
+    return ibkr().report().path("submissions").asInt();
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    if (opened != null) {
+      opened.fence(STOP);
+      opened.close();
+    }
+    if (played != null) {
+      int violations = played.report().path("violations").asInt();
+      played.close();
+      assertThat(violations).isZero();
+    }
+  }
+
+  @Test
+  void theProgramReadsItsOwnSettingsWithTheOptionsOfItsInstallation() throws Exception {
+    loggedIn();
+    await("the settings are saved").until(() -> !ibkr().configuration().isEmpty());
+    driver().logout(STOP);
+
+    var _ = driver().start();
+
+    assertThat(ibkr().configuration()).contains("restart=true");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1s", "7s"})
+  void aRestartThatShowsTheFormKeepsItsSession(String form) throws Exception {
+    loggedIn("set restart-form " + form);
+    ibkr().restart();
+    var _ = awaitEnd();
+
+    logIn();
+
+    assertThat(submissions()).isEqualTo(1);
+  }
+
+  /** The core would replace a program that hangs, and its token would be lost. */
+  @Test
+  void aProgramThatClosesSlowlyForItsRestartDoesNotHang() throws Exception {
+    loggedIn("set restart-closing 8s");
+    var _ = Thread.ofVirtual().start(ibkr()::restart);
+
+    // One look may come before the agent has reported the window, and one as the program ends.
+    assertThat(awaitEnd()).filteredOn(ProcessState.STARTING::equals).hasSizeLessThan(5);
+    logIn();
+
+    assertThat(submissions()).isEqualTo(1);
+  }
+
+  @Test
+  void anExpiredTokenLeadsToAWholeLoginAfterASlowRestart() throws Exception {
+    loggedIn("set restart-form 5s");
+    ibkr().passes(Duration.ofDays(7));
+    ibkr().restart();
+    var _ = awaitEnd();
+
+    logIn();
+
+    assertThat(submissions()).isEqualTo(2);
+  }
+}
