@@ -95,12 +95,12 @@ gateways:
     # The second factor of a login. Only with driver client-portal or ib-gateway. A single value in
     # place of this section sets kind.
     second-factor:
-      # A computed code, a tap on the phone, a code that an operator types, or none. Values: totp,
-      # push, operator, none.
+      # A computed code, a tap on the phone, a code that an operator types, none, or a passkey
+      # (experimental). Values: totp, push, operator, none, passkey.
       kind: totp  # required
       # The shared secret of the codes. Only with kind totp.
       secret-file: /etc/understudy/secrets/live-totp  # required
-      # How long a login of kind push waits for the tap. Values: 100ms to 10m.
+      # How long a login of kind push or passkey waits for the tap. Values: 100ms to 10m.
       push-timeout: 2m
       # How long a login of kind operator waits for the code. Values: 100ms to 10m.
       code-timeout: 2m
@@ -243,12 +243,15 @@ gateways:
     #   listen-port: 4001
     #   # Whether the program's API refuses orders.
     #   read-only: false
-    #   # When the program restarts each day, in the node's time zone.
+    #   # When the program restarts each day, in its time zone.
     #   restart-time: "23:45"
+    #   # The program's time zone, for restart-time and the times in its API. Default: the program's
+    #   # own, probably UTC.
+    #   time-zone: America/New_York
     #   # An account that must belong to the login. Default: any of the right mode.
     #   account: U1234567
     #   # The second factor to choose where the program offers several. Default: IB Key with push,
-    #   # otherwise Mobile Authenticator.
+    #   # Passkey with passkey, otherwise Mobile Authenticator.
     #   device: Mobile Authenticator app
     #   # The X server for the program's windows.
     #   display: /usr/bin/Xvfb
@@ -313,7 +316,7 @@ gateways:
       # The time after a login for the gateway to confirm its session. Values: 100ms to 10m.
       verify-timeout: 60s
       # The time for a planned logout, until the program's port is closed. Values: 100ms to 10m.
-      # Default: 5s, with ib-gateway 10s.
+      # Default: 5s, with ib-gateway 30s.
       logout-timeout: 5s
       # The time to end the gateway by local means. It cannot be longer than its default. Values:
       # 50ms to 30s. Default: the self-fence lead (a quarter of the session timeout) less 100ms.

@@ -114,7 +114,7 @@ final class ClusterInitVerb implements Callable<Integer> {
   @Option(
       names = "--second-factor",
       paramLabel = "KIND",
-      description = "totp, push, operator or none (default: totp).")
+      description = "totp, push, operator, none, or passkey with ib-gateway (default: totp).")
   private @Nullable String secondFactor;
 
   @Option(

@@ -24,7 +24,9 @@ enum WindowKind {
           look.says("Are you sure you would like to restart the application")
               || look.says("Would you like to restart now?"),
       Answer.press("No")),
-  SHUTDOWN_PROGRESS(look -> look.isTitled("Shutdown progress"), Answer.report()),
+  SHUTDOWN_PROGRESS(
+      look -> look.isTitled("Shutdown progress") || look.isTitled("Restart in progress"),
+      Answer.report()),
 
   /** It wants the password, which only a login may submit. Its title and buttons are not known. */
   APP_LOCKED(
@@ -37,12 +39,11 @@ enum WindowKind {
 
   /** Left open: the daemon ends the program before so long a wait. */
   TOO_MANY_ATTEMPTS(look -> look.says("Too many failed login attempts"), Answer.report()),
-  PASSKEY_REQUIRED(
-      look ->
-          look.says("Required PassKey is not supported")
-              || look.isTitled("Passkey Authentication")
-              || (isSecondFactor(look) && look.button("Authenticate", "Authenticate >") != null),
-      Answer.report()),
+  PASSKEY_REQUIRED(look -> look.says("Required PassKey is not supported"), Answer.report()),
+  /** Its button starts a browser, which asks the user's authenticator. */
+  PASSKEY_PAGE(
+      look -> isSecondFactor(look) && look.button("Authenticate", "Authenticate >") != null,
+      Answer.choice("authenticate", "Authenticate", "Authenticate >")),
   SECURITY_CARD(
       look ->
           look.isTitled("Security Code Card Authentication")
@@ -219,6 +220,7 @@ enum WindowKind {
   /** As a window of its own, or as the login form that has changed without any event. */
   private static boolean isSecondFactor(Look look) {
     return look.isTitled("Second Factor Authentication")
+        || look.isTitled("Passkey Authentication")
         || look.saysExactly("Second Factor Authentication");
   }
 

@@ -38,7 +38,7 @@ final class KnownWindows {
               "passkey-required",
               NOTHING,
               "OK"),
-          row("Passkey Authentication", "?", "passkey-required", NOTHING, "Authenticate >"),
+          row("Passkey Authentication", "?", "passkey-page", NOTHING, "Authenticate >"),
           row(
               "Security Code Card Authentication",
               "Enter security code",

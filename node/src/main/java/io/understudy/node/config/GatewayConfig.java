@@ -75,6 +75,7 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
       case PUSH -> SecondFactorKind.PUSH;
       case OPERATOR -> SecondFactorKind.OPERATOR;
       case NONE -> SecondFactorKind.NONE;
+      case PASSKEY -> SecondFactorKind.PASSKEY;
     };
   }
 

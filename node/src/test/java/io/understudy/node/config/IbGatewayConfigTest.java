@@ -36,7 +36,7 @@ final class IbGatewayConfigTest {
     assertThat(live.programPort()).isEqualTo(4001);
     assertThat(live.find(GatewayKeys.IB_JAVA)).isEmpty();
     assertThat(live.get(GatewayKeys.START_TIMEOUT)).isEqualTo(Duration.ofSeconds(90));
-    assertThat(live.get(GatewayKeys.LOGOUT_TIMEOUT)).isEqualTo(Duration.ofSeconds(10));
+    assertThat(live.get(GatewayKeys.LOGOUT_TIMEOUT)).isEqualTo(Duration.ofSeconds(30));
 
     GatewayConfig paper =
         fixture
@@ -67,6 +67,14 @@ final class IbGatewayConfigTest {
     assertThat(fixture.problemsOf(MINIMAL + "    ib-gateway:\n      program: gateway\n"))
         .containsExactly(
             "gateways.live.ib-gateway (line 24): not used with driver client-portal (remove it)");
+  }
+
+  @Test
+  void aTimeZoneIsANameAndNoOffset() throws Exception {
+    assertThat(fixture.problemsOf(IB_GATEWAY.replace("xvfb", "xvfb\n      time-zone: UTC-05:00")))
+        .singleElement()
+        .asString()
+        .contains("ib-gateway.time-zone", "(expected: a time zone like America/New_York)");
   }
 
   @Test

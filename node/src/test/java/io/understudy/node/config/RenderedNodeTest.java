@@ -113,7 +113,7 @@ class RenderedNodeTest {
           program-port: 5002
           second-factor: {kind: push, push-timeout: 1m}
           ib-gateway: {program: ROOT/gateway, java: /bin/true, java-options: [-Xmx1024m],
-            read-only: true, restart-time: "07:05", account: U1234567, device: IB Key,
+            read-only: true, restart-time: "07:05", time-zone: Asia/Tokyo, account: U1234567, device: IB Key,
             display: /bin/true, clock: "http://127.0.0.1:8080"}
         keys:
           driver: web-api
@@ -263,6 +263,7 @@ class RenderedNodeTest {
             "gateways.desktop.ib-gateway.device=IB Key",
             "gateways.desktop.ib-gateway.read-only=true",
             "gateways.desktop.ib-gateway.restart-time=07:05",
+            "gateways.desktop.ib-gateway.time-zone=Asia/Tokyo",
             "gateways.desktop.ib-gateway.clock=http://127.0.0.1:8080",
             "gateways.keys.web-api.listen-port=5003",
             "gateways.keys.web-api.sign-query=false",

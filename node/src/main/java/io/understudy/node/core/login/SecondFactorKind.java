@@ -9,5 +9,7 @@ public enum SecondFactorKind {
   /** The operator types a code into the login command. */
   OPERATOR,
   /** The username has none. */
-  NONE
+  NONE,
+  /** The user's own authenticator signs; the node waits as for a push. */
+  PASSKEY
 }

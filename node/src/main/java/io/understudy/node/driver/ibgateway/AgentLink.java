@@ -345,6 +345,8 @@ final class AgentLink implements AutoCloseable {
           PUSH_PAGE,
           SECURITY_CARD,
           PASSKEY_REQUIRED,
+          PASSKEY_PAGE,
+          TOKEN_EXPIRED,
           EXISTING_SESSION,
           RELOGIN,
           LOGIN_FAILED,

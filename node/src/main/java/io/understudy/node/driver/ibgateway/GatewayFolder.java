@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +174,7 @@ final class GatewayFolder {
   }
 
   /** Makes what is missing, and sets what the driver relies on in the program's settings. */
-  void prepare() throws DriverException {
+  void prepare(Optional<ZoneId> zone) throws DriverException {
     if (pictures().toString().length() > SOCKET_PATH_MAX) {
       throw DriverException.permanentError(
           "The path "
@@ -188,17 +189,29 @@ final class GatewayFolder {
       Files.deleteIfExists(closing());
       Path file = settings().resolve("jts.ini");
       List<String> before = Files.exists(file) ? Files.readAllLines(file) : ImmutableList.of();
-      PrivateFiles.write(file, String.join("\n", merged(before)) + "\n");
+      PrivateFiles.write(file, String.join("\n", merged(before, zone)) + "\n");
     } catch (IOException e) {
       throw DriverException.transientError(
           "The gateway's directory " + base + " cannot be written: " + e.getMessage(), e);
     }
   }
 
-  /** The lines with our settings in place of others of the same names; the rest stays. */
-  static ImmutableList<String> merged(List<String> lines) {
+  /**
+   * The lines with our settings in place of others of the same names; the rest stays.
+   *
+   * @param zone empty to leave the program its own, so that its restart does not move
+   */
+  static ImmutableList<String> merged(List<String> lines, Optional<ZoneId> zone) {
+    ImmutableList<String> merged = merged(lines, SETTINGS);
+    return zone.map(named ->
+            merged(merged, ImmutableMap.of("Logon", ImmutableMap.of("TimeZone", named.getId()))))
+        .orElse(merged);
+  }
+
+  private static ImmutableList<String> merged(
+      List<String> lines, ImmutableMap<String, ImmutableMap<String, String>> settings) {
     List<String> merged = new ArrayList<>(lines);
-    for (Map.Entry<String, ImmutableMap<String, String>> section : SETTINGS.entrySet()) {
+    for (Map.Entry<String, ImmutableMap<String, String>> section : settings.entrySet()) {
       String heading = "[" + section.getKey() + "]";
       int start = merged.indexOf(heading);
       if (start < 0) {

@@ -105,7 +105,7 @@ final class GatewayHost {
         settings.program().agent().isPresent()
             ? settings.program().agent().get()
             : AgentJar.installed();
-    folder.prepare();
+    folder.prepare(settings.program().zone());
     GatewayJava java = GatewayJava.ask(installed.java(), folder.settings(), work::isCut);
     demandUncut(work);
     AgentLink agent = AgentLink.listen(settings.gateway(), folder.socket(), right);
@@ -172,8 +172,10 @@ final class GatewayHost {
     return ImmutableList.<String>builder()
         .add(java.program().toString())
         .addAll(java.options())
-        .addAll(installed.options())
+        // Of two options with one name, Java takes the later one.
+        .addAll(installed.options().stream().filter(java::takes).toList())
         .addAll(settings.program().javaOptions())
+        .addAll(settings.program().zone().map(zone -> "-Duser.timezone=" + zone).stream().toList())
         .addAll(java.withoutDumps())
         .add("-javaagent:" + agent + "=" + folder.socket())
         .add(OwnProcesses.marker(folder.base()))

@@ -20,8 +20,9 @@ import java.util.regex.Pattern;
 record GatewayJava(Path program, int version) {
   private static final int MODULES_SINCE = 9;
   private static final int UNIX_SOCKETS_SINCE = 16;
+  private static final int NATIVE_ACCESS_SINCE = 17;
 
-  /** The one that IB Gateway brings. */
+  /** The one that IB Gateway brought up to version 10.47. */
   private static final int USUAL = 17;
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
@@ -32,7 +33,7 @@ record GatewayJava(Path program, int version) {
   private static final Duration PAUSE = Duration.ofMillis(5);
   private static final Pattern VERSION = Pattern.compile("version \"(?:1\\.)?(\\d{1,4})");
 
-  /** What the program needs of Java since version 17, as its own launcher gives it. */
+  /** What the program needs of Java since version 17; older installations do not declare it. */
   private static final ImmutableList<String> MODULES =
       ImmutableList.of(
           "--add-opens=java.base/java.util=ALL-UNNAMED",
@@ -104,6 +105,14 @@ record GatewayJava(Path program, int version) {
           "-Dunderstudy.agent.bridge=" + Path.of(System.getProperty("java.home"), "bin", "java"));
     }
     return options.build();
+  }
+
+  /** Whether it starts with this option of an installation that came with a newer Java. */
+  boolean takes(String option) {
+    return version
+        >= (option.startsWith("--enable-native-access")
+            ? NATIVE_ACCESS_SINCE
+            : option.startsWith("--") ? MODULES_SINCE : 0);
   }
 
   /**

@@ -57,6 +57,14 @@ final class GatewayLogin {
   /** IBKR may hold a dead session for some minutes and ask again and again. */
   private static final int SESSIONS_MAX = 5;
 
+  /** After one of these, a restarted program no longer logs in by itself. */
+  private static final ImmutableList<Shown.Kind> TOKEN_REFUSALS =
+      ImmutableList.of(
+          Shown.Kind.TOKEN_EXPIRED,
+          Shown.Kind.LOGIN_FAILED,
+          Shown.Kind.CONNECTION_FAILED,
+          Shown.Kind.SERVER_AWAY);
+
   private static final Pattern REFUSAL =
       Pattern.compile("invalid|incorrect|wrong|failed|try again", Pattern.CASE_INSENSITIVE);
 
@@ -91,6 +99,7 @@ final class GatewayLogin {
   private boolean deviceChosen;
   private boolean configured;
   private boolean notified;
+  private boolean passkeyAsked;
   private int sessions;
 
   /** Whose session this login has taken back. */
@@ -139,7 +148,13 @@ final class GatewayLogin {
     this.rivals = rivals;
     // A program that was never told the port has another one: there is nothing to wait for.
     this.portMissing = new Lasting(hasPort ? settings.timings().port() : PROGRESS_SETTLE);
-    this.whole = Countdown.of(settings.timings().login());
+    // A restart has the time of a start, and a whole login may follow.
+    this.whole =
+        Countdown.of(
+            settings
+                .timings()
+                .login()
+                .plus(restarted ? settings.timings().start() : Duration.ZERO));
     this.deadline = whole;
   }
 
@@ -151,7 +166,7 @@ final class GatewayLogin {
       Optional<LoginResult> end =
           restarted ? awaitRestart().or(clockCheck::objection) : Optional.empty();
       if (end.isEmpty()) {
-        end = fillIn();
+        end = fillIn().map(this::unlessLoggingInByItself);
       }
       if (end.isEmpty()) {
         end = submit();
@@ -167,7 +182,8 @@ final class GatewayLogin {
 
   /**
    * After its daily restart the program continues its session without credentials and second
-   * factor. Empty when it shows the login form: then IBKR wants both, as it does once a week.
+   * factor. Empty when IBKR has refused that and the login form is back: then IBKR wants both, as
+   * it does once a week. The form alone says nothing, because the program shows it first.
    */
   private Optional<LoginResult> awaitRestart() throws LoginAbandoned {
     conversation.progress("IB Gateway continues its session after its restart");
@@ -189,7 +205,12 @@ final class GatewayLogin {
       if (end.isPresent()) {
         return end;
       }
-      if (formReturned.is(isAtForm())) {
+      boolean refused =
+          codes > 0
+              || program.agent().since(0).stream()
+                  .map(Shown::kind)
+                  .anyMatch(TOKEN_REFUSALS::contains);
+      if (formReturned.is(refused && isAtForm())) {
         if (codes > 0) {
           return Optional.of(
               LoginResult.of(
@@ -208,6 +229,13 @@ final class GatewayLogin {
             program.isAlive()
                 ? "IB Gateway did not get its session back after its restart"
                 : "IB Gateway ended after its restart" + program.process().lastWords()));
+  }
+
+  /** After a refusal a restarted program may try again, and take its form away while we type. */
+  private LoginResult unlessLoggingInByItself(LoginResult notFilled) {
+    return restarted && notFilled.kind() == Kind.PAGE_UNRECOGNISED
+        ? lookAtApi().orElseGet(() -> LoginResult.of(Kind.SESSION_NOT_OPENED, notFilled.detail()))
+        : notFilled;
   }
 
   private LoginResult abandoned(String why) {
@@ -340,7 +368,9 @@ final class GatewayLogin {
     if (notified) {
       return LoginResult.of(
           Kind.SECOND_FACTOR_MISSED,
-          "Nobody confirmed the notification within "
+          (settings.secondFactor() == SecondFactorKind.PASSKEY
+                  ? "No authenticator on this node confirmed the passkey within "
+                  : "Nobody confirmed the notification within ")
               + settings.timings().push().toSeconds()
               + " s");
     }
@@ -368,6 +398,9 @@ final class GatewayLogin {
     Optional<Shown> code = agent.find(Shown.Kind.CODE_PAGE);
     if (code.isPresent()) {
       return answerCodePage(code.get());
+    }
+    if (agent.find(Shown.Kind.PASSKEY_PAGE).isPresent()) {
+      return answerPasskeyPage();
     }
     // After a code, a page without a field is still checking it.
     boolean awaitsPush = codes == 0 && agent.find(Shown.Kind.PUSH_PAGE).isPresent();
@@ -479,10 +512,27 @@ final class GatewayLogin {
         || (!now.text().equals(before.text()) && REFUSAL.matcher(now.text()).find());
   }
 
+  private Optional<LoginResult> answerPasskeyPage() throws LoginAbandoned {
+    if (settings.secondFactor() != SecondFactorKind.PASSKEY) {
+      return Optional.of(Refusals.passkeyNotConfigured());
+    }
+    if (!passkeyAsked) {
+      passkeyAsked = true;
+      // Where the click fails, the program may have begun by itself.
+      var _ = submitting("choose", Shown.Kind.PASSKEY_PAGE.word(), "authenticate");
+    }
+    return awaitPush();
+  }
+
+  /** A passkey's page without its button looks like that of a push. */
   private Optional<LoginResult> awaitPush() throws LoginAbandoned {
-    if (settings.secondFactor() == SecondFactorKind.PUSH) {
+    boolean passkey = settings.secondFactor() == SecondFactorKind.PASSKEY;
+    if (passkey || settings.secondFactor() == SecondFactorKind.PUSH) {
       if (!notified) {
-        conversation.progress("Waiting for the notification to be confirmed on the phone");
+        conversation.progress(
+            passkey
+                ? "Waiting for the authenticator on this node to confirm the passkey"
+                : "Waiting for the notification to be confirmed on the phone");
         notified = true;
         deadline = Countdown.of(settings.timings().push());
       }

@@ -68,6 +68,9 @@ public final class IbGatewayDriver implements GatewayDriver {
   /** The form is seen for a moment when the program begins to log in by itself. */
   private static final Duration FORM_SETTLE = Duration.ofSeconds(3);
 
+  /** The program was reported to need more than 10 s to close. */
+  private static final Duration CLOSING_MAX = Duration.ofSeconds(30);
+
   private static final Duration FAILED_CLOSING = Duration.ofSeconds(3);
 
   /** To kill the program and its display, and to see that they are gone. */
@@ -92,6 +95,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   private final Cuts cuts = new Cuts();
   private final Lasting outage = new Lasting(OUTAGE_MAX);
   private final Lasting weekend = new Lasting(WEEKEND_MAX);
+  private final Lasting closingTooLong = new Lasting(CLOSING_MAX);
   private final Lasting formReturned = new Lasting(FORM_SETTLE);
 
   /** Under which the program was logged in last. */
@@ -283,6 +287,10 @@ public final class IbGatewayDriver implements GatewayDriver {
               + program.process().exitCode().orElse(-1)
               + program.process().lastWords());
     }
+    if (closesToRestart(program)) {
+      return GatewayStatus.of(
+          ProcessState.LISTENING, SessionState.UNKNOWN, "IB Gateway is closing for its restart");
+    }
     if (!program.agent().isAlive()) {
       return starting("IB Gateway runs, and its windows do not react");
     }
@@ -303,6 +311,17 @@ public final class IbGatewayDriver implements GatewayDriver {
           "IB Gateway is logging in" + shows(program));
     }
     return session(program);
+  }
+
+  /** Its API is silent then, and to replace it like a program that hangs would lose its token. */
+  private boolean closesToRestart(Running program) {
+    boolean closes =
+        mayHoldSession
+            && !ending
+            && !loggingIn
+            && (program.agent().find(Shown.Kind.SHUTDOWN_PROGRESS).isPresent()
+                || folder.restart().isPresent());
+    return !closingTooLong.is(closes) && closes;
   }
 
   private GatewayStatus starting(String sentence) {

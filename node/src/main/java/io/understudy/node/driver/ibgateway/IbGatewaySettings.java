@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.Optional;
 
 /**
@@ -62,6 +63,7 @@ public record IbGatewaySettings(
             gateway.path(GatewayKeys.IB_PROGRAM),
             gateway.findPath(GatewayKeys.IB_JAVA),
             gateway.get(GatewayKeys.IB_JAVA_OPTIONS),
+            gateway.find(GatewayKeys.IB_TIME_ZONE),
             gateway.path(GatewayKeys.IB_DISPLAY),
             Optional.empty()),
         gateway.programPort(),
@@ -97,6 +99,7 @@ public record IbGatewaySettings(
    * @param directory where IBKR's installer has put it
    * @param java empty for the one that was installed with it
    * @param javaOptions after those of the installation
+   * @param zone of the program's clock; empty for the one that it has
    * @param display the X server without a screen
    * @param agent the jar of the agent; empty for the one that was installed with the daemon
    */
@@ -104,6 +107,7 @@ public record IbGatewaySettings(
       Path directory,
       Optional<Path> java,
       ImmutableList<String> javaOptions,
+      Optional<ZoneId> zone,
       Path display,
       Optional<Path> agent) {}
 
@@ -126,7 +130,7 @@ public record IbGatewaySettings(
    * @param answer until something conclusive follows a submission
    * @param port until a program whose API had our port before is told that port again
    * @param code how long the program can wait for a one-time code
-   * @param push how long it can wait for the phone
+   * @param push how long it can wait for the phone, or for a passkey
    * @param login the whole login
    */
   public record Timings(
@@ -143,6 +147,11 @@ public record IbGatewaySettings(
 
   /** What the list of second factors calls the configured one. */
   String deviceName() {
-    return device.orElse(secondFactor == SecondFactorKind.PUSH ? "IB Key" : "Mobile Authenticator");
+    return device.orElse(
+        switch (secondFactor) {
+          case PUSH -> "IB Key";
+          case PASSKEY -> "Passkey";
+          case TOTP, OPERATOR, NONE -> "Mobile Authenticator";
+        });
   }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * IB Gateway as IBKR's installer leaves it: {@code jars}, the run time of the installer in {@code
- * .install4j}, Java options in {@code ibgateway.vmoptions}.
+ * .install4j}, and its {@link LauncherOptions}.
  *
  * @param classPath all that the program needs, in the order of names
  */
@@ -37,7 +37,7 @@ record InstalledGateway(
       return new InstalledGateway(
           directory,
           java.isPresent() ? java.get() : installedJava(directory),
-          options(directory.resolve("ibgateway.vmoptions")),
+          LauncherOptions.of(directory),
           classPath(directory));
     } catch (IOException e) {
       throw DriverException.permanentError(
@@ -102,18 +102,9 @@ record InstalledGateway(
     throw DriverException.permanentError(
         "The Java that was installed with IB Gateway in "
             + directory
-            + " is not found: name a Java 17 in ib-gateway.java");
-  }
-
-  /** Without system properties: those are ours. */
-  private static ImmutableList<String> options(Path file) throws IOException {
-    if (!Files.isRegularFile(file)) {
-      return ImmutableList.of();
-    }
-    return Files.readAllLines(file).stream()
-        .map(String::strip)
-        .filter(line -> line.startsWith("-") && !line.startsWith("-D"))
-        .collect(ImmutableList.toImmutableList());
+            + " is neither in its folder jre nor where .install4j/pref_jre.cfg says: run the"
+            + " installer as root, or name a Java in ib-gateway.java (17 up to version 10.47, then"
+            + " 25)");
   }
 
   private static String classPath(Path directory) throws IOException {

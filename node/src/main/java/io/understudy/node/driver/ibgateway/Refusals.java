@@ -47,7 +47,13 @@ final class Refusals {
       case CONNECTING ->
           Optional.of(window).filter(it -> says(it, SERVER_FAULT)).map(Refusals::serverFault);
       case TOO_MANY_ATTEMPTS -> Optional.of(lockedOut(window.text(), now));
-      case PASSKEY_REQUIRED -> Optional.of(unsupported("a passkey"));
+      case PASSKEY_REQUIRED ->
+          Optional.of(
+              LoginResult.of(
+                  Kind.FACTOR_UNSUPPORTED,
+                  "IBKR asks for a passkey, which this IB Gateway cannot use: install the current"
+                      + " version for amd64 and set second-factor: passkey, or use the driver"
+                      + " web-api"));
       case SECURITY_CARD -> Optional.of(unsupported("a security card"));
       case API_UNSUPPORTED ->
           Optional.of(
@@ -97,6 +103,13 @@ final class Refusals {
             + secondFactor.name().toLowerCase(Locale.ROOT)
             + "' is configured: enrol the Mobile Authenticator App alone, or correct"
             + " second-factor");
+  }
+
+  static LoginResult passkeyNotConfigured() {
+    return LoginResult.of(
+        Kind.FACTOR_UNSUPPORTED,
+        "IB Gateway asks for a passkey: set second-factor: passkey, which is experimental, or use"
+            + " the driver web-api");
   }
 
   /** "Please wait 4 minutes & 47 seconds before attempting to re-login again." */

@@ -13,12 +13,17 @@ import com.google.common.collect.ImmutableList;
 record Shown(String id, Kind kind, String title, String text, ImmutableList<String> entries) {
   /** The pages for a second factor. */
   static final ImmutableList<Kind> FACTORS =
-      ImmutableList.of(Kind.DEVICE_LIST, Kind.CODE_PAGE, Kind.PUSH_PAGE);
+      ImmutableList.of(Kind.DEVICE_LIST, Kind.CODE_PAGE, Kind.PUSH_PAGE, Kind.PASSKEY_PAGE);
 
   /** Windows of a login that is not done. */
   static final ImmutableList<Kind> QUESTIONS =
       ImmutableList.of(
-          Kind.DEVICE_LIST, Kind.CODE_PAGE, Kind.PUSH_PAGE, Kind.EXISTING_SESSION, Kind.RELOGIN);
+          Kind.DEVICE_LIST,
+          Kind.CODE_PAGE,
+          Kind.PUSH_PAGE,
+          Kind.PASSKEY_PAGE,
+          Kind.EXISTING_SESSION,
+          Kind.RELOGIN);
 
   /** The kinds that the driver does something about; the agent's words are their names. */
   enum Kind {
@@ -28,6 +33,8 @@ record Shown(String id, Kind kind, String title, String text, ImmutableList<Stri
     PUSH_PAGE,
     SECURITY_CARD,
     PASSKEY_REQUIRED,
+    PASSKEY_PAGE,
+    TOKEN_EXPIRED,
     EXISTING_SESSION,
     RELOGIN,
     LOGIN_FAILED,

@@ -38,7 +38,7 @@ class GatewayJavaTest {
       for option; do
         case $option in
           -fullversion) echo 'openjdk full version "1.8.0_472-b08"' >&2; exit ;;
-          --add-* | *CreateCoredumpOnCrash) echo "Unrecognized option: $option" >&2; exit 1 ;;
+          --* | *CreateCoredumpOnCrash) echo "Unrecognized option: $option" >&2; exit 1 ;;
         esac
       done
       exec '%s' "$@"
@@ -91,6 +91,19 @@ class GatewayJavaTest {
     assertThat(java.options().stream().anyMatch(it -> it.startsWith("--add-"))).isEqualTo(modules);
     assertThat(java.withoutDumps().contains("-XX:-CreateCoredumpOnCrash")).isEqualTo(modules);
     assertThat(java.options().contains("-Dunderstudy.agent.bridge=" + OWN_JAVA)).isEqualTo(bridge);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8, -Djdk.xml.totalEntitySizeLimit=0, true",
+    "8, --add-opens=java.base/java.util=ALL-UNNAMED, false",
+    "11, --add-opens=java.base/java.util=ALL-UNNAMED, true",
+    "11, --enable-native-access=ALL-UNNAMED, false",
+    "17, --enable-native-access=ALL-UNNAMED, true"
+  })
+  void anOlderJavaGetsNoOptionThatWouldKeepItFromStarting(
+      int version, String option, boolean taken) {
+    assertThat(new GatewayJava(OWN_JAVA, version).takes(option)).isEqualTo(taken);
   }
 
   @Test

@@ -31,7 +31,8 @@ class InstalledGatewayTest {
     }
     Files.writeString(version.resolve(".install4j/inst_jre.cfg"), JAVA_HOME + "\n");
     Files.writeString(
-        version.resolve("ibgateway.vmoptions"), "# options\n-Xmx768m\n-DjtsConfigDir=/elsewhere\n");
+        version.resolve("ibgateway.vmoptions"),
+        "# options\n-Xmx768m\n-Dswing.boldMetal=false\n-Drestart=abc\n");
   }
 
   @Test
@@ -41,10 +42,38 @@ class InstalledGatewayTest {
     Path version = directory.resolve("ibgateway/1050");
     assertThat(found.directory()).isEqualTo(version);
     assertThat(found.java()).isEqualTo(JAVA_HOME.resolve("bin/java"));
-    assertThat(found.options()).containsExactly("-Xmx768m");
+    assertThat(found.options()).containsExactly("-Xmx768m", "-Dswing.boldMetal=false");
     assertThat(found.classPath())
         .isEqualTo(
             "%1$s/jars/a.jar:%1$s/jars/b.jar:%1$s/.install4j/i4jruntime.jar".formatted(version));
+  }
+
+  @Test
+  void theOptionsOfTheInstallerComeFirst() throws Exception {
+    Files.writeString(
+        directory.resolve("ibgateway/1050/.install4j/i4jparams.conf"),
+        """
+        <config><variables><variable name="other" value="-Dno=1" />
+        <variable name="javaOptions" value="--enable-native-access=ALL-UNNAMED,javafx.graphics
+          -Djdk.xml.elementAttributeLimit=10000 -Da=&quot;b &amp; c&quot;" />
+        </variables></config>
+        """);
+
+    assertThat(InstalledGateway.find(directory, Optional.empty()).options())
+        .containsExactly(
+            "--enable-native-access=ALL-UNNAMED,javafx.graphics",
+            "-Djdk.xml.elementAttributeLimit=10000",
+            "-Da=b & c",
+            "-Xmx768m",
+            "-Dswing.boldMetal=false");
+  }
+
+  @Test
+  void refusesAFileOfOptionsThatIsTooLarge() throws Exception {
+    Files.write(directory.resolve("ibgateway/1050/ibgateway.vmoptions"), new byte[(4 << 20) + 1]);
+
+    assertThatThrownBy(() -> InstalledGateway.find(directory, Optional.empty()))
+        .hasMessageContaining("ibgateway.vmoptions is larger than 4 MiB");
   }
 
   @Test
@@ -75,7 +104,7 @@ class InstalledGatewayTest {
 
     Files.delete(directory.resolve("ibgateway/1050/.install4j/inst_jre.cfg"));
     assertThatThrownBy(() -> InstalledGateway.find(directory, Optional.empty()))
-        .hasMessageContaining("name a Java 17 in ib-gateway.java");
+        .hasMessageContaining("name a Java in ib-gateway.java");
   }
 
   @Test

@@ -28,6 +28,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.jar.Attributes;
@@ -51,6 +52,7 @@ final class PlayedDesktop implements AutoCloseable {
   private final int port;
   private Duration clockOffset = Duration.ZERO;
   private boolean retakes = true;
+  private Optional<ZoneId> zone = Optional.empty();
   private SecondFactorKind factor = SecondFactorKind.TOTP;
   private Optional<Duration> clockSkewMax = Optional.empty();
 
@@ -120,6 +122,10 @@ final class PlayedDesktop implements AutoCloseable {
     clockSkewMax = Optional.of(skewMax);
   }
 
+  void declaresZone(String name) {
+    zone = Optional.of(ZoneId.of(name));
+  }
+
   /** Another login may keep the session that it took. */
   void yields() {
     retakes = false;
@@ -134,6 +140,7 @@ final class PlayedDesktop implements AutoCloseable {
             directory.resolve("program"),
             Optional.empty(),
             ImmutableList.of(),
+            zone,
             Path.of("/usr/bin/Xvfb"),
             Optional.of(agent())),
         port,

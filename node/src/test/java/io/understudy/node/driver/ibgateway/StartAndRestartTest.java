@@ -10,6 +10,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
@@ -24,7 +25,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ class StartAndRestartTest {
     var _ = driver().start();
   }
 
-  private LoginResult login(Consumer<String> progress) {
+  private LoginResult login() {
     return driver()
         .login(
             PERMIT,
@@ -95,14 +96,12 @@ class StartAndRestartTest {
               public void checkEntitled() {}
 
               @Override
-              public void progress(String sentence) {
-                progress.accept(sentence);
-              }
+              public void progress(String sentence) {}
             });
   }
 
   private void logIn() {
-    LoginResult result = login(_ -> {});
+    LoginResult result = login();
     assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
     assertThat(driver().probe().session()).isEqualTo(SessionState.ESTABLISHED);
   }
@@ -175,6 +174,55 @@ class StartAndRestartTest {
     logIn();
 
     assertThat(submissions()).isEqualTo(1);
+  }
+
+  @Test
+  void aPlannedLogoutWaitsForAProgramThatClosesSlowly() throws Exception {
+    loggedIn("set logout-after 12s");
+
+    driver().logout(Duration.ofSeconds(30));
+
+    assertThat(ibkr().report().path("logouts").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  void aPasskeyIsAskedForOnceAndAwaitedLikeAPush() throws Exception {
+    install();
+    ibkr().secondFactor(SecondFactorKind.PASSKEY, "{\"kind\": \"passkey\"}");
+    start();
+
+    CompletableFuture<LoginResult> login = CompletableFuture.supplyAsync(() -> login());
+    await("the login has ended")
+        .until(() -> {
+          ibkr().control("push/" + PlayedDesktop.USER + "/approve", "");
+          return login.isDone();
+        });
+
+    assertThat(login.join().kind()).as(login.join().detail()).isEqualTo(Kind.SUBMITTED);
+  }
+
+  @Test
+  void aPasskeyThatNoAuthenticatorConfirmsCountsAsAFailedLogin() throws Exception {
+    install();
+    ibkr().secondFactor(SecondFactorKind.PASSKEY, "{\"kind\": \"passkey\"}");
+    start();
+
+    LoginResult result = login();
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SECOND_FACTOR_MISSED);
+    assertThat(result.detail()).startsWith("No authenticator on this node");
+  }
+
+  @Test
+  void aPasskeyThatIsNotConfiguredIsForAnOperator() throws Exception {
+    install();
+    ibkr().secondFactor(SecondFactorKind.TOTP, "{\"kind\": \"passkey\"}");
+    start();
+
+    LoginResult result = login();
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.FACTOR_UNSUPPORTED);
+    assertThat(result.detail()).contains("second-factor: passkey", "web-api");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.understudy.settings.gateway.Engine;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
 import io.understudy.settings.gateway.Key;
+import io.understudy.settings.gateway.SecondFactor;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,9 @@ public record DriverNeeds(
   /** Its package depends on the X libraries and the font that Java needs to show windows. */
   private static final Program WINDOWS = new Program("/usr/bin/xdpyinfo", "x11-utils");
 
+  /** Its package depends on the libraries that the Chromium within IB Gateway needs. */
+  private static final Program BROWSER = new Program("/usr/bin/chromium", "chromium");
+
   /**
    * The daemon itself serves trading programs, with what it keeps of their requests and answers.
    */
@@ -72,7 +76,8 @@ public record DriverNeeds(
       case IB_GATEWAY ->
           ibGateway(
                   values.get(GatewayKeys.IB_PROGRAM),
-                  program(GatewayKeys.IB_DISPLAY, values::get, "xvfb"))
+                  program(GatewayKeys.IB_DISPLAY, values::get, "xvfb"),
+                  gateway.secondFactor() == SecondFactor.PASSKEY)
               .withJava(values, GatewayKeys.IB_JAVA, GatewayKeys.IB_JAVA_OPTIONS);
       case WEB_API -> WEB_API;
     };
@@ -118,25 +123,29 @@ public record DriverNeeds(
     return !directory.isEmpty();
   }
 
-  /** IB Gateway, which has windows and therefore needs a display. */
-  private static DriverNeeds ibGateway(String directory, Program display) {
+  /**
+   * IB Gateway, which has windows and therefore needs a display.
+   *
+   * @param passkey whether it starts its embedded browser
+   */
+  private static DriverNeeds ibGateway(String directory, Program display, boolean passkey) {
     return new DriverNeeds(
         directory,
         ImmutableList.of("jars"),
         "download "
             + DOWNLOADS
-            + "installers/ibgateway/stable-standalone/ibgateway-stable-standalone-linux-x64.sh and"
-            + " run it with -q -dir "
+            + "installers/ibgateway/stable-standalone/ibgateway-stable-standalone-linux-x64.sh"
+            + " (on arm64: -linux-arm.sh) and run it with -q -dir "
             + directory
             + ", then mv "
             + directory
             + "/ibgateway "
             + directory
             + "/ibgateway.disabled",
-        ImmutableList.of(display, WINDOWS),
-        1536,
-        0,
-        512);
+        passkey ? ImmutableList.of(display, WINDOWS, BROWSER) : ImmutableList.of(display, WINDOWS),
+        1536 + (passkey ? CHROMIUM_MEMORY : 0),
+        passkey ? CHROMIUM_MEMORY : 0,
+        passkey ? 1024 : 512);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.cluster.Subnet;
 import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -41,6 +42,9 @@ final class ComposeFile {
   /** A container has its own of these. */
   private static final ImmutableSet<String> OWN_FOLDERS =
       ImmutableSet.of("/etc", "/etc/understudy", "/run", "/tmp", "/var/lib/understudy");
+
+  /** IB Gateway has its Java here up to version 10.47. Compose creates a folder that is missing. */
+  private static final String INSTALLERS_JAVA = "/usr/local/i4j_jres";
 
   private static final int PORT_STEP = 10_000;
 
@@ -262,6 +266,10 @@ final class ComposeFile {
     DriverNeeds needs = DriverNeeds.of(gateway);
     return Stream.of(
             Stream.of(needs.directory()),
+            Stream.of(INSTALLERS_JAVA)
+                .filter(_ ->
+                    gateway.driver() == Driver.IB_GATEWAY
+                        && gateway.values().find(GatewayKeys.IB_JAVA).isEmpty()),
             needs.programs().stream()
                 .map(DriverNeeds.Program::path)
                 .filter(path ->

@@ -9,6 +9,7 @@ import io.understudy.bundle.cluster.GatewayCredential;
 import io.understudy.bundle.cluster.Timings;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.SecondFactor;
 import java.time.Duration;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -78,6 +79,17 @@ final class NodeUnit {
           "SystemCallFilter=~@privileged @resources @keyring",
           "SystemCallFilter=chroot capset seccomp setuid");
 
+  private static final String SECURITY_KEYS =
+      """
+      # For second-factor: passkey.
+      DeviceAllow=char-hidraw rw
+
+      [Unit]
+      # systemd can allow only a kind of device that the kernel knows when the unit starts.
+      Wants=modprobe@hid.service
+      After=modprobe@hid.service
+      """;
+
   private static final String INSTALL =
       """
 
@@ -109,8 +121,16 @@ final class NodeUnit {
             + service(place)
             + limits(place)
             + credentials(place)
-            + HARDENING
+            + hardening(place.cluster())
             + INSTALL);
+  }
+
+  /** Only a passkey opens devices to the unit. Their permissions still decide which ones. */
+  private static String hardening(ClusterFile cluster) {
+    boolean passkey =
+        cluster.gateways().values().stream()
+            .anyMatch(gateway -> gateway.secondFactor() == SecondFactor.PASSKEY);
+    return passkey ? HARDENING.replace("PrivateDevices=yes\n", "") + SECURITY_KEYS : HARDENING;
   }
 
   private static String service(Place place) {

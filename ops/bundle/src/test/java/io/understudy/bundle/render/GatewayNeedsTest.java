@@ -1,6 +1,7 @@
 package io.understudy.bundle.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.DriverNeeds;
@@ -48,6 +49,28 @@ final class GatewayNeedsTest {
   }
 
   @Test
+  void onlyAPasskeyOpensSecurityKeysToTheUnit() {
+    ClusterFile totp = Clusters.withGateway(Clusters.IB_GATEWAY);
+    ClusterFile passkey = Clusters.withGateway("driver: ib-gateway, second-factor: passkey");
+
+    assertThat(unit(totp)).contains("PrivateDevices=yes\n").doesNotContain("DeviceAllow");
+    assertThat(unit(passkey))
+        .contains("DevicePolicy=closed\n", "DeviceAllow=char-hidraw rw\n")
+        .doesNotContain("PrivateDevices");
+    assertThat(NodeUnit.memory(passkey)).isEqualTo(NodeUnit.memory(totp) + 600);
+    assertThatThrownBy(() -> Clusters.withGateway("second-factor: passkey"))
+        .hasMessageContaining("passkey needs the driver ib-gateway");
+  }
+
+  private static String unit(ClusterFile cluster) {
+    return Rendered.bundle(cluster, Materials.STEADY, Clusters.ALPHA).files().stream()
+        .filter(file -> file.target().endsWith("/" + NodeUnit.NAME))
+        .findFirst()
+        .orElseThrow()
+        .content();
+  }
+
+  @Test
   void theOperatorsOwnProgramsAreCheckedButNotInstalled() {
     assertThat(DriverNeeds.of(OWN_PROGRAMS.gateways().values().asList().getFirst()).programs())
         .containsExactly(
@@ -64,7 +87,7 @@ final class GatewayNeedsTest {
     assertThat(
             Clusters.withGateway(Clusters.IB_GATEWAY).gateways().values().stream()
                 .flatMap(ComposeFile::folders))
-        .containsExactly("/opt/ibgateway");
+        .containsExactly("/opt/ibgateway", "/usr/local/i4j_jres");
   }
 
   @Test

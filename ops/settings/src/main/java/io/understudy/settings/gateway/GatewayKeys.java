@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -117,7 +118,7 @@ public final class GatewayKeys {
       key(
               "second-factor.kind",
               oneOf(SecondFactor.class),
-              "A computed code, a tap on the phone, a code that an operator types, or none.")
+              "A computed code, a tap on the phone, a code that an operator types, none, or a passkey (experimental).")
           .mandatory()
           .shown("totp");
   public static final Key<String> TOTP_SECRET_FILE =
@@ -128,7 +129,10 @@ public final class GatewayKeys {
               "live-totp")
           .with(SECOND_FACTOR, SecondFactor.TOTP);
   public static final Key<Duration> PUSH_TIMEOUT =
-      key("second-factor.push-timeout", STEP, "How long a login of kind push waits for the tap.")
+      key(
+              "second-factor.push-timeout",
+              STEP,
+              "How long a login of kind push or passkey waits for the tap.")
           .byDefault(ofMinutes(2));
   public static final Key<Duration> CODE_TIMEOUT =
       key(
@@ -280,8 +284,20 @@ public final class GatewayKeys {
       key(
               "ib-gateway.restart-time",
               new Type.Single<>(Format.TIME, Map.of("type", "string")),
-              "When the program restarts each day, in the node's time zone.")
+              "When the program restarts each day, in its time zone.")
           .byDefault(LocalTime.of(23, 45));
+  public static final Key<ZoneId> IB_TIME_ZONE =
+      key(
+              "ib-gateway.time-zone",
+              new Type.Single<>(
+                  // The program was reported to ignore what is not the name of a zone.
+                  Format.ZONE.within(
+                      Format.ZONE.expected(),
+                      zone -> ZoneId.getAvailableZoneIds().contains(zone.getId())),
+                  Map.of("type", "string")),
+              "The program's time zone, for restart-time and the times in its API.")
+          .unset("the program's own, probably UTC")
+          .shown("America/New_York");
   public static final Key<String> IB_ACCOUNT =
       key("ib-gateway.account", TEXT, "An account that must belong to the login.")
           .unset("any of the right mode")
@@ -291,7 +307,7 @@ public final class GatewayKeys {
               "ib-gateway.device",
               TEXT,
               "The second factor to choose where the program offers several.")
-          .unset("IB Key with push, otherwise Mobile Authenticator")
+          .unset("IB Key with push, Passkey with passkey, otherwise Mobile Authenticator")
           .shown("Mobile Authenticator app");
   public static final Key<String> IB_DISPLAY =
       path("ib-gateway.display", FileKind.PROGRAM, "The X server for the program's windows.")
@@ -418,7 +434,7 @@ public final class GatewayKeys {
               "timings.logout-timeout",
               STEP,
               "The time for a planned logout, until the program's port is closed.")
-          .byDefault("5s, with ib-gateway 10s", values -> ofSeconds(isDesktop(values) ? 10 : 5))
+          .byDefault("5s, with ib-gateway 30s", values -> ofSeconds(isDesktop(values) ? 30 : 5))
           .shown("5s");
   public static final Key<Duration> FENCE_TIMEOUT =
       key(

@@ -26,6 +26,7 @@ final class GatewayRules {
   static void check(GatewaySection gateway, GatewayFile file) {
     checkFencing(gateway, file.dialect());
     checkLogin(gateway);
+    checkPasskey(gateway);
     Duration timeout = gateway.values().get(DRILL_TIMEOUT);
     if (gateway.sound(DRILL_TIMEOUT)) {
       atMost(gateway, DRILL_RTO, timeout, "no longer than timeout");
@@ -41,7 +42,7 @@ final class GatewayRules {
   static Duration secondFactorWait(GatewayValues values) {
     return switch (values.find(SECOND_FACTOR).orElse(SecondFactor.NONE)) {
       case TOTP -> Duration.ofSeconds(30);
-      case PUSH -> values.get(PUSH_TIMEOUT);
+      case PUSH, PASSKEY -> values.get(PUSH_TIMEOUT);
       case OPERATOR -> values.get(CODE_TIMEOUT);
       case NONE -> Duration.ZERO;
     };
@@ -84,6 +85,17 @@ final class GatewayRules {
           LOGIN_TIMEOUT,
           "at least client-portal.page-timeout + pre-submit-delay + the wait for the second factor",
           needed);
+    }
+  }
+
+  private static void checkPasskey(GatewaySection gateway) {
+    GatewayValues values = gateway.values();
+    if (gateway.sound(GatewayKeys.DRIVER, SECOND_FACTOR)
+        && values.get(SECOND_FACTOR) == SecondFactor.PASSKEY
+        && values.get(GatewayKeys.DRIVER) != Driver.IB_GATEWAY) {
+      gateway.reject(
+          SECOND_FACTOR,
+          "passkey needs the driver ib-gateway (use that, or web-api, which has no second factor)");
     }
   }
 

@@ -5,5 +5,6 @@ public enum SecondFactor {
   TOTP,
   PUSH,
   OPERATOR,
-  NONE
+  NONE,
+  PASSKEY
 }

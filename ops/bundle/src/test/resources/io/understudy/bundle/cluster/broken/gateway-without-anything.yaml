@@ -12,4 +12,4 @@ operators:
 # expected:
 #   gateways.live.mode (line 9): missing (expected: live, paper)
 #   gateways.live.relay-port (line 9): missing (expected: a port from 1024 to 65535, which needs no root privileges)
-#   gateways.live.second-factor (line 9): missing (expected: totp, push, operator, none)
+#   gateways.live.second-factor (line 9): missing (expected: totp, push, operator, none, passkey)

@@ -10,4 +10,4 @@ gateways:
 operators:
   anna: {role: operator, host: desk}
 # expected:
-#   gateways.live.second-factor (line 9): sms (expected: totp, push, operator, none)
+#   gateways.live.second-factor (line 9): sms (expected: totp, push, operator, none, passkey)

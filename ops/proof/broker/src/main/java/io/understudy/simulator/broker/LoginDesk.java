@@ -25,11 +25,12 @@ import java.util.function.ToIntFunction;
  * Checks credentials and second factors for the login page.
  *
  * <p>The page's own protocol: {@code POST /sso/Authenticator} with form fields {@code ACTION} =
- * LOGIN (user, password, paper), DEVICE (device), CODE (code), PASSKEY, POLL or RESEND; all but LOGIN carry
- * the {@code loginId} of the former answer. Answers are JSON with {@code state}: error (text),
- * wrong-mode (text), code (prompt), choose (devices), push, challenge, unautomatable (block),
- * finished. After finished the page submits {@code POST /sso/Dispatcher} with the loginId, which is
- * answered 302 and sets the cookies, or with the login page where the login does not come about.
+ * LOGIN (user, password, paper), DEVICE (device), CODE (code), PASSKEY, POLL or RESEND; all but
+ * LOGIN carry the {@code loginId} of the former answer. Answers are JSON with {@code state}: error
+ * (text), wrong-mode (text), code (prompt), choose (devices), push, challenge, unautomatable
+ * (block), finished. After finished the page submits {@code POST /sso/Dispatcher} with the loginId,
+ * which is answered 302 and sets the cookies, or with the login page where the login does not come
+ * about.
  *
  * <p>Guarded by the broker's lock.
  */

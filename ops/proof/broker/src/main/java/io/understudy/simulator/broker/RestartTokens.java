@@ -14,7 +14,8 @@ import java.util.Set;
 
 /**
  * The tokens with which IB Gateway logs in after its daily restart without a second factor. They
- * expire on the first Sunday after the whole login, at 01:00 in New York. Guarded by the broker's lock.
+ * expire on the first Sunday after the whole login, at 01:00 in New York. Guarded by the broker's
+ * lock.
  */
 final class RestartTokens {
   private static final int TOKENS_MAX = 1_000;

@@ -20,9 +20,8 @@ import javax.swing.event.DocumentListener;
 import twslaunch.jtscomponents.JtsButton;
 
 /**
- * The login form. Choosing another trading mode empties the fields and renames the
- * button. A form is used once: after a refused login a new one is opened. Built on the event
- * thread.
+ * The login form. Choosing another trading mode empties the fields and renames the button. A form
+ * is used once: after a refused login a new one is opened. Built on the event thread.
  */
 final class LoginForm {
   /** What was typed when the login button was pressed. */

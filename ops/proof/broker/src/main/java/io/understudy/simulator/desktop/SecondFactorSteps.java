@@ -1,7 +1,4 @@
 package io.understudy.simulator.desktop;
-import twslaunch.jtscomponents.JtsButton;
-import javax.swing.JButton;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -16,13 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import javax.swing.JButton;
 import javax.swing.JLabel;
 import javax.swing.JList;
 import javax.swing.JTextField;
 import javax.swing.JTextPane;
 import javax.swing.ListSelectionModel;
 import twslaunch.jauthentication.AuthenticationDialog;
+import twslaunch.jtscomponents.JtsButton;
 
 /** The windows between a right password and a finished login. */
 final class SecondFactorSteps {

@@ -1,7 +1,4 @@
 package io.understudy.simulator.desktop;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.time.ZoneId;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,10 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The settings directory: {@code jts.ini}, and for each username a folder whose name is forty

@@ -257,6 +257,24 @@ final class DesktopProgramTest {
     }
   }
 
+  /** Other tools press the button right after the toggle. */
+  @Test
+  void theButtonNamesTheModeAtOnce() throws Exception {
+    try (DesktopWorld world = new DesktopWorld(TOTP)) {
+      var _ =
+          run(
+              world,
+              "a",
+              List.of("simulator.gateway.scenario=" + scenario("set step 10m")),
+              List.of(
+                  "window IBKR Gateway",
+                  "press Paper Trading",
+                  "type 0 ana",
+                  "type 1 correct-horse",
+                  "press Paper Log In"));
+    }
+  }
+
   @Test
   void restartNeedsNoSecondFactor() throws Exception {
     try (DesktopWorld world = new DesktopWorld(TOTP)) {
