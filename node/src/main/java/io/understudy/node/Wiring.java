@@ -461,6 +461,7 @@ final class Wiring {
         gateway.get(GatewayKeys.FENCE_TIMEOUT),
         faults(config),
         new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()),
-        books);
+        books,
+        Optional.empty());
   }
 }

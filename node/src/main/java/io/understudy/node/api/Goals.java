@@ -96,6 +96,10 @@ final class Goals {
           throw new IllegalArgumentException("a prohibition (expected: at ProhibitionGoal)");
       case Command.ResumeTrading _ -> resume(facts);
       case Command.UnlockLogins _ -> unlock(facts);
+      case Command.StartEngine _ ->
+          new Reached(
+              ending(
+                  Outcome.OUTCOME_DONE, facts, "The engine of " + facts.gateway() + " may start"));
       // The request is recorded; the list of drills shows the progress.
       case Command.StartDrill start -> onRecord(facts, start.meta().requestId(), "is on record");
       case Command.AbortDrill abort -> onRecord(facts, abort.drill(), "is to end");

@@ -215,6 +215,7 @@ final class Operation {
           Command.HaltTrading _,
           Command.ResumeTrading _,
           Command.UnlockLogins _,
+          Command.StartEngine _,
           Command.PlanDrill _,
           Command.StartDrill _,
           Command.AbortDrill _,
@@ -245,6 +246,7 @@ final class Operation {
       case Command.HaltTrading _ -> new Command.HaltTrading(meta);
       case Command.ResumeTrading _ -> new Command.ResumeTrading(meta);
       case Command.UnlockLogins _ -> new Command.UnlockLogins(meta);
+      case Command.StartEngine _ -> new Command.StartEngine(meta);
       case Command.PlanDrill plan -> new Command.PlanDrill(meta, plan.plan(), ImmutableList.of());
       case Command.StartDrill start ->
           new Command.StartDrill(meta, start.plan(), ImmutableList.of());

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param faults what drills may do to this node
  * @param secrets tried before the gateway program is asked for, and so before each login
  * @param books chooses between those of {@code expected} and those that the cluster carries
+ * @param engine empty if none is declared
  */
 public record CellDrivers(
     GatewayId id,
@@ -36,7 +37,8 @@ public record CellDrivers(
     Duration fenceTimeout,
     FaultInjector faults,
     LoginSecrets secrets,
-    KnownBooks books) {
+    KnownBooks books,
+    Optional<EngineDrivers> engine) {
   /** On a node without the means to harm itself, with a gateway that needs no secrets. */
   public CellDrivers(
       GatewayId id,
@@ -60,6 +62,7 @@ public record CellDrivers(
         fenceTimeout,
         FaultInjector.none(),
         LoginSecrets.none(),
-        KnownBooks.local(id));
+        KnownBooks.local(id),
+        Optional.empty());
   }
 }

@@ -339,6 +339,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             SHUT_OUT,
             RELAY_FAILED,
             UNUSABLE_INPUT,
+            ENGINE_NOT_READY,
             OTHER ->
             new Need(
                 node + " cannot log in to IBKR",

@@ -106,7 +106,10 @@ final class FromStored {
         access(message),
         relay(message),
         results(message).ifAny(),
-        ProhibitionMessages.compliance(message));
+        ProhibitionMessages.compliance(message),
+        message.hasEngine()
+            ? Optional.of(EngineMessages.record(message.getEngine()))
+            : Optional.empty());
   }
 
   private static TermResults results(Cell message) {

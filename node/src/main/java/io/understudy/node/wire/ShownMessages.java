@@ -60,6 +60,7 @@ public final class ShownMessages {
     addRelay(message, cell.relay());
     cell.results().ifPresent(results -> add(message, results));
     cell.compliance().map(ProhibitionMessages::message).ifPresent(message::setCompliance);
+    cell.engine().map(EngineMessages::message).ifPresent(message::setEngine);
     return message.build();
   }
 

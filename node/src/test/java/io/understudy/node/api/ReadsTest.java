@@ -151,6 +151,7 @@ class ReadsTest {
             new NodeRecord.Access(Optional.of(shutOutUntil), Optional.of(lastLogin), true),
             RelayRecord.LOCAL,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     control.publish(script.status());
 

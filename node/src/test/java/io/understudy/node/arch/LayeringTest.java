@@ -47,6 +47,7 @@ class LayeringTest {
           .put("core.login", ImmutableList.of("core.model"))
           .put("core.positions", ImmutableList.of("core.model"))
           .put("core.peers", ImmutableList.of("core.model", "core.leadership"))
+          .put("core.engine", ImmutableList.of("core.model"))
           .put("core.account", ImmutableList.of("core.model"))
           .put("core.drill", ImmutableList.of("core.model", "core.leadership", "core.login"))
           .put("core.gateway", ImmutableList.of("core.model", "core.login"))

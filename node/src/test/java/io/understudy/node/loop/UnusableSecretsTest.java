@@ -50,7 +50,8 @@ class UnusableSecretsTest {
               () -> {
                 throw DriverException.permanentError(CAUSE);
               },
-              KnownBooks.local(LIVE)),
+              KnownBooks.local(LIVE),
+              Optional.empty()),
           new DeafPeers(),
           (_, _) -> true,
           clocks,

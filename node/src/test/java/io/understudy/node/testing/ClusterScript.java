@@ -177,6 +177,7 @@ public final class ClusterScript {
             c.access(),
             c.relay(),
             results.ifAny(),
+            Optional.empty(),
             Optional.empty()));
   }
 

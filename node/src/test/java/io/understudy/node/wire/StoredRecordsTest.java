@@ -553,6 +553,7 @@ final class StoredRecordsTest {
             .compared("r1", report)
             .notCompared("r2", new TermResults.Failure(AT, "no such file"))
             .ifAny(),
-        Optional.of(Compliance.NONE));
+        Optional.of(Compliance.NONE),
+        Optional.empty());
   }
 }

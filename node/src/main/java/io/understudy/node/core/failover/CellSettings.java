@@ -3,6 +3,7 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillSettings;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param cedesPerHourMax how often an unhealthy leader hands over by itself
  * @param drill how drills are run
  * @param relay host:port where other nodes reach its relay; empty if they cannot
+ * @param engine empty if none is declared
  */
 @Immutable
 public record CellSettings(
@@ -33,7 +35,8 @@ public record CellSettings(
     ImmutableList<MaintenanceWindow> maintenance,
     DrillSettings drill,
     Optional<String> relay,
-    ComparisonSettings comparisons) {
+    ComparisonSettings comparisons,
+    Optional<EngineSettings> engine) {
   /** A cell whose relay no other node reaches. */
   public CellSettings(
       GatewayId gateway,
@@ -58,23 +61,31 @@ public record CellSettings(
         maintenance,
         drill,
         Optional.empty(),
-        ComparisonSettings.DEFAULT);
+        ComparisonSettings.DEFAULT,
+        Optional.empty());
   }
 
   public CellSettings withDrill(DrillSettings settings) {
-    return with(settings, relay, comparisons);
+    return with(settings, relay, comparisons, engine);
   }
 
   public CellSettings withRelay(Optional<String> address) {
-    return with(drill, address, comparisons);
+    return with(drill, address, comparisons, engine);
   }
 
   public CellSettings withComparisons(ComparisonSettings settings) {
-    return with(drill, relay, settings);
+    return with(drill, relay, settings, engine);
+  }
+
+  public CellSettings withEngine(Optional<EngineSettings> settings) {
+    return with(drill, relay, comparisons, settings);
   }
 
   private CellSettings with(
-      DrillSettings drills, Optional<String> address, ComparisonSettings comparing) {
+      DrillSettings drills,
+      Optional<String> address,
+      ComparisonSettings comparing,
+      Optional<EngineSettings> following) {
     return new CellSettings(
         gateway,
         secondFactor,
@@ -87,7 +98,8 @@ public record CellSettings(
         maintenance,
         drills,
         address,
-        comparing);
+        comparing,
+        following);
   }
 
   /** What to do when another program logs in with the same username. */

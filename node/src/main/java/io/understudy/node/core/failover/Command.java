@@ -147,6 +147,10 @@ public sealed interface Command {
   @Immutable
   record UnlockLogins(Meta meta) implements Command {}
 
+  /** Start the engine with the state that the leader has, and forget its restarts. */
+  @Immutable
+  record StartEngine(Meta meta) implements Command {}
+
   /**
    * Check whether a drill may begin, and what it would do. Changes nothing.
    *

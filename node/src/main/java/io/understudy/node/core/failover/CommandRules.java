@@ -200,6 +200,8 @@ final class CommandRules {
       case Command.MeasureDrill measure -> DrillCommands.refusal(cell, measure);
       case Command.PlanDrill _ -> Optional.empty();
       case Command.Login _ -> loginRefusal(cell);
+      case Command.StartEngine _ ->
+          precondition("NO_ENGINE", "gateway " + cell.gateway() + " has no engine");
       case Command.Failover failover -> failoverRefusal(cell, failover);
       case Command.Reconcile reconcile -> reconcileRefusal(cell, reconcile);
       case Command.Logout _,
@@ -400,7 +402,7 @@ final class CommandRules {
           case Command.SetAutomation automation -> now.withPaused(automation.paused());
           case Command.HaltTrading _ -> now.withTradingHalted(true);
           case Command.ResumeTrading _ -> now.withTradingHalted(false);
-          case Command.UnlockLogins _ -> now;
+          case Command.UnlockLogins _, Command.StartEngine _ -> now;
         };
     Directives.CompletedRequest request =
         new Directives.CompletedRequest(
@@ -422,6 +424,7 @@ final class CommandRules {
               Command.SetAutomation _,
               Command.HaltTrading _,
               Command.ResumeTrading _,
+              Command.StartEngine _,
               Command.PlanDrill _,
               Command.AbortDrill _,
               Command.MeasureDrill _ ->
@@ -474,6 +477,7 @@ final class CommandRules {
       case Command.HaltTrading _ -> Prohibition.Kind.HALT.command();
       case Command.ResumeTrading _ -> Prohibition.Kind.HALT.opposite();
       case Command.UnlockLogins _ -> "unlock";
+      case Command.StartEngine _ -> "engine start";
       case Command.PlanDrill plan -> "drill plan " + plan.plan().kind().word();
       case Command.StartDrill start -> "drill run " + start.plan().kind().word();
       case Command.AbortDrill abort -> "drill abort " + abort.drill();
@@ -499,6 +503,8 @@ final class CommandRules {
       case Command.HaltTrading _ -> "would shut the trading gate of " + at;
       case Command.ResumeTrading _ -> "would let the trading gate of " + at + " open";
       case Command.UnlockLogins _ -> "would clear the failed logins and unlock further ones";
+      case Command.StartEngine _ ->
+          "would start the engine of " + at + " with the state that is there";
       case Command.PlanDrill plan -> String.join("; ", DrillPreflight.steps(cell, plan.plan()));
       case Command.StartDrill start -> String.join("; ", DrillPreflight.steps(cell, start.plan()));
       case Command.AbortDrill abort -> "would abort drill " + abort.drill();

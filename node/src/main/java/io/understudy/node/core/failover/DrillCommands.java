@@ -92,6 +92,7 @@ final class DrillCommands {
               case Command.Reconcile _,
                   Command.ResumeTrading _,
                   Command.UnlockLogins _,
+                  Command.StartEngine _,
                   Command.PlanDrill _,
                   Command.StartDrill _,
                   Command.MeasureDrill _ ->
@@ -131,6 +132,7 @@ final class DrillCommands {
           Command.HaltTrading _,
           Command.ResumeTrading _,
           Command.UnlockLogins _,
+          Command.StartEngine _,
           Command.PlanDrill _,
           Command.AbortDrill _ ->
           ended(records, command)

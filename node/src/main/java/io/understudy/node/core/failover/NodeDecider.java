@@ -269,6 +269,7 @@ public final class NodeDecider {
         AddressRules.access(cell),
         RouteRules.announcement(cell),
         cell.results().ifAny(),
-        Optional.of(ProhibitionRules.compliance(cell, pass)));
+        Optional.of(ProhibitionRules.compliance(cell, pass)),
+        Optional.empty());
   }
 }

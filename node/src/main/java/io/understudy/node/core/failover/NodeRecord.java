@@ -2,6 +2,7 @@ package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Prohibition;
@@ -36,7 +37,7 @@ public record NodeRecord(
   /**
    * One cell of the node. {@code ready}: it could take over now; otherwise {@code reason} says why
    * not. {@code gateOpen}: until its shutting is confirmed. {@code compliance}: empty from a
-   * version that does not report it.
+   * version that does not report it. {@code engine}: empty if none is declared.
    */
   @Immutable
   public record CellRecord(
@@ -54,7 +55,8 @@ public record NodeRecord(
       Access access,
       RelayRecord relay,
       Optional<TermResults> results,
-      Optional<Compliance> compliance) {
+      Optional<Compliance> compliance,
+      Optional<EngineRecord> engine) {
     /**
      * A cell on a node that IBKR neither refuses nor distrusts, with a relay for this node alone.
      */
@@ -85,15 +87,18 @@ public record NodeRecord(
           Access.PLAIN,
           RelayRecord.LOCAL,
           Optional.empty(),
-          Optional.of(Compliance.NONE));
+          Optional.of(Compliance.NONE),
+          Optional.empty());
     }
 
     /**
-     * Whether it is ready, or would be if its expected positions could be read. That is still
+     * Whether it is ready, or would be but for its expected positions or its engine. That is still
      * better than a leader that cannot log in: the source may be back at any moment.
      */
     public boolean couldLogIn() {
-      return ready || reason.is(ReasonCode.UNUSABLE_INPUT);
+      return ready
+          || reason.is(ReasonCode.UNUSABLE_INPUT)
+          || reason.is(ReasonCode.ENGINE_NOT_READY);
     }
 
     /** The prohibitions that the cell has not yet seen in coordination. */
@@ -128,6 +133,14 @@ public record NodeRecord(
     }
 
     public CellRecord withCompliance(Optional<Compliance> value) {
+      return with(value, engine);
+    }
+
+    public CellRecord withEngine(EngineRecord value) {
+      return with(compliance, Optional.of(value));
+    }
+
+    private CellRecord with(Optional<Compliance> obeyed, Optional<EngineRecord> nextEngine) {
       return new CellRecord(
           gateway,
           phase,
@@ -143,7 +156,8 @@ public record NodeRecord(
           access,
           relay,
           results,
-          value);
+          obeyed,
+          nextEngine);
     }
 
     /** The cell as a standby that could not take over. */
@@ -173,7 +187,8 @@ public record NodeRecord(
           access,
           relay,
           results,
-          compliance);
+          compliance,
+          engine);
     }
   }
 

@@ -10,11 +10,13 @@ final class RouteRules {
 
   /**
    * Empty unless this cell stands by and knows a leader whose gate is open. Without a lease of its
-   * own, what the node knows of the others may be of any age.
+   * own, what the node knows of the others may be of any age. SingleEngine: an instance that still
+   * runs here must not reach the leader.
    */
   static Optional<Route> route(CellPass cell) {
     boolean standsBy =
         cell.phase() == Phase.STANDBY
+            && cell.settings.engine().isEmpty()
             && cell.gateShut()
             && cell.leaseHeld()
             && !cell.seen.stopRequested();

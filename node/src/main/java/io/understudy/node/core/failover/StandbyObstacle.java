@@ -22,6 +22,7 @@ public enum StandbyObstacle {
   GATEWAY_STARTING("GatewayStarting"),
   HANDED_OVER("HandedOver"),
   POSITIONS_UNUSABLE(ReasonCode.UNUSABLE_INPUT.text()),
+  ENGINE_NOT_READY(ReasonCode.ENGINE_NOT_READY.text()),
   /** Any other reason. */
   OTHER("");
 

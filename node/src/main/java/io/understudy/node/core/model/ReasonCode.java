@@ -10,6 +10,8 @@ public enum ReasonCode {
   STANDBY("Standby"),
   /** A standby that could log in, and could not let orders pass afterwards. */
   UNUSABLE_INPUT("UnusableInput"),
+  /** A standby that could log in, and could not be relied on to run the engine. */
+  ENGINE_NOT_READY("EngineNotReady"),
   /** The login waits for a one-time code from an operator. */
   CODE_AWAITED("CodeAwaited"),
   /** The login waits for the next time step. */

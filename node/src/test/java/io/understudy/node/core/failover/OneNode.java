@@ -230,6 +230,7 @@ final class OneNode implements CoordinationDriver.Listener {
                 new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
                 RelayRecord.LOCAL,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())));
   }
 

@@ -1,0 +1,88 @@
+package io.understudy.node.core.engine;
+
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.Sentence;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a node says of its engine.
+ *
+ * @param sentence what the engine does or waits for here, and what an operator can do
+ * @param startedAt when this node last started it, while it is meant to run
+ * @param restarts since this daemon began
+ * @param state empty if no folders are declared
+ * @param aborted the last switchover that this node gave up because of the engine
+ */
+@Immutable
+public record EngineRecord(
+    Condition condition,
+    String sentence,
+    EngineStatus status,
+    Optional<Instant> startedAt,
+    int restarts,
+    Optional<State> state,
+    Optional<Aborted> aborted) {
+  public EngineRecord {
+    sentence = Sentence.cut(sentence);
+  }
+
+  /** The wanted and the observed state together. */
+  public enum Condition {
+    /** Stopped, as it should be on a node that does not lead. */
+    IDLE,
+    /** The node leads, and will start it by itself: after the login, the copy, or a pause. */
+    WAITING,
+    /** The node leads, and starts it only at an operator's command or with newer state. */
+    NEEDS_OPERATOR,
+    STARTING,
+    RUNNING,
+    /** It is to end, and has not yet. */
+    STOPPING,
+    /** The node leads, and cannot start it, or has restarted it too often. */
+    FAILED,
+    /** It cannot be observed. */
+    UNKNOWN
+  }
+
+  /**
+   * The engine's state on this node.
+   *
+   * @param held empty while it cannot be observed
+   * @param holder the engine ran here last, so the live folders are the newest state
+   * @param offer the snapshot that others should pull; only from the holder
+   * @param failure why the last snapshot, pull or switch failed; empty if it did not
+   * @param failedPull the offer that the failed pull was for
+   */
+  @Immutable
+  public record State(
+      Optional<StateStatus> held,
+      boolean holder,
+      Optional<StateStamp> offer,
+      String failure,
+      Optional<StateStamp> failedPull) {
+    public State {
+      failure = Sentence.cut(failure);
+    }
+
+    /** The snapshot that this node has of the newest state; its beginning is the copy's age. */
+    public Optional<StateStamp> newest() {
+      return held.stream().flatMap(StateStatus::stamps).max(StateStamp.OLDEST_FIRST);
+    }
+  }
+
+  /** A switchover that was given up, by the id of its request. */
+  @Immutable
+  public record Aborted(String requestId, String sentence) {
+    public Aborted {
+      sentence = Sentence.cut(sentence);
+    }
+  }
+
+  /** Whether it runs, and its health URL, if any, agrees. */
+  public boolean healthy() {
+    return condition == Condition.RUNNING
+        && (status.health() == EngineStatus.Health.HEALTHY
+            || status.health() == EngineStatus.Health.UNCHECKED);
+  }
+}

@@ -1,0 +1,20 @@
+package io.understudy.node.core.engine;
+
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.Epoch;
+import java.time.Instant;
+import java.util.Comparator;
+
+/**
+ * Names one snapshot of the engine's state, and travels with it.
+ *
+ * @param epoch under which the engine last ran on these folders
+ * @param sequence grows with each snapshot of that epoch, also across restarts
+ * @param begunAt by the clock of the node that took it: all that was written before is in it
+ * @param last the engine had ended before it began
+ */
+@Immutable
+public record StateStamp(Epoch epoch, long sequence, Instant begunAt, boolean last) {
+  public static final Comparator<StateStamp> OLDEST_FIRST =
+      Comparator.comparing(StateStamp::epoch).thenComparingLong(StateStamp::sequence);
+}

@@ -1,0 +1,41 @@
+package io.understudy.node.spi;
+
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.model.Epoch;
+
+/**
+ * Runs the trading engine of one gateway on this node. The core decides when; an implementation
+ * only acts. What it starts must end when this process ends, however that happens.
+ *
+ * <p>Threads: {@link #start} and {@link #stop} are called by one thread, {@link #observe} by a
+ * second one at any moment. Every method returns within its timeout.
+ */
+public interface EngineDriver extends AutoCloseable {
+  /**
+   * Begins to start it, and tells it the epoch, how the last instance ended, and the address of
+   * this node's relay. Called only after it was seen stopped. Returns within seconds, without
+   * waiting until it runs; from then on {@link #observe} says "stopped" only if it has ended.
+   *
+   * @param clean the last instance was stopped as planned, and the state is as it left it
+   */
+  void start(Epoch epoch, boolean clean) throws DriverException;
+
+  /**
+   * Stops all of it, by force if need be, also what this process did not start. Idempotent. Its end
+   * counts only when {@link #observe} shows it.
+   *
+   * @throws DriverException if it could not be stopped in time; the caller tries again
+   */
+  void stop() throws DriverException;
+
+  /**
+   * Called about once a second, and at once after a start or stop; returns within a second or two.
+   * May answer from memory, but not with what was seen before the last start or stop returned. What
+   * cannot be learnt is unknown; this never throws.
+   */
+  EngineStatus observe();
+
+  /** Lets go of the engine, which then stops. Does not wait for that. */
+  @Override
+  void close();
+}

@@ -1,0 +1,114 @@
+package io.understudy.node.wire;
+
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.v1.Engine;
+import io.understudy.v1.EngineFolders;
+import io.understudy.v1.EngineSnapshot;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The engine's records as messages, and back. A word of a later version reads as unknown. */
+final class EngineMessages {
+  private EngineMessages() {}
+
+  static Engine message(EngineRecord record) {
+    Engine.Builder message =
+        Engine.newBuilder()
+            .setCondition(word(record.condition()))
+            .setSentence(record.sentence())
+            .setActivity(word(record.status().activity()))
+            .setHealth(word(record.status().health()))
+            .setDetail(record.status().detail())
+            .setRestarts(record.restarts());
+    record.startedAt().map(WireTimes::timestamp).ifPresent(message::setStartedAt);
+    record.state().map(EngineMessages::message).ifPresent(message::setFolders);
+    record
+        .aborted()
+        .ifPresent(aborted ->
+            message
+                .setAbortedSwitchover(aborted.requestId())
+                .setAbortedBecause(aborted.sentence()));
+    return message.build();
+  }
+
+  private static EngineFolders message(EngineRecord.State state) {
+    EngineFolders.Builder message =
+        EngineFolders.newBuilder().setHolder(state.holder()).setFailure(state.failure());
+    state
+        .held()
+        .ifPresent(held -> {
+          message.setObserved(true).setLiveEmpty(held.liveEmpty());
+          held.live().map(EngineMessages::message).ifPresent(message::setLive);
+          held.copy().map(EngineMessages::message).ifPresent(message::setCopy);
+        });
+    state.offer().map(EngineMessages::message).ifPresent(message::setOffer);
+    state.failedPull().map(EngineMessages::message).ifPresent(message::setFailedPull);
+    return message.build();
+  }
+
+  private static EngineSnapshot message(StateStamp stamp) {
+    return EngineSnapshot.newBuilder()
+        .setEpoch(stamp.epoch().number())
+        .setSequence(stamp.sequence())
+        .setBegunAt(WireTimes.timestamp(stamp.begunAt()))
+        .setLast(stamp.last())
+        .build();
+  }
+
+  static EngineRecord record(Engine message) {
+    return new EngineRecord(
+        constant(message.getCondition(), EngineRecord.Condition.UNKNOWN),
+        message.getSentence(),
+        new EngineStatus(
+            constant(message.getActivity(), EngineStatus.Activity.UNKNOWN),
+            constant(message.getHealth(), EngineStatus.Health.UNKNOWN),
+            message.getDetail()),
+        message.hasStartedAt()
+            ? Optional.of(WireTimes.instant(message.getStartedAt()))
+            : Optional.empty(),
+        message.getRestarts(),
+        message.hasFolders() ? Optional.of(state(message.getFolders())) : Optional.empty(),
+        Optional.of(
+                new EngineRecord.Aborted(
+                    message.getAbortedSwitchover(), message.getAbortedBecause()))
+            .filter(aborted -> !aborted.requestId().isEmpty()));
+  }
+
+  private static EngineRecord.State state(EngineFolders message) {
+    StateStatus held =
+        new StateStatus(stamp(message.getLive()), message.getLiveEmpty(), stamp(message.getCopy()));
+    return new EngineRecord.State(
+        Optional.of(held).filter(_ -> message.getObserved()),
+        message.getHolder(),
+        stamp(message.getOffer()),
+        message.getFailure(),
+        stamp(message.getFailedPull()));
+  }
+
+  private static Optional<StateStamp> stamp(EngineSnapshot message) {
+    return message.hasBegunAt()
+        ? Optional.of(
+            new StateStamp(
+                new Epoch(message.getEpoch()),
+                message.getSequence(),
+                WireTimes.instant(message.getBegunAt()),
+                message.getLast()))
+        : Optional.empty();
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static <E extends Enum<E>> E constant(String word, E unknown) {
+    return Stream.of(unknown.getDeclaringClass().getEnumConstants())
+        .filter(constant -> word(constant).equals(word))
+        .findFirst()
+        .orElse(unknown);
+  }
+}
