@@ -12,7 +12,7 @@ JDK_WITH_WINDOWS=openjdk-$JDK_MIN-jdk
   # x11-utils brings the libraries that Java needs for windows.
   WINDOW_TOOLS=(xvfb x11-utils "$JDK_WITH_WINDOWS")
   # They read the files, keys and certificates of a bundle.
-  BUNDLE_TOOLS=(iproute2 iputils-ping netcat-openbsd nftables openssl prometheus prometheus-alertmanager systemd ufw wireguard-go wireguard-tools)
+  BUNDLE_TOOLS=(iproute2 iputils-ping netcat-openbsd nftables openssl prometheus prometheus-alertmanager rsync sqlite3 systemd ufw wireguard-go wireguard-tools)
   HOSTS_TOOLS=(iproute2 mmdebstrap nftables procps systemd-container)
   IMAGE_TOOLS=(curl docker-compose iproute2 jq mmdebstrap netcat-openbsd podman python3 runc)
 }

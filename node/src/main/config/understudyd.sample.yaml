@@ -430,6 +430,8 @@ gateways:
     #   socket: /run/understudy-engine-live.socket
     #   # The socket of the agent that copies its state.
     #   state-socket: /run/understudy-state-live.socket
+    #   # Between two snapshots of its state. Values: 1s to 10m.
+    #   copy-interval: 5s
     #   # With if-current, it waits for an operator if an order or execution is newer than the copy
     #   # of its state. Values: if-current, always.
     #   start-after-crash: if-current

@@ -192,6 +192,7 @@ wanted_packages() {
   [ "$FIREWALL" != ufw ] || echo ufw
   # What the gateways' drivers need.
   json_texts "$BUNDLE/files$INSTALLED" debian-package | sort -u
+  if [ -e "$BUNDLE/files/etc/understudy/state-agent.pl" ]; then printf '%s\n' rsync sqlite3; fi
   if has_monitoring; then printf '%s\n' prometheus prometheus-alertmanager; fi
   if has_disk_metrics; then echo prometheus-node-exporter; fi
   if ! $CHECK && kernel_lacks_wireguard; then echo wireguard-go; fi
@@ -438,9 +439,11 @@ announce_login() {
   fi
 }
 run_units() {
-  local program=/var/lib/dpkg/info/understudy-node.list runtime=/var/lib/dpkg/info/understudy-runtime.list secrets
+  local program=/var/lib/dpkg/info/understudy-node.list runtime=/var/lib/dpkg/info/understudy-runtime.list secrets unit
   mapfile -t secrets < <(secrets_read_at_start)
   run_unit understudy-zookeeper.service may_restart_zookeeper "$ZOO_CFG" "$program" "$runtime"
+  run_unit understudy-copies.socket true
+  for unit in "$BUNDLE/files$UNITS"/understudy-state-*.socket; do run_unit "${unit##*/}" true; done
   run_unit understudy-tunnel.socket true
   run_unit understudyd.service $RESTART /etc/understudy/understudyd.yaml "$DROP_IN" "${secrets[@]}" "$program" "$runtime"
   run_unit understudy-drill.timer true

@@ -15,6 +15,7 @@ import io.understudy.bundle.cluster.GatewayCredential;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Ports;
+import io.understudy.bundle.cluster.StateCopies;
 import io.understudy.bundle.doctor.HostManifest.CertificateFiles;
 import io.understudy.bundle.doctor.HostManifest.Coordination;
 import io.understudy.bundle.doctor.HostManifest.CoordinationServer;
@@ -153,6 +154,9 @@ record ExpectedHost(
       sockets.add(own(ports.api(), "the node's API", true));
       sockets.add(own(ports.http(), "the node's health and metrics", true));
       sockets.add(own(ports.page(), "the node's status page", true));
+      if (StateCopies.offered(cluster)) {
+        sockets.add(own(StateCopies.PORT, "copies of the engines' state", true));
+      }
       for (Gateway gateway : cluster.gateways().values()) {
         // Open while the gateway is served, here or by another node.
         sockets.add(own(gateway.relayPort(), "relay of gateway " + gateway.name(), false));

@@ -9,6 +9,7 @@ import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.cluster.Ports;
+import io.understudy.bundle.cluster.StateCopies;
 import io.understudy.settings.gateway.Driver;
 import java.util.function.Predicate;
 
@@ -53,6 +54,9 @@ final class Firewall {
       for (Gateway gateway : place.cluster().gateways().values()) {
         doors.add(Door.tcp("relay of " + gateway.name(), gateway.relayPort(), traders(place)));
       }
+    }
+    if (role.node() && StateCopies.offered(place.cluster())) {
+      doors.add(Door.tcp("copies of state", StateCopies.PORT, place.addresses(HostRole::node)));
     }
     if (role.node() && place.cluster().alerts().wanted()) {
       doors.addAll(monitoring(place));
@@ -140,6 +144,9 @@ final class Firewall {
     }
     if (place.host().role().node()) {
       all.add(ports.api(), ports.http(), ports.page());
+      if (StateCopies.offered(place.cluster())) {
+        all.add(StateCopies.PORT);
+      }
       for (Gateway gateway : place.cluster().gateways().values()) {
         all.add(gateway.relayPort());
         if (gateway.driver() == Driver.IB_GATEWAY) {

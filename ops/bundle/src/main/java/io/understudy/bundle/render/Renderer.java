@@ -45,6 +45,7 @@ public final class Renderer {
       files.add(NodeUnit.of(place));
       files.addAll(TunnelUnits.of(place));
       files.addAll(PrometheusConf.of(place));
+      files.addAll(StateUnits.of(place));
       files.addAll(GrafanaFiles.of(place));
       if (place.cluster().alerts().wanted()) {
         files.addAll(AlertmanagerConf.of(place));

@@ -389,6 +389,10 @@ gateways:
     #   compose: /opt/engine/compose.yaml
     #   # The folders with its state, which are copied to the standbys.
     #   state: [/opt/engine/state]
+    #   # Larger state is not copied. Values: 1 to 65536.
+    #   state-max-mib: 1024
+    #   # Between two snapshots of its state. Values: 1s to 10m.
+    #   copy-interval: 5s
     #   # With if-current, it waits for an operator if an order or execution is newer than the copy
     #   # of its state. Values: if-current, always.
     #   start-after-crash: if-current

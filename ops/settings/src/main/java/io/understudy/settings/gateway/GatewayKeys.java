@@ -689,6 +689,17 @@ public final class GatewayKeys {
           .shown("/run/understudy-state-live.socket")
           .derivedFrom(ENGINE_STATE);
 
+  public static final Key<Integer> ENGINE_STATE_MAX_MIB =
+      key("engine.state-max-mib", Type.integer(1, 65_536), "Larger state is not copied.")
+          .inClusterOnly()
+          .byDefault(1024);
+  public static final Key<Duration> ENGINE_COPY_INTERVAL =
+      key(
+              "engine.copy-interval",
+              duration(ofSeconds(1), ofMinutes(10)),
+              "Between two snapshots of its state.")
+          .byDefault(ofSeconds(5));
+
   public static final Key<CrashPolicy> ENGINE_START_AFTER_CRASH =
       key(
               "engine.start-after-crash",

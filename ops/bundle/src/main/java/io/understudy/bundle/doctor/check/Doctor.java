@@ -34,6 +34,7 @@ public final class Doctor {
           new CredentialCheck(),
           new ProgramCheck(),
           new SpaceCheck(),
+          new StateCheck(),
           new UnitCheck(),
           new PortCheck(),
           new FirewallCheck(),

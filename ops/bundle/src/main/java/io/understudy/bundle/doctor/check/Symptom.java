@@ -56,6 +56,9 @@ public enum Symptom {
   BROWSER_MISSING(Severity.ERROR),
   MEMORY_SHORT(Severity.WARNING),
   DISK_SHORT(Severity.WARNING),
+  STATE_UNUSABLE(Severity.ERROR),
+  STATE_SET_ASIDE(Severity.INFO),
+  STATE_SET_ASIDE_FULL(Severity.WARNING),
 
   UNIT_MISSING(Severity.ERROR),
   UNIT_NOT_ACTIVE(Severity.ERROR),
