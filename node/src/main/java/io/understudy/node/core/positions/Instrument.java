@@ -42,7 +42,7 @@ public record Instrument(
           case "P", "PUT" -> "P";
           default -> "";
         };
-    otherMonth = expiry.startsWith(otherMonth) ? "" : code(otherMonth);
+    otherMonth = expiry.startsWith(code(otherMonth)) ? "" : code(otherMonth);
   }
 
   /** One that ends in its contract month, as far as is known. */
