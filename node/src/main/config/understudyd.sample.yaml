@@ -243,6 +243,16 @@ gateways:
     #   listen-port: 4001
     #   # Whether the program's API refuses orders.
     #   read-only: false
+    #   # The precautions that API orders skip. All others apply. Default: none.
+    #   bypass-precautions: [order-precautions, redirect-order]
+    #   # The client that sees the orders and fills of all others. With your own, the node cannot
+    #   # read fills. Values: 0 to 2147483647. Default: 10007, the node's own.
+    #   master-client-id: 0
+    #   # Whether the program logs every API message to a file.
+    #   api-log: false
+    #   # Whether the program keeps orders while IBKR is away, and sends them later. A halt does not
+    #   # stop those.
+    #   queue-orders: false
     #   # When the program restarts each day, in its time zone.
     #   restart-time: "23:45"
     #   # The program's time zone, for restart-time and the times in its API. Default: the program's

@@ -6,7 +6,6 @@ import java.awt.Toolkit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
-import java.time.LocalTime;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -260,17 +259,8 @@ public final class GatewayAgent {
       case "choose":
         begin(request, Tasks.choose(epoch, words.text(3), words.text(4)), () -> {});
         return;
-      case "settings":
-        LocalTime restart = LocalTime.MIDNIGHT.plusSeconds(words.number(5));
-        begin(
-            request,
-            new ProgramSettings(
-                epoch,
-                (int) words.number(3),
-                words.text(4).equals("true"),
-                restart,
-                (int) words.number(6)),
-            () -> {});
+      case "configure":
+        begin(request, new ProgramSettings(epoch, words, 3), () -> {});
         return;
       default:
         throw new Task.Refusal("The agent does not know the request " + words.text(0));
@@ -295,7 +285,7 @@ public final class GatewayAgent {
     }
     try {
       if (running.task.step(screen)) {
-        end(running, "done", "");
+        end(running, "done", running.task.result());
       } else if (System.nanoTime() - running.begun > TASK_MAX) {
         end(running, "refused", "The gateway program did not show " + running.task.awaited());
       }

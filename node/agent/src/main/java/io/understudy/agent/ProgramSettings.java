@@ -1,167 +1,149 @@
 package io.understudy.agent;
 
 import java.awt.Component;
-import java.time.LocalTime;
-import java.time.format.DateTimeFormatter;
+import java.awt.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import javax.swing.JLabel;
 import javax.swing.JMenu;
 import javax.swing.JMenuItem;
-import javax.swing.JToggleButton;
 import javax.swing.JTree;
-import javax.swing.text.JTextComponent;
 import javax.swing.tree.TreePath;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Sets what the daemon relies on where an operator would, behind Configure, Settings: the API's
- * port, whether the API is read-only, its master client, and the daily restart. No file is known to
- * set them reliably.
+ * One visit to Configure, Settings: reads the controls that the daemon names, sets them, and
+ * presses OK. No file is known to set them reliably. The answer has the values as they were found,
+ * so only the next visit shows what the program has kept.
+ *
+ * <p>Waits are counted in steps of 25 ms or more, so a busy event thread has more time.
  */
 final class ProgramSettings implements Task {
-  private static final DateTimeFormatter HALF_DAY =
-      DateTimeFormatter.ofPattern("hh:mm", Locale.ROOT);
+  /** The answer for a control that the program does not show. */
+  private static final String MISSING = "?";
 
-  /** For the page of the restart: the API's settings are saved without it, too. */
-  private static final long PAGE_MAX = TimeUnit.SECONDS.toNanos(3);
+  private static final int CLICK_AGAIN = 80;
+  private static final int CLICKS_MAX = 5;
 
-  private final long epoch;
-  private final String port;
-  private final boolean readOnly;
-  private final LocalTime restart;
-  private final String masterClient;
-  private final List<String> missing = new ArrayList<>();
-  private Step step = Step.API;
-  private boolean opened;
-  private long apiSetAt;
-  private String awaited = "its main window";
+  /** For a page that shows none of its controls. */
+  private static final int PAGE_MAX = 120;
+
+  /** For the rest of a page; no version has every control. */
+  private static final int REST_MAX = 4;
 
   private enum Step {
-    API,
-    RESTART,
-    SAVE,
-    CLOSING
+    /** A dialog that is open already may show values that were never saved. */
+    DISCARD,
+    OPEN,
+    PAGES,
+    SAVE
   }
 
-  ProgramSettings(long epoch, int port, boolean readOnly, LocalTime restart, int masterClient) {
+  private final long epoch;
+  private final List<Control> controls = new ArrayList<>();
+  private final List<String> found = new ArrayList<>();
+  private Step step = Step.DISCARD;
+  private int waited;
+  private int partlyShown;
+
+  /** Controls of one page follow each other in the request. */
+  ProgramSettings(long epoch, Words request, int first) {
     this.epoch = epoch;
-    this.port = String.valueOf(port);
-    this.readOnly = readOnly;
-    this.restart = restart;
-    this.masterClient = String.valueOf(masterClient);
+    for (int at = first; !request.text(at).isEmpty(); at += Control.FIELDS) {
+      controls.add(new Control(request, at));
+    }
   }
 
   @Override
   public boolean step(Screen screen) throws Refusal {
     screen.demandLease(epoch);
-    Look settings = screen.find(WindowKind.CONFIGURATION);
-    if (settings == null && step == Step.CLOSING) {
-      if (!missing.isEmpty()) {
-        throw new Refusal("The gateway program's settings lack " + String.join(" and ", missing));
+    Look dialog = screen.find(WindowKind.CONFIGURATION);
+    if (dialog == null) {
+      if (step == Step.SAVE) {
+        return true;
       }
-      return true;
-    }
-    if (settings == null) {
+      if (step == Step.PAGES) {
+        throw new Refusal("The gateway program's configuration closed by itself");
+      }
+      begin(Step.OPEN);
       open(screen);
-    } else if (step == Step.API) {
-      setApi(screen, settings);
-    } else if (step == Step.RESTART) {
-      setRestart(settings);
-    } else if (step == Step.SAVE) {
-      awaited = "the button OK of its configuration";
-      screen.click(settings.button("OK"), epoch, () -> step = Step.CLOSING);
+    } else if (step == Step.DISCARD || step == Step.SAVE) {
+      press(screen, dialog, step == Step.SAVE ? "OK" : "Cancel");
+    } else {
+      begin(Step.PAGES);
+      setPage(screen, dialog);
     }
     return false;
   }
 
-  private void setApi(Screen screen, Look settings) {
-    JTextComponent field = field(settings, "Socket port");
-    if (field == null) {
-      awaited = "the page API, Settings of its configuration";
-      select(settings, "API", "Settings");
-      return;
-    }
-    if (!field.getText().trim().equals(port)) {
-      field.setText(port);
-      screen.changesPort();
-    }
-    JToggleButton box = settings.toggle("Read-Only API");
-    if (box == null) {
-      missing.add("Read-Only API");
-    } else {
-      box.setSelected(readOnly);
-    }
-    JTextComponent master = field(settings, "Master API client ID");
-    if (master == null) {
-      missing.add("Master API client ID");
-    } else if (master.getText().trim().isEmpty()) {
-      // A user's program may rely on being the master client.
-      master.setText(masterClient);
-    }
-    apiSetAt = System.nanoTime();
-    step = Step.RESTART;
-    select(settings, "Lock and Exit");
+  private void begin(Step next) {
+    waited = step == next ? waited : 0;
+    step = next;
   }
 
-  private void setRestart(Look settings) {
-    // The label follows what is chosen.
-    JTextComponent field = field(settings, "Set Auto Log Off");
-    field = field == null ? field(settings, "Set Auto Restart") : field;
-    JToggleButton half = settings.toggle(restart.getHour() < 12 ? "AM" : "PM");
-    JToggleButton restarts = settings.toggle("Auto restart");
-    if (field != null && half != null && restarts != null) {
-      step = Step.SAVE;
-      field.setText(restart.format(HALF_DAY));
-      half.setSelected(true);
-      restarts.setSelected(true);
-    } else if (System.nanoTime() - apiSetAt > PAGE_MAX) {
-      missing.add("Auto restart");
-      step = Step.SAVE;
+  private boolean isClickDue() {
+    return waited % CLICK_AGAIN == 0 && waited < CLICK_AGAIN * CLICKS_MAX;
+  }
+
+  private void press(Screen screen, Look dialog, String caption) throws Refusal {
+    if (!isClickDue() || screen.click(dialog.button(caption), epoch, () -> {})) {
+      waited++;
     }
   }
 
   private void open(Screen screen) {
+    if (!isClickDue()) {
+      waited++;
+      return;
+    }
     Look main = screen.find(WindowKind.MAIN);
     JMenu configure = main == null ? null : main.menu("Configure");
-    if (!opened && configure != null) {
-      for (int i = 0; i < configure.getItemCount(); i++) {
-        JMenuItem item = configure.getItem(i);
-        if (item != null && Look.isCaptioned(item, "Settings") && item.isEnabled()) {
-          opened = true;
-          awaited = "its configuration";
-          java.awt.EventQueue.invokeLater(() -> item.doClick(0));
-        }
+    for (int i = 0; configure != null && i < configure.getItemCount(); i++) {
+      JMenuItem item = configure.getItem(i);
+      if (item != null && Look.isCaptioned(item, "Settings") && item.isEnabled()) {
+        waited++;
+        EventQueue.invokeLater(() -> item.doClick(0));
+        return;
       }
     }
   }
 
-  /** The field behind the label that begins like this. */
-  private static @Nullable JTextComponent field(Look settings, String label) {
-    boolean labelled = false;
-    for (Component component : settings.components) {
-      labelled |=
-          component instanceof JLabel
-              && Plain.key(Look.text(component)).startsWith(Plain.key(label));
-      if (labelled
-          && component instanceof JTextComponent
-          && ((JTextComponent) component).isEditable()) {
-        return (JTextComponent) component;
+  private void setPage(Screen screen, Look dialog) {
+    List<Control> page = new ArrayList<>();
+    int shown = 0;
+    for (Control control : controls.subList(found.size(), controls.size())) {
+      if (!control.page.equals(controls.get(found.size()).page)) {
+        break;
       }
+      page.add(control);
+      shown += control.find(dialog) == null ? 0 : 1;
     }
-    return null;
+    if (shown < page.size() && waited++ < PAGE_MAX && (shown == 0 || partlyShown++ < REST_MAX)) {
+      select(dialog, page.get(0).page.split("/", -1));
+      return;
+    }
+    for (Control control : page) {
+      Component component = control.find(dialog);
+      if (component != null && control.caption.equals("Socket port")) {
+        screen.changesPort();
+      }
+      found.add(component == null ? MISSING : control.set(component));
+    }
+    waited = 0;
+    partlyShown = 0;
+    if (found.size() == controls.size()) {
+      step = Step.SAVE;
+    } else {
+      select(dialog, controls.get(found.size()).page.split("/", -1));
+    }
   }
 
-  private static void select(Look settings, String... names) {
-    JTree tree = settings.all(JTree.class).get(0);
-    int found = 0;
+  private static void select(Look dialog, String... names) {
+    JTree tree = dialog.all(JTree.class).get(0);
+    int matched = 0;
     for (int row = 0; row < tree.getRowCount(); row++) {
       TreePath path = tree.getPathForRow(row);
       String name = Plain.key(String.valueOf(path.getLastPathComponent()));
-      boolean wanted = name.equals(Plain.key(names[found]));
-      if (wanted && ++found == names.length) {
+      boolean wanted = name.equals(Plain.key(names[matched]));
+      if (wanted && ++matched == names.length) {
         tree.setSelectionPath(path);
         return;
       }
@@ -173,6 +155,13 @@ final class ProgramSettings implements Task {
 
   @Override
   public String awaited() {
-    return awaited;
+    return step == Step.OPEN || step == Step.PAGES
+        ? "its configuration"
+        : "a configuration that closes with " + (step == Step.SAVE ? "OK" : "Cancel");
+  }
+
+  @Override
+  public String result() {
+    return String.join("\n", found);
   }
 }

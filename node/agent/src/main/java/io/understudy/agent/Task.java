@@ -16,6 +16,11 @@ interface Task {
   /** What it still waits for, as the end of "The gateway program did not show …". */
   String awaited();
 
+  /** The answer, once it is done. */
+  default String result() {
+    return "";
+  }
+
   /** Why a request was not carried out; one sentence without secrets. */
   final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;

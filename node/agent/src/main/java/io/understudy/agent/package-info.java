@@ -49,9 +49,10 @@
  * <tr><td>{@code code REQUEST EPOCH CODE}<td>types a one-time code and confirms it
  * <tr><td>{@code choose REQUEST EPOCH KIND CHOICE}<td>answers a window that needs a decision, with
  *     one of the choices of its kind
- * <tr><td>{@code settings REQUEST EPOCH PORT READ-ONLY SECONDS MASTER}<td>sets the master client,
- *     the port of the API, whether
- *     it is read-only, and the daily restart, in seconds after midnight
+ * <tr><td>{@code configure REQUEST EPOCH PAGE KIND CAPTION VALUE ...}<td>sets controls of the
+ *     configuration, four fields for each, and answers with the values that they had, one a line,
+ *     or {@code ?}. A {@code box} without a value is only read; a {@code field} is set, and an
+ *     {@code empty-field} only if it is empty
  * <tr><td>{@code close REQUEST}<td>closes the program as an operator would
  * <tr><td>{@code picture REQUEST}<td>answers with a PNG of all windows in Base64, without the
  *     contents of fields

@@ -124,6 +124,7 @@ final class GatewayGauges {
     cell(MeterName.CONNECTION_UP, tags, GatewayGauges::established);
     cell(MeterName.SHUT_OUT_UNTIL, tags, cell -> seconds(cell.access().shutOutUntil()));
     cell(MeterName.LAST_LOGIN_HERE, tags, cell -> seconds(cell.access().lastLogin()));
+    cell(MeterName.SETTINGS_DIFFER, tags, cell -> number(!cell.recorded().settings().isEmpty()));
     cell(MeterName.STANDBY_UNTRIED, tags, cell -> number(cell.access().untried()));
     gauge(
         MeterName.LOGIN_CODE_REQUESTED,

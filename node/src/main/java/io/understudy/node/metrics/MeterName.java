@@ -171,6 +171,12 @@ public enum MeterName {
       "",
       by("gateway"),
       "1 while this node is a standby from which no login has succeeded for 100 days, or ever"),
+  SETTINGS_DIFFER(
+      "understudy.gateway.settings.differ",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "1 while IB Gateway's settings on this node are not the declared ones, or could not be read"),
   SHUT_OUT_UNTIL(
       "understudy.shut.out.until.timestamp",
       Kind.GAUGE,

@@ -49,6 +49,9 @@ final class GatewayAttention {
                 .filter(located -> located.cell().drifts())
                 .map(located -> drift(gateway, located, commands)),
             gateway.getCellsList().stream().flatMap(cell -> refusals(gateway, cell)),
+            gateway.getCellsList().stream()
+                .filter(cell -> !cell.getSettingsDifferences().isEmpty())
+                .map(cell -> settings(gateway, cell)),
             standby(gateway, cluster, view, OrderFlow.madeForOneNode(view, status)),
             gateway.getCellsList().stream()
                 .filter(Cell::getUntried)
@@ -198,6 +201,14 @@ final class GatewayAttention {
   private static String refusedBy(Cell cell, int count, String why) {
     return "in the last 5 minutes the relay of %s refused %d %s %s: that node's log names the sender"
         .formatted(cell.getNode(), count, count == 1 ? "connection" : "connections", why);
+  }
+
+  private static Attention settings(Gateway gateway, Cell cell) {
+    return warning(
+            gateway,
+            "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or look with `understudy gateway view %s`"
+                .formatted(cell.getNode(), cell.getSettingsDifferences(), gateway.getId()))
+        .named("SettingsDiffer");
   }
 
   private static Attention untried(Gateway gateway, Cell cell, GatewayCommands commands) {

@@ -146,7 +146,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     GatewayCommands commands = GatewayCommands.of(view.gateway(), status);
     return switch (leading.cell().phase()) {
       case SERVING ->
-          leading.cell().gateOpen() ? open(view, leading, directives, status) : shut(leading);
+          leading.cell().gateOpen()
+              ? open(view, leading, directives, status)
+              : shut(leading, commands);
       case NEEDS_OPERATOR -> Need.of(leading, commands).flow(UNTIL_OPERATOR);
       case STANDBY -> elected(leading, directives);
       case CLAIMING, FENCING -> byItself(leading, "%s takes over");
@@ -245,7 +247,17 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         .isPresent();
   }
 
-  private static OrderFlow shut(LocatedCell leading) {
+  private static OrderFlow shut(LocatedCell leading, GatewayCommands commands) {
+    if (leading.cell().reason().is(ReasonCode.READ_ONLY_DIFFERS)) {
+      return new OrderFlow(
+          Level.CRITICAL,
+          STOPPED,
+          "on " + leading.node() + ", " + leading.cell().reason().sentence(),
+          "the node keeps trying; set \"Read-Only API\" by hand in %s, or move on with %s"
+              .formatted(
+                  "`understudy gateway view " + leading.cell().gateway() + "`",
+                  commands.command("failover")));
+    }
     if (leading.cell().reason().is(ReasonCode.RELAY_FAILED)) {
       return new OrderFlow(
           Level.CRITICAL,
@@ -338,6 +350,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             IBKR_AWAY,
             SHUT_OUT,
             RELAY_FAILED,
+            READ_ONLY_DIFFERS,
             UNUSABLE_INPUT,
             ENGINE_NOT_READY,
             OTHER ->

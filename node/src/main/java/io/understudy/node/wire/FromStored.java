@@ -126,7 +126,8 @@ final class FromStored {
         message.hasComparisonFailure()
             ? Optional.of(
                 new TermResults.Failure(WireTimes.instant(failure.getAt()), failure.getSentence()))
-            : Optional.empty());
+            : Optional.empty(),
+        message.getSettingsDifferences());
   }
 
   private static RelayRecord relay(Cell message) {

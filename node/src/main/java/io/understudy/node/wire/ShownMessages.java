@@ -65,7 +65,7 @@ public final class ShownMessages {
   }
 
   private static void add(Cell.Builder cell, TermResults results) {
-    cell.setSwitchoverRequest(results.switchover());
+    cell.setSwitchoverRequest(results.switchover()).setSettingsDifferences(results.settings());
     for (TermResults.Compared compared : results.comparisons()) {
       ComparisonResult.Builder message =
           cell.addComparisonsBuilder()

@@ -115,6 +115,8 @@ class RenderedNodeTest {
           second-factor: {kind: push, push-timeout: 1m}
           ib-gateway: {program: ROOT/gateway, java: /bin/true, java-options: [-Xmx1024m],
             read-only: true, restart-time: "07:05", time-zone: Asia/Tokyo, account: U1234567, device: IB Key,
+            bypass-precautions: [bond, redirect-order], master-client-id: 0, api-log: true,
+            queue-orders: true,
             display: /bin/true, clock: "http://127.0.0.1:8080"}
         keys:
           driver: web-api
@@ -263,6 +265,8 @@ class RenderedNodeTest {
             "gateways.desktop.ib-gateway.listen-port=5002",
             "gateways.desktop.ib-gateway.device=IB Key",
             "gateways.desktop.ib-gateway.read-only=true",
+            "gateways.desktop.ib-gateway.bypass-precautions=[bond, redirect-order]",
+            "gateways.desktop.ib-gateway.master-client-id=0",
             "gateways.desktop.ib-gateway.restart-time=07:05",
             "gateways.desktop.ib-gateway.time-zone=Asia/Tokyo",
             "gateways.desktop.ib-gateway.clock=http://127.0.0.1:8080",

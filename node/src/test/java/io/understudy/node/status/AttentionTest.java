@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.login.LoginLedger;
@@ -60,6 +61,26 @@ class AttentionTest {
         .asString()
         .startsWith("WARNING")
         .contains("positions on a differ from what is expected, and orders pass");
+  }
+
+  @Test
+  void aSettingThatDiffersIsAWarning() {
+    cluster.results(A, TermResults.NONE.withSettings("api-log stays false instead of true"));
+    assertThat(said())
+        .singleElement()
+        .asString()
+        .startsWith("WARNING")
+        .contains("on a are not as declared: api-log stays false instead of true; correct");
+  }
+
+  @Test
+  void aReadOnlyThatCouldNotBeSetIsCriticalAndHasAWayOut() {
+    cluster.gate(A, false).reason(A, "ReadOnlyDiffers", "IB Gateway takes orders");
+    assertThat(said())
+        .singleElement()
+        .asString()
+        .startsWith("CRITICAL")
+        .contains("set \"Read-Only API\" by hand in `understudy gateway view live`");
   }
 
   @Test

@@ -417,6 +417,17 @@ groups:
           now: *now
           runbook_url: runbooks/alerts/TradingHalted.md
       # A client that finds the gate shut is not counted. A few silent connections are ordinary.
+      - alert: SettingsDiffer
+        expr: max by (cluster, gateway, node) (understudy_gateway_settings_differ) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The settings of gateway {{ $labels.gateway }} on node {{ $labels.node }} of cluster {{ $labels.cluster }} are not as declared
+          description: >-
+            IB Gateway may refuse orders that you expect to pass, or pass orders that you expect it to refuse.
+            `understudy status` names the setting.
+          now: *now
+          runbook_url: runbooks/alerts/SettingsDiffer.md
       - alert: ClientsRefused
         expr: >-
           sum by (cluster, gateway, node, reason) (increase(understudy_relay_refusals_total{reason="full"}[5m])) > 0

@@ -10,7 +10,7 @@ import java.time.Duration;
 /**
  * GateAfterReconcile: the relay is open only while this cell serves, which it does only after
  * positions were reconciled in this epoch, with the lease running, the session not known to be
- * lost, and no trading halt.
+ * lost, no trading halt, and a program that is read-only exactly if that is declared.
  */
 final class GateRules {
   private static final Duration OPEN_AGAIN = Duration.ofSeconds(1);
@@ -19,7 +19,8 @@ final class GateRules {
 
   static void apply(CellPass cell) {
     boolean wanted =
-        cell.phase() == Phase.SERVING
+        !cell.status().settings().objects()
+            && cell.phase() == Phase.SERVING
             && cell.mayKeepSession()
             && !cell.directives().tradingHalted()
             && notKnownToBeLost(cell);

@@ -268,7 +268,7 @@ public final class NodeDecider {
         cell.report(),
         AddressRules.access(cell),
         RouteRules.announcement(cell),
-        cell.results().ifAny(),
+        cell.results().withSettings(status.settings().differences()).ifAny(),
         Optional.of(ProhibitionRules.compliance(cell, pass)),
         Optional.empty());
   }

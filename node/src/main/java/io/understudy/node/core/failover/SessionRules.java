@@ -84,7 +84,9 @@ final class SessionRules {
     Stage.Serving next = stage.with(loss.orElseThrow());
     cell.stay(next);
     cell.loginOrderDone();
-    if (!relayKeepsFailing(cell)) {
+    if (cell.status().settings().objects()) {
+      cell.explain(ReasonCode.READ_ONLY_DIFFERS, cell.status().settings().objection());
+    } else if (!relayKeepsFailing(cell)) {
       cell.explain("Serving", sentence(cell));
     }
     if (AddressRules.shutOut(cell)) {

@@ -14,10 +14,14 @@ import java.util.Optional;
  * @param switchover the request for the switchover that gave the cell its epoch; may be empty
  * @param comparisons how the last requests to compare positions ended, oldest first
  * @param failure present if the last comparison, requested or not, could not be made
+ * @param settings how the gateway program's settings differ from the declared ones; may be empty
  */
 @Immutable
 public record TermResults(
-    String switchover, ImmutableList<Compared> comparisons, Optional<Failure> failure) {
+    String switchover,
+    ImmutableList<Compared> comparisons,
+    Optional<Failure> failure,
+    String settings) {
   public static final TermResults NONE = claimedFor("");
 
   /** Few, because they are written with each renewal of the lease. */
@@ -44,7 +48,11 @@ public record TermResults(
   }
 
   public static TermResults claimedFor(String switchover) {
-    return new TermResults(switchover, ImmutableList.of(), Optional.empty());
+    return new TermResults(switchover, ImmutableList.of(), Optional.empty(), "");
+  }
+
+  public TermResults withSettings(String differences) {
+    return new TermResults(switchover, comparisons, failure, differences);
   }
 
   public Optional<Compared> comparison(String requestId) {
@@ -54,12 +62,12 @@ public record TermResults(
   /** After a comparison; the request id is empty if no operator has ever asked for one. */
   public TermResults compared(String requestId, ReconciliationReport report) {
     Compared result = new Compared(requestId, report.differing(), Optional.empty());
-    return new TermResults(switchover, with(result), Optional.empty());
+    return new TermResults(switchover, with(result), Optional.empty(), settings);
   }
 
   public TermResults notCompared(String requestId, Failure why) {
     Compared result = new Compared(requestId, 0, Optional.of(why.sentence()));
-    return new TermResults(switchover, with(result), Optional.of(why));
+    return new TermResults(switchover, with(result), Optional.of(why), settings);
   }
 
   /** A request keeps its first result, so every reader gets the same answer. */

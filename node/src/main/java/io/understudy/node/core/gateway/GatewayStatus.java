@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param shutOutUntil until when IBKR refuses everything from this machine's address, because there
  *     were too many requests (429); it is not asked before then. Present on a standby too
  * @param reach what the driver's probe says of IBKR, if this look asked it
+ * @param settings whether the program's own settings are the declared ones
  */
 @Immutable
 public record GatewayStatus(
@@ -25,7 +26,8 @@ public record GatewayStatus(
     String detail,
     Optional<Duration> brokerClockOffset,
     Optional<Instant> shutOutUntil,
-    Reach reach) {
+    Reach reach,
+    SettingsCheck settings) {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
           ProcessState.UNKNOWN,
@@ -45,11 +47,24 @@ public record GatewayStatus(
       String detail,
       Optional<Duration> brokerClockOffset,
       Optional<Instant> shutOutUntil) {
-    this(process, session, detail, brokerClockOffset, shutOutUntil, Reach.UNKNOWN);
+    this(
+        process,
+        session,
+        detail,
+        brokerClockOffset,
+        shutOutUntil,
+        Reach.UNKNOWN,
+        SettingsCheck.AGREES);
   }
 
   public GatewayStatus with(Reach value) {
-    return new GatewayStatus(process, session, detail, brokerClockOffset, shutOutUntil, value);
+    return new GatewayStatus(
+        process, session, detail, brokerClockOffset, shutOutUntil, value, settings);
+  }
+
+  public GatewayStatus with(SettingsCheck value) {
+    return new GatewayStatus(
+        process, session, detail, brokerClockOffset, shutOutUntil, reach, value);
   }
 
   public static GatewayStatus of(ProcessState process, SessionState session, String detail) {

@@ -40,6 +40,8 @@ public enum ReasonCode {
   SHUT_OUT("ShutOut"),
   /** The trading relay does not open. */
   RELAY_FAILED("RelayDoesNotOpen"),
+  /** The gateway program is not read-only as declared, or is although that is not declared. */
+  READ_ONLY_DIFFERS("ReadOnlyDiffers"),
   /** Positions are not what is expected. */
   POSITIONS_DIFFER("PositionsDiffer"),
   /** Another program uses the username. */

@@ -354,6 +354,7 @@ final class AgentLink implements AutoCloseable {
           CONNECTION_FAILED,
           SERVER_AWAY,
           API_UNSUPPORTED,
+          CONFIGURATION,
           CONNECTING,
           MAIN,
           UNKNOWN,

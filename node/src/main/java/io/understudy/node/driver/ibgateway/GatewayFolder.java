@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
  *   display.key     who may connect to the display
  *   closing         until when the program may close after the daemon's death; written by the agent
  *   api-port        the port that the program's own settings name, as far as we have set it
+ *   declared-KEY    the operator's file has or once had that key
  *   diagnosis/      pictures of logins that went wrong
  *   settings/       the program's own, kept: it also holds its logs
  * </pre>
@@ -45,6 +46,7 @@ final class GatewayFolder {
   /** In a folder of each username. */
   private static final String RESTART = "autorestart";
 
+  private static final String DECLARED = "declared-";
   private static final Pattern PEER = Pattern.compile("(?m)^Peer=([\\w.-]{1,253}):(\\d{1,5})\\s*$");
   private static final int INI_BYTES_MAX = 65_536;
 
@@ -162,6 +164,24 @@ final class GatewayFolder {
     } catch (IOException _) {
       // The next login sets the port again.
     }
+  }
+
+  /** Notes that the operator's file has these keys; returns them with all that it had before. */
+  ImmutableSet<String> everDeclared(ImmutableSet<String> keys) {
+    ImmutableSet.Builder<String> all = ImmutableSet.<String>builder().addAll(keys);
+    try (Stream<Path> files = Files.list(base)) {
+      files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.startsWith(DECLARED))
+          .forEach(name -> all.add(name.substring(DECLARED.length())));
+      for (String key : keys) {
+        PrivateFiles.write(base.resolve(DECLARED + key), "");
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // A value that is removed later then stays, and the status reports it as set by hand.
+      LOG.warn("Could not note the declared keys directory={} reason=\"{}\"", base, e.getMessage());
+    }
+    return all.build();
   }
 
   Path displayKey() {

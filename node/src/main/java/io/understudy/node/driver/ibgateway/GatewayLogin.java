@@ -18,8 +18,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One login in the program's windows, from the form to an API that answers. Used once, by one
@@ -29,7 +27,6 @@ import org.slf4j.LoggerFactory;
  * windows are only taken for failures: a login has succeeded when the API names the accounts.
  */
 final class GatewayLogin {
-  private static final Logger LOG = LoggerFactory.getLogger(GatewayLogin.class);
   private static final Duration PAUSE = Duration.ofMillis(25);
 
   /** For one request to the agent, which may wait for a control that is built late. */
@@ -71,6 +68,7 @@ final class GatewayLogin {
   private final IbGatewaySettings settings;
   private final GatewayHost.Running program;
   private final ApiSession api;
+  private final SettingsKeeper keeper;
   private final Refusals refusals;
   private final LoginConversation conversation;
   private final Cuts.Work work;
@@ -105,6 +103,9 @@ final class GatewayLogin {
   /** Whose session this login has taken back. */
   private Optional<String> retaken = Optional.empty();
 
+  /** Why the port could not be set. */
+  private Optional<String> portFailure = Optional.empty();
+
   private int codes;
   private int mark;
 
@@ -127,6 +128,7 @@ final class GatewayLogin {
       IbGatewaySettings settings,
       GatewayHost.Running program,
       ApiSession api,
+      SettingsKeeper keeper,
       LoginConversation conversation,
       Cuts.Work work,
       Epoch epoch,
@@ -138,6 +140,7 @@ final class GatewayLogin {
     this.settings = settings;
     this.program = program;
     this.api = api;
+    this.keeper = keeper;
     this.refusals = new Refusals(settings.secondFactor());
     this.conversation = conversation;
     this.work = work;
@@ -365,6 +368,12 @@ final class GatewayLogin {
   }
 
   private LoginResult noAnswer() {
+    if (portFailure.isPresent()) {
+      return LoginResult.of(
+          Kind.NO_ANSWER,
+          "IB Gateway has logged in, but its port could not be set to %d: %s"
+              .formatted(settings.port(), portFailure.get()));
+    }
     if (notified) {
       return LoginResult.of(
           Kind.SECOND_FACTOR_MISSED,
@@ -588,7 +597,7 @@ final class GatewayLogin {
 
   private LoginResult loggedIn() {
     if (!configured) {
-      configure();
+      var _ = configure();
     }
     return retaken
         .map(other -> LoginResult.of(Kind.SESSION_RETAKEN, other))
@@ -596,7 +605,6 @@ final class GatewayLogin {
   }
 
   private void setPort() {
-    boolean isStandard = settings.port() == settings.mode().ibGatewayPort();
     // The main window is there before the login has ended, and gets its title at the end.
     boolean isLoggedIn =
         program.agent().find(Shown.Kind.CONNECTING).isEmpty()
@@ -605,28 +613,15 @@ final class GatewayLogin {
                 .find(Shown.Kind.MAIN)
                 .filter(window -> !window.title().startsWith("Loading"))
                 .isPresent();
-    if (!isStandard && !configured && portMissing.is(isLoggedIn)) {
+    if (portMissing.is(isLoggedIn && !configured)) {
       conversation.progress("Setting the port of IB Gateway's API to " + settings.port());
-      configure();
+      portFailure = configure();
+      configured = portFailure.isEmpty();
     }
   }
 
-  /** At each login, because a program that was killed may not have saved its settings. */
-  private void configure() {
-    configured = true;
-    AgentLink.Reply reply =
-        ask(
-            "settings",
-            Integer.toString(settings.port()),
-            Boolean.toString(settings.readOnly()),
-            Integer.toString(settings.restartTime().toSecondOfDay()),
-            Integer.toString(ApiSession.MASTER_CLIENT_ID));
-    if (!reply.done()) {
-      LOG.warn(
-          "Could not change IB Gateway's settings gateway={} reason=\"{}\"",
-          settings.gateway(),
-          reply.text());
-    }
+  private Optional<String> configure() {
+    return keeper.apply(epoch, whole.left(SettingsKeeper.APPLY_MAX), work::isCut);
   }
 
   // ---- helpers

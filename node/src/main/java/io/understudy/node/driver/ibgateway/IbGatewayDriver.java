@@ -12,6 +12,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -111,6 +112,9 @@ public final class IbGatewayDriver implements GatewayDriver {
 
   /** Windows of a login that goes on say nothing of a session that was lost or taken. */
   private volatile boolean loggingIn;
+
+  /** Guarded by this object's lock. */
+  private @Nullable SettingsKeeper keeper;
 
   /** Of the lane that starts the program. */
   private volatile @Nullable PictureDoor pictures;
@@ -259,7 +263,26 @@ public final class IbGatewayDriver implements GatewayDriver {
   public GatewayStatus probe() {
     GatewayStatus seen = look();
     return new GatewayStatus(
-        seen.process(), seen.session(), seen.detail(), clockCheck.offset(), seen.shutOutUntil());
+            seen.process(), seen.session(), seen.detail(), clockCheck.offset(), seen.shutOutUntil())
+        .with(checkSettings(seen));
+  }
+
+  private SettingsCheck checkSettings(GatewayStatus seen) {
+    Optional<SettingsKeeper> present = host.running().map(this::keeper);
+    if (present.isEmpty() || seen.harmless()) {
+      return SettingsCheck.AGREES;
+    }
+    if (seen.usable()) {
+      present.get().retry(epoch);
+    }
+    return present.get().check();
+  }
+
+  private synchronized SettingsKeeper keeper(Running program) {
+    if (keeper == null || !keeper.keeps(program.agent())) {
+      keeper = new SettingsKeeper(settings, folder, program.agent(), api);
+    }
+    return keeper;
   }
 
   @Override
@@ -427,6 +450,7 @@ public final class IbGatewayDriver implements GatewayDriver {
                 settings,
                 program,
                 api,
+                keeper(program),
                 conversation,
                 work,
                 permit.epoch(),
@@ -440,6 +464,7 @@ public final class IbGatewayDriver implements GatewayDriver {
       // The login's connection has a limit that is too short for long lists.
       api.close();
       rivals.loggedIn(permit.epoch(), api.time(clock));
+      keeper(program).confirm();
       folder.keepPort(settings.port());
       folder.forgetRestart();
       return result;

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param port of the program's API on this machine
  * @param readOnly whether the API refuses orders
  * @param restartTime of the daily restart, by the program's clock
+ * @param declared the other values of the program's own settings
  * @param account that must be among those of the login; empty if any will do
  * @param device the second factor to choose where the program offers several; empty for the usual
  *     name of the configured kind
@@ -43,6 +44,7 @@ public record IbGatewaySettings(
     Mode mode,
     boolean readOnly,
     LocalTime restartTime,
+    DeclaredSettings declared,
     Optional<String> account,
     SecondFactorKind secondFactor,
     Optional<String> device,
@@ -70,6 +72,7 @@ public record IbGatewaySettings(
         gateway.get(GatewayKeys.MODE),
         gateway.get(GatewayKeys.IB_READ_ONLY),
         gateway.get(GatewayKeys.IB_RESTART_TIME),
+        DeclaredSettings.of(gateway),
         gateway.find(GatewayKeys.IB_ACCOUNT),
         gateway.secondFactor(),
         gateway.find(GatewayKeys.IB_DEVICE),

@@ -54,6 +54,7 @@ record Shown(String id, Kind kind, String title, String text, ImmutableList<Stri
     NSE_COMPLIANCE,
     LOG_EXPORT,
     SHUTDOWN_PROGRESS,
+    CONFIGURATION,
     CONNECTING,
     MAIN,
     UNKNOWN,

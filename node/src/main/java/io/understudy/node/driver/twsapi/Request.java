@@ -25,6 +25,10 @@ final class Request {
     return message("49", "1");
   }
 
+  static byte[] nextOrderId() {
+    return message("8", "1", "1");
+  }
+
   static byte[] positions() {
     return message("61", "1");
   }

@@ -110,6 +110,19 @@ public final class TextClient implements TwsClient {
   }
 
   @Override
+  public boolean isReadOnly() throws DriverException {
+    return inTurn(() ->
+        connection.ask(
+            "the next order id",
+            Request.nextOrderId(),
+            answer ->
+                answer instanceof Answer.Told(Notice notice)
+                        && notice.kind() == Notice.Kind.READ_ONLY
+                    ? Optional.of(true)
+                    : Optional.of(false).filter(_ -> answer instanceof Answer.NextOrderId)));
+  }
+
+  @Override
   public Instant currentTime() throws DriverException {
     return time.recent();
   }

@@ -46,6 +46,12 @@ public interface TwsClient extends AutoCloseable {
   /** The id that an order of this client would have; empty until the gateway has told one. */
   OptionalLong nextOrderId();
 
+  /**
+   * Whether the API refuses to change anything. It is asked for the next order id, which a
+   * read-only gateway was recorded to refuse.
+   */
+  boolean isReadOnly() throws DriverException;
+
   /** The gateway's time, in full seconds, as it told it within about the last second. */
   Instant currentTime() throws DriverException;
 

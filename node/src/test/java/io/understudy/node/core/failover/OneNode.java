@@ -14,6 +14,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.login.LoginBudget;
@@ -418,6 +419,10 @@ final class OneNode implements CoordinationDriver.Listener {
 
   void gatewayIs(ProcessState process, SessionState session) {
     gateway = GatewayStatus.of(process, session, "looked at");
+  }
+
+  void settingsAre(SettingsCheck check) {
+    gateway = gateway.with(check);
   }
 
   /** What probes find from now on. */

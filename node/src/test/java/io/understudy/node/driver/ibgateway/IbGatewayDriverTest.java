@@ -374,10 +374,7 @@ class IbGatewayDriverTest {
 
   @IndependentTest
   void allowsOrdersAndPlansTheDailyRestart() throws Exception {
-    var _ = loggedIn("set read-only-api yes");
-    await("the program is configured")
-        .pollInterval(PROBE_PAUSE)
-        .until(() -> !ibkr().configuration().isEmpty());
+    var _ = loggedIn();
     assertThat(ibkr().configuration())
         .contains("read-only=false", "restart=true", "time=12\\:05", "morning=true")
         .contains("master-client=10007");
@@ -389,9 +386,6 @@ class IbGatewayDriverTest {
     ibkr().control("users/" + PlayedDesktop.USER, GatewayContract.TWO_ORDERS);
     ibkr().control("fills/" + PlayedDesktop.USER, GatewayContract.FIRST_ORDER);
     var _ = loggedIn(driver);
-    await("the program is configured")
-        .pollInterval(PROBE_PAUSE)
-        .until(() -> !ibkr().configuration().isEmpty());
 
     assertThat(ibkr().configuration()).contains("master-client=0", "restart=true");
     assertThat(driver.executions(Instant.EPOCH, () -> true)).isEqualTo(Executions.UNKNOWN);

@@ -53,6 +53,8 @@ final class PlayedDesktop implements AutoCloseable {
   private Duration clockOffset = Duration.ZERO;
   private boolean retakes = true;
   private Optional<ZoneId> zone = Optional.empty();
+  private boolean readOnly;
+  private DeclaredSettings declared = DeclaredSettings.USUAL;
   private SecondFactorKind factor = SecondFactorKind.TOTP;
   private Optional<Duration> clockSkewMax = Optional.empty();
 
@@ -126,6 +128,12 @@ final class PlayedDesktop implements AutoCloseable {
     zone = Optional.of(ZoneId.of(name));
   }
 
+  /** What the node's file says of the program's settings. */
+  void declares(boolean wantsReadOnly, DeclaredSettings others) {
+    readOnly = wantsReadOnly;
+    declared = others;
+  }
+
   /** Another login may keep the session that it took. */
   void yields() {
     retakes = false;
@@ -145,8 +153,9 @@ final class PlayedDesktop implements AutoCloseable {
             Optional.of(agent())),
         port,
         Mode.LIVE,
-        /* readOnly= */ false,
+        readOnly,
         LocalTime.of(0, 5),
+        declared,
         Optional.of(ACCOUNT),
         factor,
         Optional.empty(),

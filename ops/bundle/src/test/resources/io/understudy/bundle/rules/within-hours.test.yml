@@ -227,6 +227,28 @@ tests:
       - alertname: NotificationsFailing
         eval_time: 40m
 
+  # A setting is corrected at the second try; later another one stays wrong for ten minutes.
+  - interval: 1m
+    input_series:
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x40'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x40'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x40'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x40'}
+      - {series: 'understudy_gateway_settings_differ{cluster="main", gateway="live", node="alpha"}', values: '1 0x8 1x10 0x19'}
+    alert_rule_test:
+      - alertname: SettingsDiffer
+        eval_time: 0m
+      - alertname: SettingsDiffer
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
+            exp_annotations:
+              summary: "The settings of gateway live on node alpha of cluster main are not as declared"
+              description: "IB Gateway may refuse orders that you expect to pass, or pass orders that you expect it to refuse. `understudy status` names the setting."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/SettingsDiffer.md"
+      - alertname: SettingsDiffer
+        eval_time: 30m
   # The gateway has never logged in from beta; after two hours a switchover shows that it can.
   - interval: 1m
     input_series:

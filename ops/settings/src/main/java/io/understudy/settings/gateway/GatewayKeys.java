@@ -280,6 +280,29 @@ public final class GatewayKeys {
   public static final Key<Boolean> IB_READ_ONLY =
       key("ib-gateway.read-only", TRUTH, "Whether the program's API refuses orders.")
           .byDefault(false);
+  public static final Key<ImmutableList<Precaution>> IB_BYPASS_PRECAUTIONS =
+      key(
+              "ib-gateway.bypass-precautions",
+              new Type.Several<>(oneOf(Precaution.class)),
+              "The precautions that API orders skip. All others apply.")
+          .unset("none")
+          .shown("[order-precautions, redirect-order]");
+  public static final Key<Integer> IB_MASTER_CLIENT_ID =
+      key(
+              "ib-gateway.master-client-id",
+              integer(0, Integer.MAX_VALUE),
+              "The client that sees the orders and fills of all others. With your own, the node cannot read fills.")
+          .unset("10007, the node's own")
+          .shown("0");
+  public static final Key<Boolean> IB_API_LOG =
+      key("ib-gateway.api-log", TRUTH, "Whether the program logs every API message to a file.")
+          .byDefault(false);
+  public static final Key<Boolean> IB_QUEUE_ORDERS =
+      key(
+              "ib-gateway.queue-orders",
+              TRUTH,
+              "Whether the program keeps orders while IBKR is away, and sends them later. A halt does not stop those.")
+          .byDefault(false);
   public static final Key<LocalTime> IB_RESTART_TIME =
       key(
               "ib-gateway.restart-time",

@@ -141,6 +141,24 @@ sealed interface Type<T> {
     }
   }
 
+  /** A list of values. It has no default, so that an empty list differs from a missing key. */
+  record Several<V>(Single<V> each) implements Type<ImmutableList<V>> {
+    @Override
+    public Optional<ImmutableList<V>> read(
+        Section section,
+        Key<ImmutableList<V>> key,
+        Optional<ImmutableList<V>> standard,
+        GatewayFile file) {
+      ImmutableList<V> values = section.list(key.name(), each.format(), ImmutableList.of());
+      return section.has(key.name()) ? Optional.of(values) : Optional.empty();
+    }
+
+    @Override
+    public Object tree(ImmutableList<V> value) {
+      return value.stream().map(each::tree).toList();
+    }
+  }
+
   /** Values under names that the operator chooses. They are added to those of the default. */
   record Named<V>(Single<V> each, Predicate<String> names, String expectedName)
       implements Type<ImmutableMap<String, V>> {

@@ -76,6 +76,7 @@ final class Schema {
       case Type.File _ -> typed("string").put("pattern", "^/[^\\s\"'\\\\]+$");
       case Type.Texts _ -> typed("array").set("items", typed("string"));
       case Type.Items items -> typed("array").set("items", single(items.each()));
+      case Type.Several<?> several -> typed("array").set("items", single(several.each()));
       case Type.Named<?> named -> named(single(named.each()), "For " + named.expectedName() + ".");
       case Type.Windows _ -> typed("array").set("items", window());
       case Type.Group _ -> section(key.key().path());

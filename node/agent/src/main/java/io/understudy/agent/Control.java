@@ -1,0 +1,70 @@
+package io.understudy.agent;
+
+import java.awt.Component;
+import javax.swing.JLabel;
+import javax.swing.JToggleButton;
+import javax.swing.text.JTextComponent;
+import org.jspecify.annotations.Nullable;
+
+/** A box or a field of the configuration, and the value that the daemon wants there. */
+final class Control {
+  /** Its fields in a request: page, kind, caption, value. */
+  static final int FIELDS = 4;
+
+  final String page;
+  final String caption;
+  private final String kind;
+  private final String wanted;
+
+  Control(Words words, int first) {
+    page = words.text(first);
+    kind = words.text(first + 1);
+    caption = words.text(first + 2);
+    wanted = words.text(first + 3);
+  }
+
+  /** Null if the window does not show it. */
+  @Nullable Component find(Look look) {
+    return kind.equals("box") ? box(look) : field(look);
+  }
+
+  /** Gives the component the wanted value, and returns the one that it had. */
+  String set(Component component) {
+    if (component instanceof JToggleButton) {
+      JToggleButton box = (JToggleButton) component;
+      String found = String.valueOf(box.isSelected());
+      if (!wanted.isEmpty() && !wanted.equals(found)) {
+        box.setSelected(Boolean.parseBoolean(wanted));
+      }
+      return found;
+    }
+    JTextComponent field = (JTextComponent) component;
+    String found = Plain.line(field.getText());
+    if (kind.equals("empty-field") ? found.isEmpty() : !wanted.equals(found)) {
+      field.setText(wanted);
+    }
+    return found;
+  }
+
+  /** Only the whole caption counts: a similar one may lift another precaution. */
+  private @Nullable JToggleButton box(Look look) {
+    return look.toggle(caption, caption + ".");
+  }
+
+  /** The field behind the label that begins like this, or in the container of that name. */
+  private @Nullable JTextComponent field(Look look) {
+    boolean labelled = false;
+    for (Component component : look.components) {
+      String label = component instanceof JLabel ? Look.text(component) : component.getName();
+      for (String each : caption.split("\\|", -1)) {
+        labelled |= label != null && Plain.key(label).startsWith(Plain.key(each));
+      }
+      if (labelled
+          && component instanceof JTextComponent
+          && ((JTextComponent) component).isEditable()) {
+        return (JTextComponent) component;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,77 @@
+package io.understudy.node.driver.ibgateway;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.config.GatewayConfig;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Precaution;
+import java.time.LocalTime;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the operator's file says of the program's own settings.
+ *
+ * @param bypassed the precautions that are lifted; empty if the file lacks the key
+ * @param masterClient empty for the daemon's own
+ * @param queuesOrders whether orders wait in the program while IBKR is away
+ */
+public record DeclaredSettings(
+    Optional<ImmutableList<Precaution>> bypassed,
+    Optional<Integer> masterClient,
+    boolean apiLog,
+    boolean queuesOrders) {
+  /** From a file without any of these keys. */
+  static final DeclaredSettings USUAL =
+      new DeclaredSettings(Optional.empty(), Optional.empty(), false, false);
+
+  static final String READ_ONLY = "read-only";
+
+  private static final String API = "API/Settings";
+  private static final String PRECAUTIONS = GatewayKeys.IB_BYPASS_PRECAUTIONS.name();
+  private static final String MASTER = GatewayKeys.IB_MASTER_CLIENT_ID.name();
+  private static final String QUEUE = "Maintain and resubmit orders when connection is restored";
+
+  static DeclaredSettings of(GatewayConfig gateway) {
+    return new DeclaredSettings(
+        gateway.find(GatewayKeys.IB_BYPASS_PRECAUTIONS),
+        gateway.find(GatewayKeys.IB_MASTER_CLIENT_ID),
+        gateway.get(GatewayKeys.IB_API_LOG),
+        gateway.get(GatewayKeys.IB_QUEUE_ORDERS));
+  }
+
+  /** Those of the keys without a default that the file has. */
+  ImmutableSet<String> keys() {
+    ImmutableSet.Builder<String> keys = ImmutableSet.builder();
+    bypassed.ifPresent(_ -> keys.add(PRECAUTIONS));
+    masterClient.ifPresent(_ -> keys.add(MASTER));
+    return keys.build();
+  }
+
+  /**
+   * Every control, page by page. Trading programs may rely on a precaution or master client that
+   * was set by hand, so that stays until the file has its key.
+   *
+   * @param everDeclared the keys that the file has or once had: a removed value is undone
+   */
+  ImmutableList<Control> controls(
+      int port, boolean readOnly, LocalTime restart, Set<String> everDeclared) {
+    ImmutableList.Builder<Control> all = ImmutableList.builder();
+    String master = masterClient.orElse(ApiSession.MASTER_CLIENT_ID).toString();
+    all.add(
+        Control.box(READ_ONLY, API, "Read-Only API", readOnly, /* fresh= */ true),
+        Control.field("the port", API, "Socket port", Integer.toString(port)),
+        Control.field(MASTER, API, "Master API client ID", master)
+            .enforcedIf(everDeclared.contains(MASTER)),
+        Control.box("api-log", API, "Create API message log file", apiLog, /* fresh= */ false),
+        Control.box("queue-orders", API, QUEUE, queuesOrders, /* fresh= */ true));
+    for (Precaution each : Precaution.values()) {
+      String name = PRECAUTIONS + " " + each.word();
+      boolean named = bypassed.filter(list -> list.contains(each)).isPresent();
+      all.add(
+          Control.box(name, "API/Precautions", each.caption(), named, /* fresh= */ false)
+              .enforcedIf(everDeclared.contains(PRECAUTIONS)));
+    }
+    return all.addAll(Control.restart(restart)).build();
+  }
+}
