@@ -60,9 +60,15 @@ record RelayGate(
         .flatMap(node ->
             node.cell(gateway).stream()
                 .filter(cell -> cell.phase().entitled())
-                .map(cell -> "node " + node.node() + " " + doing(cell.phase())))
+                .map(cell -> "node " + node.node() + " " + doingElsewhere(cell, own)))
         .findFirst()
         .orElse(NO_LEADER);
+  }
+
+  private static String doingElsewhere(CellRecord cell, Optional<CellRecord> own) {
+    return cell.gateOpen() && own.flatMap(CellRecord::engine).isPresent()
+        ? "serves, and no other node passes connections on to it, because an engine is declared"
+        : doing(cell.phase());
   }
 
   private static String doing(Phase phase) {

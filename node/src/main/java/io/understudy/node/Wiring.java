@@ -291,11 +291,13 @@ final class Wiring {
   /**
    * Where a drill asks the relays of this node. Without those of IB Gateway: a drill would send
    * HTTP there, and versions of that program were reported to answer nobody after a greeting that
-   * is not of its API.
+   * is not of its API. And without those that have an engine: they refuse a drill that runs on
+   * another node, and the drill measures the engine instead.
    */
   private ImmutableMap<GatewayId, HostAndPort> relayAddresses() {
     return config.gateways().values().stream()
         .filter(gateway -> gateway.driver() != Driver.IB_GATEWAY)
+        .filter(gateway -> gateway.find(GatewayKeys.ENGINE_SOCKET).isEmpty())
         .collect(
             ImmutableMap.toImmutableMap(
                 GatewayConfig::id, gateway -> relayAddress(gateway, config)));

@@ -1,5 +1,6 @@
 package io.understudy.node.api;
 
+import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -147,10 +148,12 @@ final class DrillsService extends DrillsGrpc.DrillsImplBase {
       GatewayId gateway = gateways().gateway(request.getGateway());
       HostAndPort relay = services.relays().get(gateway);
       if (relay == null) {
+        boolean fenced =
+            services.control().status().self().cell(gateway).flatMap(CellRecord::engine).isPresent();
         throw new RefusedException(
             new Rejection.UnknownGateway(
-                "The relay of gateway '%s' takes no HTTP, so a drill does not ask it"
-                    .formatted(gateway)));
+                "The relay of gateway '%s' %s, so a drill does not ask it"
+                    .formatted(gateway, fenced ? "is fenced for its engine" : "takes no HTTP")));
       }
       if (!request.getMarks()) {
         throw new RefusedException(

@@ -19,7 +19,7 @@ public interface TradingRelay extends AutoCloseable {
    * Listens and passes clients on to the relay of another node, once at most for each connection.
    * Empty: no longer; a relay whose gateway can say so itself then tells clients that no node
    * serves. Idempotent; changes nothing while the relay leads to this node's gateway, unless there
-   * is a route.
+   * is a route. Where an engine is declared, every route counts as empty.
    */
   void passOn(Optional<Route> route) throws DriverException;
 
@@ -51,6 +51,7 @@ public interface TradingRelay extends AutoCloseable {
    * @param refusedAsFull connections that found all places taken
    * @param refusedAsSilent connections that were closed because their client sent nothing
    * @param lost connections that were reset because a peer no longer answered
+   * @param refusedAsFenced connections from another node, where an engine is declared
    */
   record Traffic(
       long connections,
@@ -60,5 +61,6 @@ public interface TradingRelay extends AutoCloseable {
       int passedOn,
       long refusedAsFull,
       long refusedAsSilent,
-      long lost) {}
+      long lost,
+ long refusedAsFenced) {}
 }

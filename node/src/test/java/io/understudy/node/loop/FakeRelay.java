@@ -75,7 +75,7 @@ final class FakeRelay implements TradingRelay {
 
   @Override
   public Traffic traffic() {
-    return new Traffic(0, 0, 0, 0, 0, refused, 0, 0);
+    return new Traffic(0, 0, 0, 0, 0, refused, 0, 0, 0);
   }
 
   @Override

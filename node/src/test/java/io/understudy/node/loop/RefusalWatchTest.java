@@ -33,6 +33,6 @@ final class RefusalWatchTest {
 
   private Optional<Refusals> news(int second, long full, long silent) {
     return watch.news(
-        new Traffic(0, 0, 0, 0, 0, full, silent, 0), START.plus(Duration.ofSeconds(second)));
+        new Traffic(0, 0, 0, 0, 0, full, silent, 0, 0), START.plus(Duration.ofSeconds(second)));
   }
 }

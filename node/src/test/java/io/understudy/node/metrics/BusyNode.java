@@ -34,7 +34,7 @@ final class BusyNode implements AutoCloseable {
       new NodeMetrics(
           control,
           ImmutableList.of(ClusterScript.SETTINGS),
-          ImmutableMap.of(LIVE, () -> new Traffic(3, 1_000, 2_000, 1, 2, 4, 5, 0)),
+          ImmutableMap.of(LIVE, () -> new Traffic(3, 1_000, 2_000, 1, 2, 4, 5, 0, 6)),
           ImmutableMap.of("api", cluster::now),
           Path.of("."),
           cluster::now);

@@ -35,7 +35,7 @@ class NodeMetricsTest {
       new NodeMetrics(
           control,
           ImmutableList.of(ClusterScript.SETTINGS),
-          ImmutableMap.of(LIVE, () -> new Traffic(3, 1_000, 2_000, 1, 2, 4, 5, 0)),
+          ImmutableMap.of(LIVE, () -> new Traffic(3, 1_000, 2_000, 1, 2, 4, 5, 0, 6)),
           ImmutableMap.of("api", this::certificateEnds),
           Path.of("/"),
           cluster::now);

@@ -58,6 +58,10 @@ final class ClientLog {
     refused(epoch, "Silent", client);
   }
 
+  void refusedAsFenced(Epoch epoch, Client client) {
+    refused(epoch, "OtherNode", client);
+  }
+
   /** The peer is a client, or the relay of another node. */
   void lost(Client peer) {
     note(Level.WARN, "Reset a connection whose peer no longer answered gateway=" + gateway, peer);

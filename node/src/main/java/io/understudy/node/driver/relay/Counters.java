@@ -8,6 +8,7 @@ final class Counters {
   final AtomicLong refusedAsFull = new AtomicLong();
   final AtomicLong lost = new AtomicLong();
   final AtomicLong refusedAsSilent = new AtomicLong();
+  final AtomicLong refusedAsFenced = new AtomicLong();
   final AtomicLong bytesToGateway = new AtomicLong();
   final AtomicLong bytesToClients = new AtomicLong();
   volatile int openConnections;

@@ -125,7 +125,7 @@ final class NettyRelay implements TradingRelay {
 
   @Override
   public void passOn(Optional<Route> route) throws DriverException {
-    if (route.isEmpty()) {
+    if (route.isEmpty() || settings.fenced()) {
       passOnNoLonger();
       return;
     }
@@ -245,7 +245,8 @@ final class NettyRelay implements TradingRelay {
         passedOn.openConnections,
         served.refusedAsFull.get() + passedOn.refusedAsFull.get(),
         served.refusedAsSilent.get() + passedOn.refusedAsSilent.get(),
-        served.lost.get() + passedOn.lost.get());
+        served.lost.get() + passedOn.lost.get(),
+ served.refusedAsFenced.get());
   }
 
   @Override

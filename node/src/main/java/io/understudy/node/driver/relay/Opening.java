@@ -102,6 +102,12 @@ final class Opening {
       Connection.close(channel);
       return;
     }
+    if (fencedOut(sender, header)) {
+      way.counters().refusedAsFenced.incrementAndGet();
+      log.refusedAsFenced(gate.epoch(), sender);
+      Connection.close(channel);
+      return;
+    }
     Client client = header.flatMap(named -> believed(sender, named)).orElse(sender);
     int max = settings.limits().connectionsMax();
     Runnable refuse =
@@ -118,6 +124,16 @@ final class Opening {
       // Clients of the TWS API keep their connections, so waiting would not help.
       refuse.run();
     }
+  }
+
+  /**
+   * SingleEngine. Everything on another node's host has that node's address here, its containers
+   * too. A header shows a relay that still passes clients on, whatever its address is.
+   */
+  private boolean fencedOut(Client sender, Optional<ProxyHeader> header) {
+    return settings.fenced()
+        && way instanceof ToGateway
+        && (header.isPresent() || settings.ofAnotherNode(sender.address().getAddress()));
   }
 
   private void place(SocketChannel channel, Client client, byte[] first) {

@@ -24,6 +24,8 @@ import java.util.Optional;
  * @param explains whether the target itself tells clients that this node does not serve; the relay
  *     leads there, too, while no node is known to serve, and such a connection begins with an empty
  *     {@link ProxyHeader}
+ * @param fenced whether an engine is declared; then no connection passes between nodes, because
+ *     it may be that of an instance that has not ended yet
  * @param dialect the file that the operator edits, whose spelling messages use
  */
 record RelaySettings(
@@ -34,6 +36,7 @@ record RelaySettings(
     ImmutableMap<NodeId, InetSocketAddress> peers,
     Limits limits,
     boolean explains,
+    boolean fenced,
     Dialect dialect) {
   static final String LOOPBACK = "127.0.0.1";
 
@@ -53,7 +56,14 @@ record RelaySettings(
                             peer.getValue().getPort()))),
         Limits.of(gateway.relayPlaces()),
         gateway.driver() != Driver.IB_GATEWAY,
+        gateway.find(GatewayKeys.ENGINE_SOCKET).isPresent(),
         gateway.dialect());
+  }
+
+  /** Whether only another node's host has this address; nodes on one machine may share theirs. */
+  boolean ofAnotherNode(InetAddress address) {
+    String text = InetAddresses.toAddrString(address);
+    return peerAt(address).isPresent() && !text.equals(LOOPBACK) && !text.equals(listen.getHost());
   }
 
   /** The other node that has this address. */

@@ -306,7 +306,7 @@ final class ClientsTest {
                 peers,
                 new Limits(PLACES, Duration.ofMillis(2), LONG, firstByteMax, WAITING_MAX),
                 explains,
-                Dialect.CLUSTER),
+                /* fenced= */ false, Dialect.CLUSTER),
             RelayTap.NONE);
     open.add(relay);
     return relay;

@@ -534,7 +534,7 @@ final class NettyRelayTest {
             ImmutableMap.of(),
             limits,
             /* explains= */ false,
-            dialect),
+            /* fenced= */ false, dialect),
         tap);
   }
 

@@ -315,7 +315,7 @@ final class PassingOnTest {
             peers,
             new Limits(CONNECTIONS_MAX, Duration.ofMillis(20), Duration.ofMinutes(1), firstByteMax),
             explains,
-            Dialect.DAEMON),
+            /* fenced= */ false, Dialect.DAEMON),
         tap);
   }
 

@@ -72,7 +72,7 @@ final class RelayWarningTest {
                 ImmutableMap.of(),
                 Limits.of(1),
                 /* explains= */ false,
-                Dialect.DAEMON),
+                /* fenced= */ false, Dialect.DAEMON),
             RelayTap.NONE);
     relay.open(SEVEN);
     end.run();
