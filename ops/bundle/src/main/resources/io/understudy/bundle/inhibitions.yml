@@ -42,6 +42,9 @@ inhibit_rules:
   - source_matchers: [alertname="LeadershipFlapping"]
     target_matchers: [alertname=~"TakeoverHappened|FrequentReconnects"]
     equal: [cluster, gateway]
+  - source_matchers: [alertname="EngineCopyBehind"]
+    target_matchers: [alertname="StandbyNotReady"]
+    equal: [cluster, gateway]
   # The graver of two that say the same.
   - source_matchers: [severity="critical"]
     target_matchers: [alertname=~"CertificateExpiring|ClientsRefused|DiskFilling|Drawdown", severity="warning"]

@@ -20,7 +20,7 @@ silence() { # UNIT
 run_monitoring() {
   local folder=/etc/understudy sealed=("${ALERT_SECRETS[@]/%/.cred}")
   run_unit understudy-disk-metrics.service true
-  run_unit understudy-prometheus.service true "$folder"/prometheus/{prometheus.yml,understudy.rules.yml}
+  run_unit understudy-prometheus.service true "$folder"/prometheus/{prometheus.yml,understudy.rules.yml,engine-rules.sh}
   run_unit understudy-alertmanager.service true "$folder"/alertmanager/{alertmanager.yml,understudy.tmpl,with-token.sh} \
     "$ALERT_DROP_IN" "${ALERT_SECRETS[@]/#/$CREDENTIALS/}" "${sealed[@]/#/$CREDENTIALS/}"
 }

@@ -492,6 +492,57 @@ groups:
           now: *now
           runbook_url: runbooks/alerts/NoOrders.md
 
+  # These rules are asleep where no engine is declared: their metrics do not exist.
+  - name: understudy-engine
+    rules:
+      - alert: EngineNeedsOperator
+        expr: max by (cluster, gateway, node) (understudy_engine_condition{condition="needs_operator"}) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: The engine of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} waits for an operator on node {{ $labels.node }}
+          description: >-
+            It does not trade.
+            {{- range query (printf "understudy_engine_message{cluster=%q, gateway=%q, node=%q}" $labels.cluster $labels.gateway $labels.node) }}
+            The node says: {{ .Labels.message }}.{{ end }}
+          now: *now
+          runbook_url: runbooks/alerts/EngineNeedsOperator.md
+      # Only where orders could pass: a standby's engine is stopped, and a shut gate has alerts of its own.
+      - alert: EngineDown
+        expr: >-
+          max by (cluster, gateway, node) (understudy_engine_healthy) == 0
+          and on (cluster, gateway, node) understudy_gate_open == 1
+          unless on (cluster, gateway, node) understudy_engine_condition{condition="needs_operator"} == 1
+          unless on (cluster, gateway) understudy:resting
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The engine of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} does not run, or is unhealthy, on node {{ $labels.node }}
+          description: >-
+            The gate is open, and no other node takes over because of this.
+            {{- range query (printf "understudy_engine_message{cluster=%q, gateway=%q, node=%q}" $labels.cluster $labels.gateway $labels.node) }}
+            The node says: {{ .Labels.message }}.{{ end }}
+          now: *now
+          runbook_url: runbooks/alerts/EngineDown.md
+      - alert: EngineCopyBehind
+        expr: max by (cluster, gateway, node) (understudy_engine_copy_behind) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The copy of the engine's state of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} is old or fails on node {{ $labels.node }}
+          description: Trading continues. A switchover would fail, and after a crash the engine may wait for an operator. `understudy status` says why.
+          now: *now
+          runbook_url: runbooks/alerts/EngineCopyBehind.md
+      # engine-rules.sh writes the rule that records this.
+      - alert: EngineRulesBroken
+        expr: max by (cluster, gateway, node) (understudy:engine_rules_broken) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.node }} of cluster {{ $labels.cluster }} could not load your alert rules for the engine of gateway {{ $labels.gateway }}
+          description: It uses their last good version, if it has one. The cluster's own alerts work.
+          now: *now
+          runbook_url: runbooks/alerts/EngineRulesBroken.md
+
   - name: understudy-upkeep
     rules:
       - alert: CertificateExpiring

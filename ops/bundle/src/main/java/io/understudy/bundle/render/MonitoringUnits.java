@@ -69,13 +69,14 @@ final class MonitoringUnits {
         StateDirectoryMode=0700
         ExecStart=/usr/bin/prometheus --config.file=%s --storage.tsdb.path=/var/lib/understudy-prometheus \
         --storage.tsdb.retention.time=120d --storage.tsdb.retention.size=1GB --web.listen-address=%s
-        ExecReload=/bin/kill -HUP $MAINPID
+        %sExecReload=/bin/kill -HUP $MAINPID
         """
             .formatted(
                 PrometheusConf.CONFIG,
-                at(place.host(), place.cluster().alerts().ports().prometheus()))
+                at(place.host(), place.cluster().alerts().ports().prometheus()),
+                EngineMonitoring.checks(place))
         + limits(256)
-        + hardening(PROCESSES_ONLY, tunnelOnly(place))
+        + hardening(PROCESSES_ONLY, tunnelOnly(place) + EngineMonitoring.reach(place))
         + INSTALL;
   }
 

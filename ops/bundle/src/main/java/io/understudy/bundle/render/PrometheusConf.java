@@ -19,9 +19,11 @@ final class PrometheusConf {
   private PrometheusConf() {}
 
   static ImmutableList<RenderedFile> of(Place place) {
-    return ImmutableList.of(
-        RenderedFile.open(CONFIG, config(place)),
-        RenderedFile.open(RULES, Resource.text("understudy.rules.yml")));
+    return ImmutableList.<RenderedFile>builder()
+        .add(RenderedFile.open(CONFIG, config(place)))
+        .add(RenderedFile.open(RULES, Resource.text("understudy.rules.yml")))
+        .addAll(EngineMonitoring.files(place))
+        .build();
   }
 
   private static String config(Place place) {
@@ -39,6 +41,7 @@ final class PrometheusConf {
           - %s
         """
             .formatted(RULES)
+        + EngineMonitoring.ruleFiles(place)
         + (stack ? alerting(place) : "")
         + "\nscrape_configs:\n"
         + job(place, "understudy", cluster.nodes(), cluster.ports().http())
@@ -52,7 +55,8 @@ final class PrometheusConf {
             ? job(place, "understudy-prometheus", cluster.nodes(), ports.prometheus())
                 + job(place, "understudy-alertmanager", cluster.nodes(), ports.alertmanager())
                 + job(place, "understudy-witness", witnesses(cluster), ports.prometheus())
-            : "");
+            : "")
+        + EngineMonitoring.jobs(place);
   }
 
   /** Alerts go to all of them, and they agree on who sends. */

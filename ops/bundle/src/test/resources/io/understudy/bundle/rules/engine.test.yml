@@ -1,0 +1,75 @@
+rule_files:
+  - understudy.rules.yml
+
+evaluation_interval: 30s
+
+tests:
+  # The engine waits for an operator, runs, and is unhealthy for a while. The standby's is stopped all the time, and its copy falls behind.
+  - interval: 30s
+    input_series:
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x30'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x30'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x30'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x30'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="beta"}', values: '0x30'}
+      - {series: 'understudy_engine_condition{cluster="main", gateway="live", node="alpha", condition="needs_operator"}', values: '1x7 0x22'}
+      - {series: 'understudy_engine_message{cluster="main", gateway="live", node="alpha", message="an order is newer than the copy"}', values: '1x7 stale'}
+      - {series: 'understudy_engine_healthy{cluster="main", gateway="live", node="alpha"}', values: '0x7 1x3 0x7 1x10'}
+      - {series: 'understudy_engine_healthy{cluster="main", gateway="live", node="beta"}', values: '0x30'}
+      - {series: 'understudy_engine_copy_behind{cluster="main", gateway="live", node="beta"}', values: '0x1 1x13 0x14'}
+      - {series: 'understudy:engine_rules_broken{cluster="main", gateway="live", node="beta"}', values: '_x4 1x3 stale'}
+    alert_rule_test:
+      - alertname: EngineNeedsOperator
+        eval_time: 0s
+      - alertname: EngineNeedsOperator
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, severity: critical}
+            exp_annotations:
+              summary: "The engine of gateway live of cluster main waits for an operator on node alpha"
+              description: "It does not trade. The node says: an order is newer than the copy."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/EngineNeedsOperator.md"
+      - alertname: EngineNeedsOperator
+        eval_time: 5m
+      - alertname: EngineDown
+        eval_time: 3m
+      - alertname: EngineDown
+        eval_time: 7m30s
+      - alertname: EngineDown
+        eval_time: 8m30s
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, severity: critical}
+            exp_annotations:
+              summary: "The engine of gateway live of cluster main does not run, or is unhealthy, on node alpha"
+              description: "The gate is open, and no other node takes over because of this."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/EngineDown.md"
+      - alertname: EngineDown
+        eval_time: 11m
+      - alertname: EngineCopyBehind
+        eval_time: 5m
+      - alertname: EngineCopyBehind
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: beta, severity: warning}
+            exp_annotations:
+              summary: "The copy of the engine's state of gateway live of cluster main is old or fails on node beta"
+              description: "Trading continues. A switchover would fail, and after a crash the engine may wait for an operator. `understudy status` says why."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/EngineCopyBehind.md"
+      - alertname: EngineCopyBehind
+        eval_time: 9m
+      - alertname: EngineRulesBroken
+        eval_time: 1m
+      - alertname: EngineRulesBroken
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: beta, severity: warning}
+            exp_annotations:
+              summary: "Node beta of cluster main could not load your alert rules for the engine of gateway live"
+              description: "It uses their last good version, if it has one. The cluster's own alerts work."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/EngineRulesBroken.md"
+      - alertname: EngineRulesBroken
+        eval_time: 5m
