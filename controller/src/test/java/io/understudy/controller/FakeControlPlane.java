@@ -48,6 +48,7 @@ import java.util.function.Consumer;
  * Mutations take the next scripted reply, the last one again and again.
  */
 public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBase {
+  public volatile boolean startsEngines = true;
   public final List<MutationRequest> mutations = new CopyOnWriteArrayList<>();
   public final List<Object> requests = new CopyOnWriteArrayList<>();
   public final List<String> codes = new CopyOnWriteArrayList<>();
@@ -217,6 +218,15 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
   @Override
   public void unlockLogins(MutationRequest request, StreamObserver<Progress> observer) {
     mutate(request, "unlock", observer);
+  }
+
+  @Override
+  public void startEngine(MutationRequest request, StreamObserver<Progress> observer) {
+    if (startsEngines) {
+      mutate(request, "engine start", observer);
+    } else {
+      super.startEngine(request, observer);
+    }
   }
 
   @Override

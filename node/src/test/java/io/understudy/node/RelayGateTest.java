@@ -4,8 +4,10 @@ import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.testing.ClusterScript;
+import io.understudy.node.testing.SampleEngine;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +37,11 @@ final class RelayGateTest {
 
     var _ = cluster.directives(directives -> directives.withTradingHalted(true));
     assertThat(gate.reason()).isEqualTo("an operator has halted trading");
+  }
+
+  @Test
+  void aStandbyWithAnEngineSaysWhyItPassesNothingOn() {
+    var _ = cluster.cell(B, Phase.SERVING, 1).engine(A, SampleEngine.in(Condition.IDLE, ""));
+    assertThat(gate.reason()).startsWith("node b serves, and no other node passes connections on");
   }
 }

@@ -123,7 +123,11 @@ final class MarkdownReport {
       String name, Optional<Passage> nodes, Optional<Passage> client, Optional<Duration> outage) {
     line("| " + name + " | nodes | client |");
     line("|---|---:|---:|");
-    for (String part : Passage.names()) {
+    List<String> parts =
+        nodes
+            .map(passage -> passage.parts().stream().map(Passage.Part::name).toList())
+            .orElse(Passage.names());
+    for (String part : parts) {
       line(
           "| %s | %s | %s |"
               .formatted(

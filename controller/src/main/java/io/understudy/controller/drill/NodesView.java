@@ -27,6 +27,8 @@ public record NodesView(
   private static final String FALLING_BACK = "FallingBack";
   private static final String SERVING = "Serving";
   private static final String GATE_OPEN = "GateOpen";
+  private static final String ENGINE_STOPPING = "EngineStopping";
+  private static final String ENGINE_HEALTHY = "EngineHealthy";
 
   public static NodesView of(Drill drill) {
     List<DrillMark> marks = drill.getMarksList();
@@ -92,7 +94,14 @@ public record NodesView(
     }
     Instant from = at(marks.get(Math.max(ceding, 0)));
     Instant to = at(marks.get(gate < 0 ? serving : gate));
-    return Optional.of(Passage.of(from, to.isBefore(from) ? from : to, entered));
+    Passage passage = Passage.of(from, to.isBefore(from) ? from : to, entered);
+    int stopping = planned ? first(marks.subList(0, serving), 1, ENGINE_STOPPING) : -1;
+    int healthy = first(marks, serving, ENGINE_HEALTHY);
+    return Optional.of(
+        healthy < 0
+            ? passage
+            : passage.withEngine(
+                stopping < 0 ? from : at(marks.get(stopping)), at(marks.get(healthy))));
   }
 
   private static int first(List<DrillMark> marks, int from, String what) {

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param parts in order; together they make the whole
  */
 public record Passage(Instant from, Instant to, List<Part> parts) {
-  /** The last part. */
+  /** The last part, unless an engine follows. */
   public static final String GATE = "gate";
 
   /** What ends each part: the first of these that was entered. */
@@ -59,6 +59,16 @@ public record Passage(Instant from, Instant to, List<Part> parts) {
     }
     parts.add(new Part(GATE, Duration.between(reached, to)));
     return new Passage(from, to, parts);
+  }
+
+  /** With the engine's stop and last copy in front, and its start behind. */
+  Passage withEngine(Instant stopping, Instant healthy) {
+    Instant begin = earlier(stopping, from);
+    Instant end = healthy.isBefore(to) ? to : healthy;
+    List<Part> all = new ArrayList<>(parts);
+    all.addFirst(new Part("engine_stop", Duration.between(begin, from)));
+    all.add(new Part("engine_start", Duration.between(to, end)));
+    return new Passage(begin, end, all);
   }
 
   public Duration whole() {

@@ -130,6 +130,10 @@ final class StatusTable {
             "last change",
             gateway.hasLastTransition() ? transition(gateway.getLastTransition()) : "none yet"));
     lines.add(Map.entry("takeover", takeover(gateway)));
+    EngineLines.engines(gateway, cluster.getAt(), canvas)
+        .forEach(text -> lines.add(Map.entry("engine", text)));
+    EngineLines.state(gateway, cluster.getAt(), canvas)
+        .forEach(text -> lines.add(Map.entry("engine state", text)));
     PositionLines.of(gateway, cluster.getAt(), remedies, canvas)
         .forEach(text -> lines.add(Map.entry("positions", text)));
     OrderLines.of(gateway, cluster.getAt(), canvas)

@@ -96,6 +96,7 @@ final class Commands {
     verbs.put("positions", () -> new PositionsVerb(root));
     verbs.put("discrepancies", () -> new DiscrepanciesVerb(root));
     verbs.put("gateway", () -> GatewayVerb.line(root));
+    verbs.put("engine", () -> EngineVerb.line(root));
     verbs.put("history", () -> new HistoryVerb(root));
     verbs.put("events", () -> new EventsVerb(root));
     verbs.put("drill", () -> DrillVerb.line(root));

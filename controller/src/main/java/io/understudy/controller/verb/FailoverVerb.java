@@ -63,6 +63,7 @@ final class FailoverVerb extends ChangeVerb {
             + " out, then "
             + next
             + " logs in; its trading clients are cut off until positions are compared there."
+            + (live.get().hasEngine() ? " The engine is stopped first, and starts there last." : "")
             + forced,
         new Plan.TypeName("the leading node", leader),
         true);

@@ -84,4 +84,22 @@ final class NodesViewTest {
   private static Passage.Part part(String name, long millis) {
     return new Passage.Part(name, Duration.ofMillis(millis));
   }
+
+  @Test
+  void anEnginesStopAndStartAreParts() {
+    Drill drill =
+        accepted(DrillKind.DRILL_KIND_SWITCHOVER)
+            .addMarks(mark(50, "a", 7, "Fault"))
+            .addMarks(mark(1_000, "a", 7, "EngineStopping"))
+            .addMarks(mark(3_000, "a", 7, "Ceding"))
+            .addMarks(mark(7_000, "b", 8, "Serving"))
+            .addMarks(mark(7_100, "b", 8, "GateOpen"))
+            .addMarks(mark(9_000, "b", 8, "EngineHealthy"))
+            .build();
+    NodesView view = NodesView.of(drill);
+    assertThat(view.recovery()).contains(Duration.ofSeconds(8));
+    assertThat(view.there().orElseThrow().parts())
+        .startsWith(part("engine_stop", 2_000))
+        .endsWith(part("gate", 100), part("engine_start", 1_900));
+  }
 }

@@ -48,6 +48,7 @@ final class AccessTable {
           "CancelOrders",
           "ResumeTrading",
           "UnlockLogins",
+          "StartEngine",
           "GetPicture" ->
           OPERATORS;
       default -> NOBODY;

@@ -122,6 +122,11 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
   }
 
   @Override
+  public void startEngine(MutationRequest request, StreamObserver<Progress> observer) {
+    start(request, observer, (requests, caller) -> requests.startEngine(request, caller));
+  }
+
+  @Override
   public void listHistory(
       ListHistoryRequest request, StreamObserver<ListHistoryResponse> observer) {
     try {

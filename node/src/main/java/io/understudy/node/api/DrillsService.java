@@ -1,6 +1,5 @@
 package io.understudy.node.api;
 
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -9,6 +8,7 @@ import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.GatewayRecords;
+import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Rejection;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.loop.NodeStatus;
@@ -149,7 +149,13 @@ final class DrillsService extends DrillsGrpc.DrillsImplBase {
       HostAndPort relay = services.relays().get(gateway);
       if (relay == null) {
         boolean fenced =
-            services.control().status().self().cell(gateway).flatMap(CellRecord::engine).isPresent();
+            services
+                .control()
+                .status()
+                .self()
+                .cell(gateway)
+                .flatMap(CellRecord::engine)
+                .isPresent();
         throw new RefusedException(
             new Rejection.UnknownGateway(
                 "The relay of gateway '%s' %s, so a drill does not ask it"

@@ -89,17 +89,15 @@ final class Goals {
   static Verdict judge(Facts facts) {
     return switch (facts.accepted().command()) {
       case Command.Login _ -> login(facts);
-      case Command.Failover failover -> failover(facts, failover);
+      case Command.Failover failover ->
+          EngineGoals.aborted(facts).orElseGet(() -> failover(facts, failover));
       case Command.Reconcile _ -> reconcile(facts);
       case Command.SetAutomation automation when !automation.paused() -> automation(facts);
       case Command.HaltTrading _, Command.Logout _, Command.SetAutomation _ ->
           throw new IllegalArgumentException("a prohibition (expected: at ProhibitionGoal)");
       case Command.ResumeTrading _ -> resume(facts);
       case Command.UnlockLogins _ -> unlock(facts);
-      case Command.StartEngine _ ->
-          new Reached(
-              ending(
-                  Outcome.OUTCOME_DONE, facts, "The engine of " + facts.gateway() + " may start"));
+      case Command.StartEngine _ -> EngineGoals.started(facts);
       // The request is recorded; the list of drills shows the progress.
       case Command.StartDrill start -> onRecord(facts, start.meta().requestId(), "is on record");
       case Command.AbortDrill abort -> onRecord(facts, abort.drill(), "is to end");
@@ -181,7 +179,7 @@ final class Goals {
       case SERVING -> {
         boolean asAsked = command.target().filter(t -> !t.equals(leading.node())).isEmpty();
         yield asAsked
-            ? served(facts, leading)
+            ? EngineGoals.afterSwitchover(served(facts, leading), leading)
             : new Settling(
                 ending(
                     Outcome.OUTCOME_FAILED,

@@ -183,13 +183,26 @@ final class Operation {
     return progress.setCodeRequested(status.codeRequested().getOrDefault(gateway(), false));
   }
 
-  /** The login's own progress is more precise than the cell's reason. */
+  /**
+   * The progress of a login, or of an engine that is waited for, is more precise than the cell's
+   * reason.
+   */
   private Reason reason(LocatedCell located, NodeStatus status) {
     Optional<String> said = Optional.ofNullable(status.loginProgress().get(gateway()));
     boolean here = located.node().equals(self) && located.cell().phase() == Phase.LOGGING_IN;
     return said.filter(_ -> here)
         .map(sentence -> new Reason("LoginUnderWay", sentence))
+        .or(() -> engineStep(located))
         .orElse(located.cell().reason());
+  }
+
+  private Optional<Reason> engineStep(LocatedCell located) {
+    boolean movesIt = request instanceof Command.Failover || request instanceof Command.StartEngine;
+    return located
+        .cell()
+        .engine()
+        .filter(engine -> movesIt && located.cell().phase() == Phase.SERVING && !engine.healthy())
+        .map(engine -> new Reason("Engine", engine.sentence()));
   }
 
   private Result result(Ending ending, Acceptance by) {

@@ -60,6 +60,10 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
     return new Command.UnlockLogins(meta(request, caller, ReasonRule.REQUIRED));
   }
 
+  Command startEngine(MutationRequest request, Caller caller) throws RefusedException {
+    return new Command.StartEngine(meta(request, caller, ReasonRule.REQUIRED));
+  }
+
   Command failover(FailoverRequest request, Caller caller) throws RefusedException {
     Command.Meta meta = meta(request.getMutation(), caller, ReasonRule.REQUIRED);
     Optional<NodeId> target =

@@ -15,6 +15,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.ClusterView;
+import io.understudy.node.status.EngineView;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.v1.Advice;
 import io.understudy.v1.Cluster;
@@ -153,7 +154,17 @@ final class StatusPages {
     put(gateway, "shut_out_until", cell.access().shutOutUntil().map(Instant::toString));
     gateway.put("reason", cell.reason().code());
     gateway.put("why", cell.reason().sentence());
+    EngineView.of(cell).ifPresent(view -> gateway.set("engine", engine(view)));
     return gateway;
+  }
+
+  private static ObjectNode engine(EngineView view) {
+    ObjectNode engine = JsonNodeFactory.instance.objectNode();
+    engine.put("condition", view.engine().condition().name());
+    engine.put("healthy", view.engine().healthy());
+    engine.put("why", view.engine().sentence());
+    put(engine, "copied_at", view.copiedAt().map(Instant::toString));
+    return engine;
   }
 
   private static ObjectNode verdict(HealthVerdict verdict) {

@@ -59,6 +59,9 @@ final class GatewayGauges {
     cell(MeterName.CELL_EPOCH, tags, cell -> (double) cell.epoch().number());
     cell(MeterName.CELL_READY, tags, cell -> number(cell.ready()));
     for (StandbyObstacle obstacle : StandbyObstacle.values()) {
+      if (obstacle == StandbyObstacle.ENGINE_NOT_READY && settings.engine().isEmpty()) {
+        continue;
+      }
       cell(
           MeterName.CELL_NOT_READY,
           tags.and("reason", obstacle.name().toLowerCase(Locale.ROOT)),

@@ -484,6 +484,42 @@ public enum MeterName {
       "seconds",
       by("gateway"),
       "From the fault of the last drill until orders could pass again; absent where they did not"),
+  ENGINE_CONDITION(
+      "understudy.engine.condition",
+      Kind.GAUGE,
+      "",
+      by("gateway", "condition"),
+      "1 for the condition that the engine on this node is in, 0 for the others"),
+  ENGINE_HEALTHY(
+      "understudy.engine.healthy",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "1 while the engine runs on this node, and its health URL, if it has one, agrees"),
+  ENGINE_MESSAGE(
+      "understudy.engine.message",
+      Kind.GAUGE,
+      "",
+      by("gateway", "message"),
+      "1, with the reason as a label, while the engine waits for an operator, has failed or is unhealthy"),
+  ENGINE_RESTARTS(
+      "understudy.engine.restarts",
+      Kind.COUNTER,
+      "",
+      by("gateway"),
+      "Restarts of the engine by this node, after a failure or a reset"),
+  ENGINE_COPY_AGE(
+      "understudy.engine.copy.age",
+      Kind.GAUGE,
+      "seconds",
+      by("gateway"),
+      "The age of this node's copy of the engine's state; absent without one, and where the engine ran last"),
+  ENGINE_COPY_BEHIND(
+      "understudy.engine.copy.behind",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "1 while copying the engine's state fails on this node, or its copy is too old to take over"),
   BUILD_INFO(
       "understudy.build.info", Kind.GAUGE, "", by("version"), "1, with the version as a label");
 

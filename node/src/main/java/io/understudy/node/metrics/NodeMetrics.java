@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -36,8 +37,7 @@ import java.util.function.ToLongFunction;
  * the daemon.
  */
 public final class NodeMetrics implements AutoCloseable {
-  private static final CharMatcher BREAKS =
-      CharMatcher.javaIsoControl().or(CharMatcher.whitespace());
+  static final CharMatcher BREAKS = CharMatcher.javaIsoControl().or(CharMatcher.whitespace());
 
   private final Meters meters = new Meters();
   private final JvmGcMetrics gc = new JvmGcMetrics();
@@ -66,6 +66,10 @@ public final class NodeMetrics implements AutoCloseable {
     registerNode();
     cells.forEach(cell -> GatewayGauges.register(cell, meters, control, clock));
     relays.forEach(this::registerRelay);
+    cells.stream()
+        .filter(cell -> cell.engine().isPresent())
+        .map(CellSettings::gateway)
+        .forEach(gateway -> registerFence(gateway, Objects.requireNonNull(relays.get(gateway))));
     certificateEnds.forEach(this::registerCertificate);
     meters.bind(new JvmMemoryMetrics());
     meters.bind(new JvmThreadMetrics());
@@ -74,6 +78,7 @@ public final class NodeMetrics implements AutoCloseable {
     meters.bind(new DiskSpaceMetrics(stateDirectory.toFile()));
     AccountMeters.register(cells, meters, control, clock);
     DrillGauges.register(cells, meters, control);
+    EngineMeters.register(meters, control, clock);
     this.pauses = new PauseWatch(meters.counter(MeterName.JVM_PAUSE, Tags.empty()));
     this.counters =
         new StatusCounters(
@@ -189,6 +194,14 @@ public final class NodeMetrics implements AutoCloseable {
         tags.and("reason", "silent"),
         relay,
         r -> (double) r.get().refusedAsSilent());
+  }
+
+  private void registerFence(GatewayId gateway, Supplier<Traffic> relay) {
+    meters.counter(
+        MeterName.RELAY_REFUSALS,
+        Tags.of("gateway", gateway.value(), "reason", "other_node"),
+        relay,
+        r -> (double) r.get().refusedAsFenced());
   }
 
   private void registerCertificate(String certificate, Supplier<Instant> ends) {

@@ -11,6 +11,8 @@ import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.EngineView;
+import io.understudy.node.status.GatewayView;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Advice;
@@ -81,9 +83,33 @@ final class ClusterJson {
         cells.add(
             cell(cell, current ? level(cell, gateway.getVerdict().getLevel()) : Optional.empty()));
       }
+      engines(GatewayView.of(status, id), json);
       gateways.add(json.put("login", status.loginProgress().getOrDefault(id, "")));
     }
     return picture;
+  }
+
+  private static void engines(GatewayView gateway, ObjectNode json) {
+    gateway
+        .located()
+        .forEach(located ->
+            EngineView.of(located.cell())
+                .map(view -> engine(view).put("node", located.node().value()))
+                .ifPresent(engine -> json.withArrayProperty("engines").add(engine)));
+  }
+
+  private static ObjectNode engine(EngineView view) {
+    ObjectNode json = JSON.objectNode();
+    json.put("condition", view.engine().condition().name());
+    json.put("health", view.engine().status().health().name());
+    json.put("wrong", view.trouble().isPresent());
+    view.engine().startedAt().ifPresent(at -> json.put("startedAt", at.toString()));
+    if (view.engine().state().isPresent()) {
+      json.put("holder", view.engine().state().orElseThrow().holder());
+      json.put("copyBehind", view.copyBehind());
+      view.copiedAt().ifPresent(at -> json.put("copiedAt", at.toString()));
+    }
+    return json;
   }
 
   /** The verdict on each gateway, the most urgent first. */

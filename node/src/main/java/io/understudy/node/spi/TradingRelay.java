@@ -62,5 +62,5 @@ public interface TradingRelay extends AutoCloseable {
       long refusedAsFull,
       long refusedAsSilent,
       long lost,
- long refusedAsFenced) {}
+      long refusedAsFenced) {}
 }

@@ -44,6 +44,7 @@ final class GatewayAttention {
             flow(gateway, OrderFlow.of(view, status)),
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
             logins(gateway, commands, status.at()),
+            EngineAttention.of(view),
             view.located().flatMap(located -> notCompared(gateway, located, commands)),
             view.located()
                 .filter(located -> located.cell().drifts())

@@ -34,7 +34,7 @@ final class GatewayVerdict {
     return HealthVerdict.newBuilder()
         .setLevel(level.message())
         .setSentence(
-            sentence(flow, levels.size())
+            sentence(flow, levels.size(), EngineAttention.trouble(view))
                 + drill.map(each -> " (%s drill)".formatted(each.plan().kind().word())).orElse(""))
         .setDegraded(degraded(view, status))
         .addAllAdvice(
@@ -46,10 +46,14 @@ final class GatewayVerdict {
   private static boolean degraded(GatewayView view, NodeStatus status) {
     return !status.connected()
         || view.cells().values().stream().filter(OrderFlow::serves).count() != 1
-        || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart);
+        || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart)
+        || EngineAttention.trouble(view).isPresent();
   }
 
-  private static String sentence(OrderFlow flow, int warnings) {
+  private static String sentence(OrderFlow flow, int warnings, Optional<String> engineTrouble) {
+    if (flow.level() == Level.WELL && engineTrouble.isPresent()) {
+      return flow.orders() + ", but the engine " + engineTrouble.orElseThrow();
+    }
     if (flow.level() == Level.WELL && warnings > 0) {
       return flow.orders() + ", with " + (warnings == 1 ? "1 warning" : warnings + " warnings");
     }

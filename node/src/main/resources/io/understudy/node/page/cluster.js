@@ -12,6 +12,11 @@ const PHASE = {
 const SESSION = {
   ESTABLISHED: "logged in", LOGGED_OUT: "logged out", NOT_ESTABLISHED: "no session", COMPETING: "competing", UNKNOWN: "unknown",
 };
+const ENGINE = {
+  WAITING: "waits", NEEDS_OPERATOR: "needs an operator", STARTING: "starts", RUNNING: "runs", STOPPING: "stops", FAILED: "has failed",
+  UNKNOWN: "cannot be observed",
+};
+const HEALTH = {HEALTHY: ", healthy", UNHEALTHY: ", unhealthy"};
 const $ = (id) => document.getElementById(id);
 
 /** What an operator should do, the most urgent first. */
@@ -67,6 +72,11 @@ function drawFacts(gateway) {
   const facts = [];
   const fact = (name, ...value) => facts.push(make("div", {}, make("dt", {}, name), make("dd", {}, ...value)));
   fact("Positions", ...positions(gateway.cells.find((c) => c.positions || c.notCompared)));
+  const engines = gateway.engines || [];
+  const active = engines.filter((each) => each.condition !== "IDLE");
+  if (engines.length) fact("Engine", ...(active.length ? listed(active.map(engine)) : ["runs on no node"]));
+  const folders = engines.filter((each) => "holder" in each);
+  if (folders.length) fact("Engine's state", ...listed(folders.map(engineState)));
   const wishes = gateway.wishes;
   const said = [wishes.paused && "paused", wishes.loggedOut && "logged out", wishes.halted && "trading halted",
     wishes.switchoverTo && `switchover to ${wishes.switchoverTo}`].filter(Boolean);
@@ -79,6 +89,19 @@ function drawFacts(gateway) {
   const custody = gateway.custody;
   fact("Custody", custody ? `${custody.node}, epoch ${custody.epoch}, ` : "no node", custody ? since(custody.since, "for ") : "");
   return make("dl", {class: "facts"}, ...facts);
+}
+
+const listed = (items) => items.flatMap((item, i) => i ? ["; ", item] : [item]);
+
+function engine({node, condition, health, wrong, startedAt}) {
+  const running = condition === "RUNNING";
+  return make("span", {class: wrong ? "wrong" : null}, `${ENGINE[condition]} on ${node}`,
+    running && startedAt ? since(startedAt, " for ") : "", running && HEALTH[health] || "");
+}
+
+function engineState({node, holder, copiedAt, copyBehind}) {
+  const words = holder ? [`original on ${node}`] : copiedAt ? [`copy on ${node}, `, since(copiedAt, ""), " old"] : [`no copy on ${node}`];
+  return make("span", {class: copyBehind ? "wrong" : null}, ...words);
 }
 
 function positions(cell) {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.api.Verdict.Ending;
+import io.understudy.node.core.engine.EngineRecord.Condition;
+import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer.Accepted;
 import io.understudy.node.core.failover.Phase;
@@ -21,6 +23,7 @@ import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.status.GatewayView;
 import io.understudy.node.testing.ClusterScript;
+import io.understudy.node.testing.SampleEngine;
 import io.understudy.v1.Result.Outcome;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -337,5 +340,64 @@ class GoalsTest {
         new LoginAttempt("last", A, new Epoch(7), cluster.now(), LoginAttempt.Verdict.OPEN);
     cluster.accepted("r1").ledger(LoginLedger.EMPTY.withAttempt(former).withAttempt(last));
     assertThat(settling(judge(unlock, 0)).outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
+  }
+
+  // ---- with an engine
+
+  private Command switchesOver() {
+    serving(A, 7);
+    commandComes();
+    cluster.accepted("r1").switchover(A, B, 7, "r1");
+    Command failover = new Command.Failover(META, Optional.empty(), false);
+    runs(judge(failover, 7));
+    return failover;
+  }
+
+  @Test
+  void aSwitchoverIsDoneWhenTheEngineIsHealthyOnTheOtherNode() {
+    Command failover = switchesOver();
+    serving(B, 8).cell(A, Phase.STANDBY, 0);
+
+    cluster.engine(B, SampleEngine.running(Health.UNHEALTHY));
+    assertThat(settling(judge(failover, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
+
+    cluster.engine(B, SampleEngine.in(Condition.FAILED, "it ended"));
+    assertThat(reached(judge(failover, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
+    assertThat(reached(judge(failover, 7)).sentence()).endsWith("the engine has failed: it ended");
+
+    cluster.engine(B, SampleEngine.running(Health.HEALTHY));
+    assertThat(reached(judge(failover, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
+  }
+
+  @Test
+  void anAbortedSwitchoverFailsAtOnceWithItsOwnReason() {
+    Command failover = switchesOver();
+    cluster.engine(A, SampleEngine.afterAborting("r0", "an earlier reason"));
+    runs(judge(failover, 7));
+
+    cluster.engine(A, SampleEngine.afterAborting("r1", "the disk of b is full"));
+
+    assertThat(reached(judge(failover, 7)).outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
+    assertThat(reached(judge(failover, 7)).sentence())
+        .isEqualTo(
+            "The switchover of live was aborted, and a keeps the gateway and the engine: the disk"
+                + " of b is full");
+  }
+
+  @Test
+  void aStartOfTheEngineIsDoneOnlyWhenItRuns() {
+    Command start = new Command.StartEngine(META);
+    serving(A, 7).engine(A, SampleEngine.in(Condition.NEEDS_OPERATOR, "the copy is old"));
+    commandComes();
+    runs(judge(start, 7));
+
+    cluster.accepted("r1");
+    assertThat(settling(judge(start, 7)).outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
+
+    cluster.engine(A, SampleEngine.in(Condition.STARTING, "it starts"));
+    assertThat(settling(judge(start, 7)).outcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
+
+    cluster.engine(A, SampleEngine.running(Health.UNCHECKED));
+    assertThat(reached(judge(start, 7)).sentence()).isEqualTo("The engine of live on a runs");
   }
 }

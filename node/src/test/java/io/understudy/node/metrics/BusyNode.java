@@ -11,6 +11,7 @@ import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.drill.DrillStage;
+import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.gateway.RequestCount.Outcome;
@@ -21,6 +22,7 @@ import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
 import io.understudy.node.testing.SampleDrill;
+import io.understudy.node.testing.SampleEngine;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +102,15 @@ final class BusyNode implements AutoCloseable {
   void losesItsProgram() {
     cluster.cell(A, Phase.STANDBY, 0);
     cluster.notReady(A, "GatewayDoesNotStart", "there is no program");
+    publish();
+  }
+
+  /** It leads with an old copy of the engine's state, and the next copy has failed. */
+  void holdsItsEngineBack() {
+    cluster.cell(A, Phase.SERVING, 9);
+    cluster.engine(
+        A,
+        SampleEngine.copied(Condition.NEEDS_OPERATOR, cluster.now().minusSeconds(90), "no space"));
     publish();
   }
 

@@ -72,8 +72,11 @@ class MetricsPageTest {
     String asLeader = node.scrape(ScrapeFormat.TEXT);
     node.meetsAnOutage();
     String inOutage = node.scrape(ScrapeFormat.TEXT);
+    node.holdsItsEngineBack();
+    String withEngine = node.scrape(ScrapeFormat.TEXT);
     node.losesItsProgram();
-    List<String> lines = (node.scrape(ScrapeFormat.TEXT) + inOutage + asLeader).lines().toList();
+    List<String> lines =
+        (node.scrape(ScrapeFormat.TEXT) + withEngine + inOutage + asLeader).lines().toList();
     for (String line : lines) {
       Matcher help = HELP.matcher(line);
       Matcher type = TYPE.matcher(line);

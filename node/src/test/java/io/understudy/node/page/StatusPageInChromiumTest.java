@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.Resources;
+import io.understudy.node.core.engine.EngineRecord.Condition;
+import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -22,6 +24,8 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
+import io.understudy.node.testing.SampleEngine;
+import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -462,5 +466,25 @@ class StatusPageInChromiumTest {
     browser.driver.findElement(By.id("token")).sendKeys(OpenPage.TOKEN, Keys.ENTER);
     await("the refusal")
         .until(() -> browser.text("sentence").equals("This is not the viewer token of this node"));
+  }
+
+  @Test
+  @LongTier
+  void theEngineAndItsCopyAreShown() throws Exception {
+    yesterday(A, B);
+    signIn();
+    assertThat(browser.text("gateways")).doesNotContainIgnoringCase("engine");
+
+    cluster.engine(A, SampleEngine.running(Health.HEALTHY));
+    cluster.engine(B, SampleEngine.copied(Condition.IDLE, cluster.now().minusSeconds(20), ""));
+    publish();
+    await("the engine").until(() -> browser.text("gateways").contains("runs on a, healthy"));
+    assertThat(browser.text("gateways")).containsPattern("copy on b, \\d+ s old");
+
+    cluster.engine(A, SampleEngine.in(Condition.NEEDS_OPERATOR, "the copy is <b>old</b>"));
+    publish();
+    await("the verdict").until(() -> browser.text("verdict").endsWith("waits for an operator"));
+    assertThat(browser.text("to-do")).contains("the copy is <b>old</b>");
+    assertThat(problems()).isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.drill.LastDrill;
+import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.CellSettings.CompetingPolicy;
 import io.understudy.node.core.failover.CoordinationSnapshot;
@@ -148,6 +149,10 @@ public final class ClusterScript {
 
   public ClusterScript session(NodeId node, SessionState session) {
     return cell(node, cellOf(node).withSession(session));
+  }
+
+  public ClusterScript engine(NodeId node, EngineRecord engine) {
+    return cell(node, cellOf(node).withEngine(engine));
   }
 
   public ClusterScript gate(NodeId node, boolean open) {

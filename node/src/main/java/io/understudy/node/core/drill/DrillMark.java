@@ -19,6 +19,11 @@ public record DrillMark(Instant at, NodeId node, Epoch epoch, String what) {
   public static final String CEDING = "Ceding";
 
   public static final String GATE_OPEN = "GateOpen";
+
+  /** The leader stops its engine for a switchover; the engine has traded until then. */
+  public static final String ENGINE_STOPPING = "EngineStopping";
+
+  public static final String ENGINE_HEALTHY = "EngineHealthy";
   public static final String RECOVERED = "Recovered";
   public static final String FALLING_BACK = "FallingBack";
   public static final String ENDED = "Ended";

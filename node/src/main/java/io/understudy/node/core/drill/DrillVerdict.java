@@ -20,8 +20,8 @@ public record DrillVerdict(boolean passed, String sentence) {
   public static DrillVerdict of(Drill drill) {
     ImmutableList<String> faults = faults(drill);
     String told =
-        recovery(drill)
-            .map(took -> "orders passed again " + seconds(took) + " after " + begin(drill))
+        served(drill, DrillMark.FAULT, !drill.plan().kind().injected())
+            .map(leg -> leg.end() + " again " + seconds(leg.took()) + " after " + begin(drill, leg))
             .orElse("no node served again");
     String back =
         wayBack(drill).map(took -> ", and on the way back after " + seconds(took)).orElse("");
@@ -33,7 +33,8 @@ public record DrillVerdict(boolean passed, String sentence) {
 
   /**
    * From the fault until orders could pass again, by the clocks of the nodes: where the leader gave
-   * up cleanly, from the moment when it shut its gate. Empty until then.
+   * up cleanly, from the moment when it shut its gate. With an engine: from its stop until it is
+   * healthy. Empty until then.
    */
   public static Optional<Duration> recovery(Drill drill) {
     return served(drill, DrillMark.FAULT, !drill.plan().kind().injected()).map(Leg::took);
@@ -49,19 +50,27 @@ public record DrillVerdict(boolean passed, String sentence) {
     Duration took() {
       return Duration.between(from.at(), open.at());
     }
+
+    String end() {
+      return open.says(DrillMark.ENGINE_HEALTHY) ? "the engine was healthy" : "orders passed";
+    }
   }
 
   /** {@code orderly}: until it begins to cede, the node that gives up has served. */
   private static Optional<Leg> served(Drill drill, String beginning, boolean orderly) {
     Optional<DrillMark> from = Optional.empty();
+    boolean engine = drill.mark(DrillMark.ENGINE_HEALTHY).isPresent();
     for (DrillMark mark : drill.marks()) {
       boolean cedes =
           orderly
-              && mark.says(DrillMark.CEDING)
-              && from.filter(begun -> begun.node().equals(mark.node())).isPresent();
+              && (mark.says(DrillMark.CEDING) || mark.says(DrillMark.ENGINE_STOPPING))
+              && from.filter(begun -> begun.node().equals(mark.node()))
+                  .filter(begun -> !begun.says(DrillMark.ENGINE_STOPPING))
+                  .isPresent();
       if (mark.says(beginning) || cedes) {
         from = Optional.of(mark);
-      } else if (from.isPresent() && mark.says(DrillMark.GATE_OPEN)) {
+      } else if (from.isPresent()
+          && mark.says(engine ? DrillMark.ENGINE_HEALTHY : DrillMark.GATE_OPEN)) {
         return Optional.of(new Leg(from.orElseThrow(), mark));
       }
     }
@@ -125,7 +134,10 @@ public record DrillVerdict(boolean passed, String sentence) {
         .formatted(drill.before().positionsCompared());
   }
 
-  private static String begin(Drill drill) {
+  private static String begin(Drill drill, Leg leg) {
+    if (leg.from().says(DrillMark.ENGINE_STOPPING)) {
+      return "its stop began";
+    }
     return switch (drill.plan().kind()) {
       case SWITCHOVER, LOGIN_ONLY -> "the gate was shut";
       case CRASH, PARTITION, GATEWAY_CRASH -> "the fault";

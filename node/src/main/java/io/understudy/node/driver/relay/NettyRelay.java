@@ -246,7 +246,7 @@ final class NettyRelay implements TradingRelay {
         served.refusedAsFull.get() + passedOn.refusedAsFull.get(),
         served.refusedAsSilent.get() + passedOn.refusedAsSilent.get(),
         served.lost.get() + passedOn.lost.get(),
- served.refusedAsFenced.get());
+        served.refusedAsFenced.get());
   }
 
   @Override

@@ -24,8 +24,8 @@ import java.util.Optional;
  * @param explains whether the target itself tells clients that this node does not serve; the relay
  *     leads there, too, while no node is known to serve, and such a connection begins with an empty
  *     {@link ProxyHeader}
- * @param fenced whether an engine is declared; then no connection passes between nodes, because
- *     it may be that of an instance that has not ended yet
+ * @param fenced whether an engine is declared; then no connection passes between nodes, because it
+ *     may be that of an instance that has not ended yet
  * @param dialect the file that the operator edits, whose spelling messages use
  */
 record RelaySettings(

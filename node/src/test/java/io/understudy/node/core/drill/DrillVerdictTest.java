@@ -165,4 +165,21 @@ class DrillVerdictTest {
     assertThat(DrillVerdict.recovery(nobody)).isEmpty();
     assertThat(DrillVerdict.of(nobody).passed()).isFalse();
   }
+
+  @Test
+  void withAnEngineTheTimeRunsFromItsStopUntilItIsHealthy() {
+    Drill drill =
+        drill(
+            DrillKind.SWITCHOVER,
+            mark(2, A, SEVEN, DrillMark.FAULT),
+            mark(4, A, SEVEN, DrillMark.ENGINE_STOPPING),
+            mark(14, A, SEVEN, DrillMark.CEDING),
+            mark(20, B, EIGHT, DrillMark.GATE_OPEN),
+            mark(35, B, EIGHT, DrillMark.ENGINE_HEALTHY));
+
+    assertThat(DrillVerdict.of(drill).sentence())
+        .isEqualTo(
+            "failed: took 31.0 s, longer than the objective of 30.0 s (the engine was healthy"
+                + " again 31.0 s after its stop began)");
+  }
 }

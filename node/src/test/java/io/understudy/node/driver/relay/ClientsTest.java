@@ -306,7 +306,8 @@ final class ClientsTest {
                 peers,
                 new Limits(PLACES, Duration.ofMillis(2), LONG, firstByteMax, WAITING_MAX),
                 explains,
-                /* fenced= */ false, Dialect.CLUSTER),
+                /* fenced= */ false,
+                Dialect.CLUSTER),
             RelayTap.NONE);
     open.add(relay);
     return relay;

@@ -53,7 +53,8 @@ final class CutPaths {
                     ImmutableMap.of(),
                     Limits.of(16),
                     false,
-                    /* fenced= */ false, Dialect.DAEMON),
+                    /* fenced= */ false,
+                    Dialect.DAEMON),
                 RelayTap.NONE)) {
       relay.open(new Epoch(1));
       new CutPaths(gateway).play();

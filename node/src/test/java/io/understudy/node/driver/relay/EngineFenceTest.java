@@ -160,7 +160,11 @@ final class EngineFenceTest {
   }
 
   private NettyRelay relay(
-      HostAndPort listen, InetSocketAddress peer, FakeGateway target, boolean rest, boolean fenced) {
+      HostAndPort listen,
+      InetSocketAddress peer,
+      FakeGateway target,
+      boolean rest,
+      boolean fenced) {
     NettyRelay relay =
         relays.relay(
             new RelaySettings(

@@ -534,7 +534,8 @@ final class NettyRelayTest {
             ImmutableMap.of(),
             limits,
             /* explains= */ false,
-            /* fenced= */ false, dialect),
+            /* fenced= */ false,
+            dialect),
         tap);
   }
 

@@ -315,7 +315,8 @@ final class PassingOnTest {
             peers,
             new Limits(CONNECTIONS_MAX, Duration.ofMillis(20), Duration.ofMinutes(1), firstByteMax),
             explains,
-            /* fenced= */ false, Dialect.DAEMON),
+            /* fenced= */ false,
+            Dialect.DAEMON),
         tap);
   }
 

@@ -72,7 +72,8 @@ final class RelayWarningTest {
                 ImmutableMap.of(),
                 Limits.of(1),
                 /* explains= */ false,
-                /* fenced= */ false, Dialect.DAEMON),
+                /* fenced= */ false,
+                Dialect.DAEMON),
             RelayTap.NONE);
     relay.open(SEVEN);
     end.run();

@@ -25,7 +25,11 @@ class MetricsInUseTest {
 
   private static final ImmutableSet<String> OF_THE_MONITORING =
       ImmutableSet.of(
-          "up", "ALERTS", "understudy:engine_rules_broken", "alertmanager_notifications_failed_total", "node_filesystem_avail_bytes");
+          "up",
+          "ALERTS",
+          "understudy:engine_rules_broken",
+          "alertmanager_notifications_failed_total",
+          "node_filesystem_avail_bytes");
 
   private static final Pattern NAME =
       Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*(?![a-zA-Z0-9_:]*\\s*\\()");

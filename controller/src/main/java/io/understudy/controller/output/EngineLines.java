@@ -1,0 +1,75 @@
+package io.understudy.controller.output;
+
+import com.google.protobuf.Timestamp;
+import io.understudy.v1.Cell;
+import io.understudy.v1.Engine;
+import io.understudy.v1.EngineFolders;
+import io.understudy.v1.EngineSnapshot;
+import io.understudy.v1.Gateway;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Where a gateway's engine runs, and what each node has of its state. Nothing without one. */
+final class EngineLines {
+  private EngineLines() {}
+
+  static List<String> engines(Gateway gateway, Timestamp now, Canvas canvas) {
+    return gateway.getCellsList().stream()
+        .filter(Cell::hasEngine)
+        .map(cell -> cell.getNode() + ": " + engine(cell.getEngine(), now, canvas))
+        .toList();
+  }
+
+  static List<String> state(Gateway gateway, Timestamp now, Canvas canvas) {
+    return gateway.getCellsList().stream()
+        .filter(cell -> cell.getEngine().hasFolders())
+        .map(cell -> cell.getNode() + ": " + folders(cell.getEngine().getFolders(), now, canvas))
+        .toList();
+  }
+
+  private static String engine(Engine engine, Timestamp now, Canvas canvas) {
+    String why = engine.getSentence().isEmpty() ? "" : ": " + engine.getSentence();
+    return switch (engine.getCondition()) {
+      case "idle" -> "stopped";
+      case "running" -> running(engine, now, canvas);
+      case "needs_operator" -> canvas.paint(Style.BAD, "needs an operator") + why;
+      case "failed" -> canvas.paint(Style.BAD, "failed") + why;
+      default -> canvas.paint(Style.BUSY, engine.getCondition()) + why;
+    };
+  }
+
+  private static String running(Engine engine, Timestamp now, Canvas canvas) {
+    int restarts = engine.getRestarts();
+    return canvas.paint(Style.GOOD, "running")
+        + (engine.hasStartedAt()
+            ? " since " + Times.ago(engine.getStartedAt(), now, canvas.zone())
+            : "")
+        + switch (engine.getHealth()) {
+          case "unchecked" -> "";
+          case "healthy" -> ", healthy";
+          case "unhealthy" -> ", " + canvas.paint(Style.BAD, "unhealthy");
+          default -> ", health not known";
+        }
+        + (restarts == 0 ? "" : ", " + restarts + (restarts == 1 ? " restart" : " restarts"));
+  }
+
+  private static String folders(EngineFolders folders, Timestamp now, Canvas canvas) {
+    String failure =
+        folders.getFailure().isEmpty() ? "" : "; " + canvas.paint(Style.BAD, "copying fails");
+    if (!folders.getObserved()) {
+      return "not known" + failure;
+    }
+    if (folders.getHolder()) {
+      return "the original" + failure;
+    }
+    return Stream.of(folders.getLive(), folders.getCopy())
+            .filter(EngineSnapshot::hasBegunAt)
+            .max(
+                Comparator.comparingLong(EngineSnapshot::getEpoch)
+                    .thenComparingLong(EngineSnapshot::getSequence))
+            .map(newest -> "a copy of " + Times.ago(newest.getBegunAt(), now, canvas.zone()))
+            .orElse("no copy")
+        + failure;
+  }
+}

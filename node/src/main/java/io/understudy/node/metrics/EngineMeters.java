@@ -1,0 +1,66 @@
+package io.understudy.node.metrics;
+
+import com.google.common.base.Ascii;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.loop.NodeControl;
+import io.understudy.node.status.EngineView;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The engines of this node, read at each scrape. A gateway without one has no series. */
+final class EngineMeters {
+  private final NodeControl control;
+
+  private EngineMeters(NodeControl control) {
+    this.control = control;
+  }
+
+  static void register(Meters meters, NodeControl control, InstantSource clock) {
+    EngineMeters engines = new EngineMeters(control);
+    meters.gauges(MeterName.ENGINE_CONDITION, engines.each(EngineMeters::conditions));
+    meters.gauges(
+        MeterName.ENGINE_HEALTHY,
+        engines.each((view, points) -> points.add(view.engine().healthy() ? 1 : 0, gateway(view))));
+    meters.gauges(MeterName.ENGINE_MESSAGE, engines.each(EngineMeters::message));
+    meters.counters(
+        MeterName.ENGINE_RESTARTS,
+        engines.each((view, points) -> points.add(view.engine().restarts(), gateway(view))));
+    meters.gauges(
+        MeterName.ENGINE_COPY_AGE,
+        engines.each((view, points) ->
+            view.copiedAt()
+                .map(at -> Math.max(0, Duration.between(at, clock.instant()).toMillis()) / 1e3)
+                .ifPresent(age -> points.add(age, gateway(view)))));
+    meters.gauges(
+        MeterName.ENGINE_COPY_BEHIND,
+        engines.each((view, points) -> points.add(view.copyBehind() ? 1 : 0, gateway(view))));
+  }
+
+  private Consumer<Meters.Points> each(BiConsumer<EngineView, Meters.Points> add) {
+    return points ->
+        control.status().self().cells().stream()
+            .flatMap(cell -> EngineView.of(cell).stream())
+            .forEach(view -> add.accept(view, points));
+  }
+
+  private static void conditions(EngineView view, Meters.Points points) {
+    for (EngineRecord.Condition condition : EngineRecord.Condition.values()) {
+      points.add(
+          view.engine().condition() == condition ? 1 : 0,
+          gateway(view),
+          Ascii.toLowerCase(condition.name()));
+    }
+  }
+
+  private static void message(EngineView view, Meters.Points points) {
+    if (view.trouble().isPresent()) {
+      points.add(1, gateway(view), NodeMetrics.BREAKS.collapseFrom(view.engine().sentence(), ' '));
+    }
+  }
+
+  private static String gateway(EngineView view) {
+    return view.cell().gateway().value();
+  }
+}

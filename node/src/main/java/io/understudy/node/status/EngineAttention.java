@@ -1,0 +1,51 @@
+package io.understudy.node.status;
+
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.status.GatewayView.LocatedCell;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What an operator should do about a gateway's engine. Pure. */
+final class EngineAttention {
+  private EngineAttention() {}
+
+  static Stream<Attention> of(GatewayView view) {
+    return view.located()
+        .flatMap(located ->
+            EngineView.of(located.cell()).stream()
+                .flatMap(engine ->
+                    Stream.concat(
+                        trouble(located, engine).stream(), copy(located, engine).stream())));
+  }
+
+  /** Why the engine of the leader does not trade. */
+  static Optional<String> trouble(GatewayView view) {
+    return view.leading()
+        .flatMap(leading -> EngineView.of(leading.cell()))
+        .flatMap(EngineView::trouble);
+  }
+
+  private static Optional<Attention> trouble(LocatedCell located, EngineView view) {
+    boolean waits = view.engine().condition() == EngineRecord.Condition.NEEDS_OPERATOR;
+    return view.trouble()
+        .map(trouble ->
+            Attention.ofGateway(
+                    Level.CRITICAL,
+                    located.cell().gateway().value(),
+                    "the engine on %s %s: %s"
+                        .formatted(located.node(), trouble, view.engine().sentence()))
+                .named(waits ? "EngineNeedsOperator" : "EngineDown"));
+  }
+
+  /** A standby that is not ready because of it has that warning already. */
+  private static Optional<Attention> copy(LocatedCell located, EngineView view) {
+    return view.copyFailure()
+        .filter(failure -> !located.cell().reason().sentence().contains(failure))
+        .map(failure ->
+            Attention.ofGateway(
+                    Level.WARNING,
+                    located.cell().gateway().value(),
+                    "%s could not copy the engine's state: %s".formatted(located.node(), failure))
+                .named("EngineCopyBehind"));
+  }
+}

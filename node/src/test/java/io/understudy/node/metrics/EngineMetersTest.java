@@ -1,0 +1,26 @@
+package io.understudy.node.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class EngineMetersTest {
+  @Test
+  void onlyAGatewayWithAnEngineHasItsSeries() {
+    try (BusyNode node = new BusyNode()) {
+      assertThat(node.scrape(ScrapeFormat.TEXT)).doesNotContain("engine", "other_node");
+
+      node.holdsItsEngineBack();
+
+      assertThat(node.scrape(ScrapeFormat.TEXT).lines())
+          .contains(
+              "understudy_engine_condition{condition=\"needs_operator\",gateway=\"live\"} 1.0",
+              "understudy_engine_condition{condition=\"running\",gateway=\"live\"} 0.0",
+              "understudy_engine_healthy{gateway=\"live\"} 0.0",
+              "understudy_engine_message{gateway=\"live\",message=\"it has a copy\"} 1.0",
+              "understudy_engine_restarts_total{gateway=\"live\"} 2.0",
+              "understudy_engine_copy_age_seconds{gateway=\"live\"} 90.0",
+              "understudy_engine_copy_behind{gateway=\"live\"} 1.0");
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.understudy.node.testing;
+
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineRecord.Condition;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.EngineStatus.Health;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.model.Epoch;
+import java.time.Instant;
+import java.util.Optional;
+
+/** What nodes say of their engines. */
+public final class SampleEngine {
+  private SampleEngine() {}
+
+  public static EngineRecord running(Health health) {
+    return of(Condition.RUNNING, "it runs", health, Optional.empty(), Optional.empty());
+  }
+
+  public static EngineRecord in(Condition condition, String sentence) {
+    return of(condition, sentence, Health.UNKNOWN, Optional.empty(), Optional.empty());
+  }
+
+  /** With a copy of the state; {@code failure} may be empty. */
+  public static EngineRecord copied(Condition condition, Instant at, String failure) {
+    StateStamp stamp = new StateStamp(new Epoch(7), 3, at, false);
+    EngineRecord.State state =
+        new EngineRecord.State(
+            Optional.of(new StateStatus(Optional.empty(), true, Optional.of(stamp))),
+            false,
+            Optional.empty(),
+            failure,
+            Optional.empty());
+    return of(condition, "it has a copy", Health.UNKNOWN, Optional.of(state), Optional.empty());
+  }
+
+  public static EngineRecord afterAborting(String requestId, String why) {
+    return of(
+        Condition.RUNNING,
+        "it runs",
+        Health.UNCHECKED,
+        Optional.empty(),
+        Optional.of(new EngineRecord.Aborted(requestId, why)));
+  }
+
+  private static EngineRecord of(
+      Condition condition,
+      String sentence,
+      Health health,
+      Optional<EngineRecord.State> state,
+      Optional<EngineRecord.Aborted> aborted) {
+    Activity activity = condition == Condition.RUNNING ? Activity.RUNNING : Activity.STOPPED;
+    return new EngineRecord(
+        condition,
+        sentence,
+        new EngineStatus(activity, health, ""),
+        Optional.empty(),
+        2,
+        state,
+        aborted);
+  }
+}
