@@ -2,8 +2,8 @@ package io.understudy.node.metrics;
 
 import com.google.common.base.Ascii;
 import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.failover.EngineView;
 import io.understudy.node.loop.NodeControl;
-import io.understudy.node.status.EngineView;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.BiConsumer;

@@ -1,6 +1,7 @@
 package io.understudy.node.status;
 
 import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.failover.EngineView;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import java.util.Optional;
 import java.util.stream.Stream;

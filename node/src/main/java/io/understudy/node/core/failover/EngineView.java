@@ -1,4 +1,4 @@
-package io.understudy.node.status;
+package io.understudy.node.core.failover;
 
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.engine.EngineRecord;
