@@ -21,6 +21,8 @@ ROOT_PACKAGES=systemd,systemd-sysv,dbus,udev,iproute2,procps,iputils-ping,openss
 ROOT_PACKAGES+=,prometheus,prometheus-alertmanager,prometheus-node-exporter
 # For IB Gateway. They are large, so only a lab that may run the story halt-holds has them.
 WINDOW_PACKAGES=xvfb,x11-utils
+# For an engine and its state, likewise only for the story engine-follows.
+ENGINE_PACKAGES=docker.io,docker-cli,docker-compose,rsync,sqlite3,curl,nodejs
 WORLD_SECONDS=20
 
 # Prints a line for everything that is missing on this machine.
@@ -57,12 +59,14 @@ make_packages() {
 root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES" | cut -d' ' -f1).tar"; }
 
 with_windows() { ROOT_PACKAGES+=,$WINDOW_PACKAGES; }
+with_engine() { ROOT_PACKAGES+=,$ENGINE_PACKAGES; }
 
 # shellcheck disable=SC2016 # mmdebstrap's shell expands the root's folder
 make_root() {
   [ -e "$(root_archive)" ] || echo "Making the root of the hosts, Debian $SUITE (once; half a minute) ..." >&2
   make_debian "$(root_archive)" "$ROOT_PACKAGES" \
-    --customize-hook='systemctl --quiet --root="$1" mask prometheus.service prometheus-alertmanager.service prometheus-node-exporter.service'
+    --customize-hook='systemctl --quiet --root="$1" mask prometheus.service prometheus-alertmanager.service prometheus-node-exporter.service' \
+    --customize-hook='rm -f "$1"/etc/systemd/system/*.wants/docker.* "$1"/etc/systemd/system/*.wants/containerd.service'
 }
 
 # Prints the pid of the world's first process; fails when there is no world.

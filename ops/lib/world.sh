@@ -72,16 +72,21 @@ make_disk() { # HOST
 
 # Each host has a control group of its own, since nspawn makes two of fixed names beside itself.
 boot() { # HOST
-  local hierarchy
+  local hierarchy calls=bpf settings=(SYSTEMD_NSPAWN_API_VFS_WRITABLE=network)
+  # Docker needs a keyring for each container, and control groups that it may write to: those of the first version are read only in a host.
+  if [ -e "$(disk "$1")/usr/sbin/dockerd" ]; then
+    calls+=' @keyring'
+    settings+=(SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1)
+  fi
   for hierarchy in $HIERARCHIES; do mkdir -p "$hierarchy/$GROUP/$1"; done
   # The bpf system call and its capabilities: so that IPAddressDeny= in units is enforced inside. The variable lets a host set its own network's
   # parameters. nspawn joins the host's network only after it has mounted /sys, which would show another one: so it begins there.
   # shellcheck disable=SC2016 # the inner shell expands its own variables
   setsid bash -c 'for hierarchy in $HIERARCHIES; do echo $$ >"$hierarchy/$GROUP/$1/cgroup.procs"; done; shift; exec "$@"' boot "$1" \
-    nsenter --net="/run/netns/$1" -- env SYSTEMD_NSPAWN_API_VFS_WRITABLE=network \
+    nsenter --net="/run/netns/$1" -- env "${settings[@]}" \
     systemd-nspawn --quiet -D "$(disk "$1")" --boot --keep-unit --register=no --machine="$1" --hostname="$1" \
     --network-namespace-path="/run/netns/$1" --bind=/dev/net/tun --resolv-conf=off --timezone=off \
-    --capability=CAP_NET_ADMIN,CAP_NET_RAW,CAP_BPF,CAP_SYS_ADMIN --system-call-filter=bpf \
+    --capability=CAP_NET_ADMIN,CAP_NET_RAW,CAP_BPF,CAP_SYS_ADMIN --system-call-filter="$calls" \
     </dev/null >"$WORLD/$1/boot.log" 2>&1 &
   echo $! >"$WORLD/$1/nspawn.pid"
 }

@@ -71,7 +71,7 @@ final class HostsDoctor {
         + " all users, a stopped server, a tunnel that is down";
   }
 
-  private static void finds(DebianHost host, String breaking, String fixing, String named) {
+  static void finds(DebianHost host, String breaking, String fixing, String named) {
     host.shell(breaking);
     Finished look = look(host);
     host.shell(fixing);

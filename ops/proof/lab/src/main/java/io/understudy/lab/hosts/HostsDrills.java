@@ -24,28 +24,31 @@ final class HostsDrills {
   static String everyKind(HostsScene scene) {
     List<String> took = new ArrayList<>();
     for (String kind : KINDS) {
-      var _ = scene.settled();
-      awaitNothingAgainst(scene, kind);
-      Duration wall =
-          scene
-              .operator()
-              .types(
-                  0,
-                  LIMIT,
-                  "drill",
-                  "run",
-                  "--kind=" + kind,
-                  "--reason=practice",
-                  "--yes",
-                  "--overrule=RECENT_TAKEOVER",
-                  "--report=/root/drills")
-              .wall();
+      Duration wall = run(scene, kind).wall();
       scene.judge();
       var _ = scene.settled();
       scene.world().nodes().forEach(HostsDrills::expectNothingCut);
       took.add(kind + " " + Narrator.seconds(wall));
     }
     return Joiner.on(", ").join(took);
+  }
+
+  /** It has to pass. */
+  static CommandLine.Ran run(HostsScene scene, String kind) {
+    var _ = scene.settled();
+    awaitNothingAgainst(scene, kind);
+    return scene
+        .operator()
+        .types(
+            0,
+            LIMIT,
+            "drill",
+            "run",
+            "--kind=" + kind,
+            "--reason=practice",
+            "--yes",
+            "--overrule=RECENT_TAKEOVER",
+            "--report=/root/drills");
   }
 
   /** What an earlier fault has left behind in the nodes' sight passes: a server that was away. */

@@ -45,6 +45,9 @@ public final class HostsLab implements Callable<Integer> {
       for (HostStory story : HostStories.all()) {
         System.out.printf("%-34s %s%n", story.name(), story.purpose());
       }
+      for (HostStory step : EngineStory.STEPS) {
+        System.out.printf("%-34s %s%n", step.name(), step.purpose());
+      }
       return 0;
     }
   }
@@ -87,6 +90,9 @@ public final class HostsLab implements Callable<Integer> {
     }
 
     private ImmutableList<HostStory> chosen(HostsWorld world) {
+      if (names.stream().anyMatch(EngineStory::isMeant)) {
+        return EngineStory.chosen(world, names);
+      }
       ImmutableList<HostStory> possible = world.built() ? HostStories.TELLING : HostStories.all();
       for (String name : names) {
         if (possible.stream().noneMatch(story -> story.name().equals(name))) {

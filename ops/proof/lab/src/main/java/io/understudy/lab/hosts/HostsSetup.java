@@ -193,13 +193,17 @@ final class HostsSetup {
       text += "  %s: {role: operator, host: desk}\n".formatted(HostsCertificates.LEAVER);
       text += HostsMonitoring.CHANNEL;
       text += "\ndrills: {probes: true}\n";
-      text +=
-          "\ntimings: {session-timeout: %ds}\n"
-              .formatted(pace.stretchToSeconds(SESSION_TIMEOUT).toSeconds());
+      text += timings(pace);
       var _ = Files.writeString(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot change " + file, e);
     }
+  }
+
+  /** The default session timeout, or a longer one on a slow machine. */
+  static String timings(Pace pace) {
+    return "\ntimings: {session-timeout: %ds}\n"
+        .formatted(pace.stretchToSeconds(SESSION_TIMEOUT).toSeconds());
   }
 
   /** Writes a first cluster file, and tells by that how slow this machine is. */

@@ -7,13 +7,14 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.LabException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the engine has printed, one object for each line. */
-record EngineLog(ImmutableList<JsonNode> lines) {
+public record EngineLog(ImmutableList<JsonNode> lines) {
   static final EngineLog EMPTY = new EngineLog(ImmutableList.of());
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -27,6 +28,15 @@ record EngineLog(ImmutableList<JsonNode> lines) {
     boolean contains(Instant moment) {
       return moment.isAfter(from) && moment.isBefore(until);
     }
+  }
+
+  /** One log of the texts that several instances have printed. */
+  public static EngineLog merged(List<String> texts) {
+    return new EngineLog(
+        texts.stream()
+            .flatMap(text -> EMPTY.grownTo(text).lines().stream())
+            .sorted(Comparator.comparing(EngineLog::at))
+            .collect(ImmutableList.toImmutableList()));
   }
 
   /**
@@ -44,7 +54,7 @@ record EngineLog(ImmutableList<JsonNode> lines) {
         Stream.concat(lines.stream(), added).collect(ImmutableList.toImmutableList()));
   }
 
-  ImmutableList<JsonNode> of(String... events) {
+  public ImmutableList<JsonNode> of(String... events) {
     List<String> wanted = List.of(events);
     return lines.stream()
         .filter(line -> wanted.contains(line.path("event").asText()))
@@ -78,7 +88,7 @@ record EngineLog(ImmutableList<JsonNode> lines) {
         .filter(gap -> gap.until().isAfter(moment));
   }
 
-  private static Instant at(JsonNode line) {
+  public static Instant at(JsonNode line) {
     return Instant.ofEpochMilli(line.path("at").asLong());
   }
 

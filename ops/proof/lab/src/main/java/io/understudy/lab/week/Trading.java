@@ -22,7 +22,10 @@ final class Trading implements AutoCloseable {
   private static final Duration LOOK_PAUSE = Duration.ofMillis(200);
 
   /** So many confirmed requests in a row show that the engine trades. */
-  private static final int TRADES_MIN = 5;
+  static final int TRADES_MIN = 5;
+
+  /** Otherwise the broker would refuse an order that comes twice, which IBKR is not known to do. */
+  static final String FORGETFUL = "{\"kind\": \"forgetful-sessions\"}";
 
   private final LabCluster cluster;
   private final SimulatedBroker broker;
@@ -36,8 +39,7 @@ final class Trading implements AutoCloseable {
     this.cluster = cluster;
     this.broker = cluster.broker();
     this.narrator = narrator;
-    // Otherwise the broker would refuse an order that comes twice, which IBKR is not known to do.
-    broker.addFault("{\"kind\": \"forgetful-sessions\"}");
+    broker.addFault(FORGETFUL);
     this.engine = Engine.start(cluster, seed);
     this.market = new Market(broker, seed);
     this.pager = new Pager(cluster);
@@ -201,7 +203,7 @@ final class Trading implements AutoCloseable {
     return new Audit(engine.log(), broker.book(LabCluster.USER));
   }
 
-  private static void expectNone(List<String> findings) {
+  static void expectNone(List<String> findings) {
     if (!findings.isEmpty()) {
       throw new LabException(
           "%d findings: %s"

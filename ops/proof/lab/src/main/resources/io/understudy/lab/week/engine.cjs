@@ -3,6 +3,9 @@
 // It keeps a few limit orders resting, changes and cancels them, books their fills, and follows docs/trading.md when it loses its
 // connection. It prints one line of JSON for everything that it does. SIGUSR2 makes it move to the next relay.
 //
+// With `state` in its settings it follows the leader: it keeps its books in that file, which may be old after a crash, and learns
+// the rest from IBKR.
+//
 // A connection (rest.cjs, tws.cjs) has the methods open, openOrders, executions, place, change, cancel and close. They throw when
 // the connection is lost, and an error with `refused` when only that request failed.
 const fs = require('node:fs');
@@ -15,8 +18,12 @@ const RESTING_MIN = 4;
 const RESTING_MAX = 6;
 const SHARE = { conid: 265598, symbol: 'AAPL' };
 
-const books = new Map(settings.books.map(row => [Number(row.instrument), { ...row, quantity: Number(row.quantity) }]));
-const booked = new Set();
+const saved = settings.state && fs.existsSync(settings.state) ? JSON.parse(fs.readFileSync(settings.state, 'utf8')) : settings;
+/** Ends each reference, for the broker's judge. */
+const instance = settings.state ? `@${settings.nodes[0].name}.${process.env.UNDERSTUDY_EPOCH}` : '';
+
+const books = new Map(saved.books.map(row => [Number(row.instrument), { ...row, quantity: Number(row.quantity) }]));
+const booked = new Set(saved.booked);
 /** The orders that may be working, by our own reference. One without an `id` has had no answer. */
 const orders = new Map();
 let references = 0;
@@ -39,6 +46,10 @@ let version;
 
 function writeBooks() {
   version = { at: new Date(), text: JSON.stringify([...books.values()]) };
+  if (settings.state) {
+    fs.writeFileSync(settings.state + '.new', JSON.stringify({ books: [...books.values()], booked: [...booked] }));
+    fs.renameSync(settings.state + '.new', settings.state);
+  }
   say('books', { positions: Object.fromEntries([...books].map(([conid, row]) => [conid, row.quantity])) });
 }
 
@@ -89,7 +100,7 @@ async function step() {
   const resting = [...orders.values()];
   if (resting.length < RESTING_MIN || (resting.length < RESTING_MAX && random(3) === 0)) {
     const side = random(2) ? 'BUY' : 'SELL';
-    const order = { ...SHARE, reference: `week-${++references}`, side, quantity: 100 + 5 * random(20), filled: 0, price: price() };
+    const order = { ...SHARE, reference: `week-${++references}${instance}`, side, quantity: 100 + 5 * random(20), filled: 0, price: price() };
     orders.set(order.reference, order);
     return place(order);
   }
@@ -114,6 +125,10 @@ async function step() {
 async function catchUp() {
   const open = await connection.openOrders();
   (await connection.executions()).forEach(book);
+  for (const [reference, id] of open) {
+    // An earlier instance has left it. It may just have been filled.
+    if (instance && !reference.endsWith(instance)) await connection.cancel({ id }).catch(problem => { if (!problem.refused) throw problem; });
+  }
   for (const order of [...orders.values()]) {
     if (open.has(order.reference)) {
       order.id = open.get(order.reference);

@@ -1,0 +1,107 @@
+package io.understudy.lab.hosts;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.lab.process.LabException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The stories of an engine that follows the leader. They have a cluster of their own, and end with
+ * the first step that fails.
+ */
+final class EngineStory {
+  private static final String FOLLOWS = "engine-follows";
+  private static final String WEEK = "engine-week";
+
+  private static final ImmutableList<HostStory> BUILDING =
+      ImmutableList.of(
+          HostStory.vital("bundles", "a cluster with the Web API", EngineCluster::bundles),
+          HostStory.vital("boot", "a Debian with systemd for each host", HostsSetup::boot),
+          HostStory.vital("install", "each bundle's install.sh", EngineCluster::install),
+          HostStory.vital("login", "one node serves, without an engine", EngineCluster::login));
+
+  static final ImmutableList<HostStory> STEPS =
+      Stream.concat(
+              Stream.of(EngineKind.values()).flatMap(EngineStory::steps),
+              Stream.of(
+                  HostStory.vital(
+                      WEEK,
+                      "the week's engine runs on the leader, and each host loses its power",
+                      EngineWeek::hostsLost)))
+          .collect(ImmutableList.toImmutableList());
+
+  private EngineStory() {}
+
+  static boolean isMeant(String name) {
+    return name.startsWith(FOLLOWS) || name.equals(WEEK);
+  }
+
+  /** A name stands for all steps that begin with it, up to a slash. */
+  static ImmutableList<HostStory> chosen(HostsWorld world, List<String> names) {
+    for (String name : names) {
+      if (STEPS.stream().noneMatch(step -> covers(name, step))) {
+        throw new LabException(name + " is no step of an engine's story; see ops/lab stories");
+      }
+    }
+    if (names.contains(WEEK) && names.size() > 1) {
+      throw new LabException(WEEK + " needs an account without other orders, so run it alone");
+    }
+    if (world.built() && !EngineCluster.isUp(world)) {
+      throw new LabException("This story needs a cluster of its own; try: ops/lab down");
+    }
+    return Stream.concat(
+            world.built() ? Stream.of() : BUILDING.stream(),
+            STEPS.stream().filter(step -> names.stream().anyMatch(name -> covers(name, step))))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static boolean covers(String name, HostStory step) {
+    return (step.name() + "/").startsWith(name + "/");
+  }
+
+  private static Stream<HostStory> steps(EngineKind kind) {
+    return Stream.of(
+        step(kind, "visible", "status, doctor and Prometheus show it", EngineSights::visible),
+        step(
+            kind,
+            "switchover",
+            "no order is forgotten, and the day's job is not repeated",
+            EngineFaults::switchover),
+        step(
+            kind,
+            "power-cuts",
+            "each host loses its power; none starts the engine when it boots",
+            EngineFaults::powerCuts),
+        step(kind, "daemon-killed", "it stops there, and starts here", EngineFaults::daemonKilled),
+        step(kind, "daemon-frozen", "likewise", EngineFaults::daemonFrozen),
+        step(
+            kind,
+            "stubborn",
+            "it ignores SIGTERM and tries every relay address, in vain",
+            EngineFaults::stubborn),
+        step(
+            kind,
+            "old-copy",
+            "a crash between an order and the next copy: it waits for an operator",
+            EngineFaults::oldCopy),
+        step(
+            kind,
+            "disk-full",
+            "the standby could not take over, a switchover fails, the engine goes on",
+            EngineFaults::diskFull),
+        step(kind, "drill", "a drill lasts until the engine is healthy", EngineSights::drill));
+  }
+
+  private static HostStory step(
+      EngineKind kind, String name, String purpose, Function<EngineScene, String> telling) {
+    return HostStory.vital(
+        "%s/%s/%s".formatted(FOLLOWS, kind, name),
+        purpose,
+        scene -> {
+          String note = telling.apply(EngineScene.with(kind, scene));
+          scene.judge();
+          return note;
+        });
+  }
+}

@@ -1,0 +1,5 @@
+groups:
+  - name: engine
+    rules:
+      - alert: EngineRuns
+        expr: engine_epoch > 0
