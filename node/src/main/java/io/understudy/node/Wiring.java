@@ -19,6 +19,7 @@ import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.driver.engine.AgentEngine;
 import io.understudy.node.driver.fault.SelfInflicted;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.peer.GrpcPeerClient;
@@ -36,6 +37,7 @@ import io.understudy.node.driver.zookeeper.ZooKeeperSettings;
 import io.understudy.node.http.HttpEndpoints;
 import io.understudy.node.loop.CellDrivers;
 import io.understudy.node.loop.ControlLoop;
+import io.understudy.node.loop.EngineDrivers;
 import io.understudy.node.loop.KnownBooks;
 import io.understudy.node.loop.LoopPulse;
 import io.understudy.node.metrics.NodeMetrics;
@@ -464,6 +466,6 @@ final class Wiring {
         faults(config),
         new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()),
         books,
-        Optional.empty());
+        AgentEngine.of(gateway).map(engine -> new EngineDrivers(engine, Optional.empty())));
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillSettings;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.CellSettings.CompetingPolicy;
 import io.understudy.node.core.failover.ComparisonSettings;
@@ -31,6 +32,8 @@ import java.util.Optional;
 public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect) {
   /** IB Gateway takes 32 clients, and the daemon's own is one of them. */
   private static final int IB_GATEWAY_PLACES = 31;
+
+  private static final int ENGINE_RESTARTS_PER_HOUR_MAX = 5;
 
   /** The value of a key that this gateway uses, and that is required or has a default. */
   public <T> T get(Key<T> key) {
@@ -118,7 +121,19 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
         .withComparisons(
             new ComparisonSettings(
                 get(GatewayKeys.EXPLAINED) == ExplainedPolicy.OPEN,
-                get(GatewayKeys.POSITIONS_INTERVAL)));
+                get(GatewayKeys.POSITIONS_INTERVAL)))
+        .withEngine(engine());
+  }
+
+  /** Empty if no engine follows the leader. */
+  public Optional<EngineSettings> engine() {
+    return find(GatewayKeys.ENGINE_SOCKET)
+        .map(_ ->
+            new EngineSettings(
+                get(GatewayKeys.ENGINE_STOP_TIMEOUT).plus(GatewayKeys.ENGINE_KILL_TIME),
+                get(GatewayKeys.ENGINE_RESTART_AFTER_RESET),
+                ENGINE_RESTARTS_PER_HOUR_MAX,
+                Optional.empty()));
   }
 
   private ImmutableList<MaintenanceWindow> windows(Key<ImmutableList<Window>> key) {

@@ -40,6 +40,8 @@ set -Eeuo pipefail
 . "$(dirname "$0")/secrets.sh"
 # shellcheck source-path=SCRIPTDIR source=monitoring.sh
 . "$(dirname "$0")/monitoring.sh"
+# shellcheck source-path=SCRIPTDIR source=engines.sh
+. "$(dirname "$0")/engines.sh"
 
 OWN_FIREWALL=/etc/understudy/own-firewall.sh
 GATE=/etc/understudy/gate.nft
@@ -353,6 +355,7 @@ remove_former() {
     esac
     if [ -n "$unit" ] && [ -e "$target" ]; then change "unit $unit is stopped" stop_unit "$unit"; fi
     remove_file "$target"
+    $CHECK || remove_drop_in_folder "$target"
     [ "$target" != "$GATE" ] || $CHECK || ! $START || delete_table understudy_gate
   done
 }
@@ -445,6 +448,7 @@ run_units() {
   run_unit understudy-copies.socket true
   for unit in "$BUNDLE/files$UNITS"/understudy-state-*.socket; do run_unit "${unit##*/}" true; done
   run_unit understudy-tunnel.socket true
+  run_engine_sockets
   run_unit understudyd.service $RESTART /etc/understudy/understudyd.yaml "$DROP_IN" "${secrets[@]}" "$program" "$runtime"
   run_unit understudy-drill.timer true
   run_monitoring
@@ -462,6 +466,7 @@ report() {
   missing_programs
   tell_obstacles
   tell_unusable_positions
+  tell_engine_problems
   for unit in "${DUE[@]}"; do
     if [ "$unit" = understudy-zookeeper.service ]; then
       echo "restart due: $unit still runs with the previous files. This host cannot tell whether all other servers serve; if not, no node could lead during a restart. When \`understudy cluster doctor\` on a node reports no ZooKeeper problem, run install.sh --restart-zookeeper"
@@ -506,6 +511,7 @@ put_firewall_into_force
 run_unit understudy-own-firewall.service true "$OWN_FIREWALL"
 put_tunnels_into_force
 run_unit understudy-tunnel-names.service true /etc/understudy/tunnel-names.sh /etc/wireguard/wg{0,1}.conf
+retire_former_engines
 remove_former
 reload_units
 announce_login

@@ -19,6 +19,8 @@ set -Eeuo pipefail
 
 # shellcheck source-path=SCRIPTDIR source=host.sh
 . "$(dirname "$0")/host.sh"
+# shellcheck source-path=SCRIPTDIR source=engines.sh
+. "$(dirname "$0")/engines.sh"
 
 PURGE=false KEEP=false
 FILES=()
@@ -55,6 +57,7 @@ stop_unit() { # UNIT
 stop_units() {
   local target name
   for name in understudy-drill.timer understudyd.service understudy-tunnel.socket understudy-zookeeper.service; do stop_unit "$name"; done
+  for name in $(engines "${FILES[@]}"); do retire_engine "$name"; done
   for target in "${FILES[@]}"; do
     [[ $target != "$UNITS"/* || $target == "$UNITS"/*/* || $target == *@.* || $target == */"$FIREWALL_UNIT" ]] || stop_unit "${target##*/}"
   done
@@ -98,6 +101,7 @@ remove_files() {
   for target in "${FILES[@]}" "$DROP_IN" "$ALERT_DROP_IN" "$FIREWALL_DROP_INS/ufw.conf" "$FIREWALL_DROP_INS/none.conf"; do
     # host.json is removed last: it records what is installed.
     if [[ $target != "$INSTALLED" && $target != /var/lib/* ]] || $PURGE && [ "$target" != "$INSTALLED" ]; then remove_file "$target"; fi
+    remove_drop_in_folder "$target"
   done
   [ ! -d /run/systemd/system ] || systemctl daemon-reload
 }

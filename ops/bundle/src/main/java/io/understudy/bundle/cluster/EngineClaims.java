@@ -25,7 +25,7 @@ final class EngineClaims {
               ? "not used with compose (remove one of them)"
               : "missing (expected: units like [engine.service], or compose with a compose file)");
     }
-    engine.units().forEach(unit -> claim(engine, section, GatewayKeys.ENGINE_UNITS, unit));
+    engine.guardedUnits().forEach(unit -> claim(engine, section, GatewayKeys.ENGINE_UNITS, unit));
     engine.compose().ifPresent(file -> claim(engine, section, GatewayKeys.ENGINE_COMPOSE, file));
     engine.state().forEach(folder -> claimFolder(engine, section, folder));
   }

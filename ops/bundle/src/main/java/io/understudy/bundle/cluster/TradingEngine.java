@@ -1,11 +1,13 @@
 package io.understudy.bundle.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The trading engine that follows the leader of a gateway. It has either units or a compose file.
@@ -30,6 +32,18 @@ public record TradingEngine(
                 values.find(GatewayKeys.ENGINE_COMPOSE),
                 values.get(GatewayKeys.ENGINE_STATE),
                 values.get(GatewayKeys.ENGINE_STOP_TIMEOUT)));
+  }
+
+  /** The longest time by which it delays the stop of a daemon. */
+  public Duration handoverMax() {
+    return stopTimeout.plus(GatewayKeys.ENGINE_KILL_TIME);
+  }
+
+  /** Its units, and for each timer the service of the same name, which it usually starts. */
+  public ImmutableSet<String> guardedUnits() {
+    return units.stream()
+        .flatMap(unit -> Stream.of(unit, unit.replaceFirst("\\.timer$", ".service")))
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   /** Where the daemon asks root to run the engine. */

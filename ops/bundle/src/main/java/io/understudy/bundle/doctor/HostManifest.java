@@ -48,6 +48,9 @@ public record HostManifest(
   /** The script that knows whether the host has a firewall of its own, and what that blocks. */
   public static final String OWN_FIREWALL = "/etc/understudy/own-firewall.sh";
 
+  /** The script that runs trading engines, and knows what is wrong with them. */
+  public static final String ENGINE_AGENT = "/etc/understudy/engine-agent.sh";
+
   /**
    * One WireGuard interface; two of them during a rotation of keys.
    *

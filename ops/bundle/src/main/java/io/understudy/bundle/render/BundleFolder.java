@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
  * host.sh tunnels.sh        parts of them
  * ensemble.sh secrets.sh
  * programs.sh monitoring.sh
+ * engines.sh
  * compose.yaml              starts the host as containers
  * host                      the host's id
  * manifest                  a line for each file: MODE OWNER:GROUP TARGET
@@ -39,6 +40,7 @@ final class BundleFolder {
           "ensemble.sh", "0644",
           "programs.sh", "0644",
           "secrets.sh", "0644",
+          "engines.sh", "0644",
           "monitoring.sh", "0644");
 
   private BundleFolder() {}

@@ -7,6 +7,7 @@ import io.understudy.bundle.cluster.DriverNeeds;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayCredential;
 import io.understudy.bundle.cluster.Timings;
+import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.SecondFactor;
@@ -183,14 +184,19 @@ final class NodeUnit {
   }
 
   /**
-   * Slightly more than the daemon's own limit: the longest logout, the lead of self-fencing, and 3
-   * s. The watchdog does not run during a stop, so this ends a daemon that freezes while it stops.
+   * Slightly more than the daemon's own limit: the longest handover of an engine, the longest
+   * logout, the lead of self-fencing, and 3 s. The watchdog does not run during a stop, so this
+   * ends a daemon that freezes while it stops.
    */
   static Duration stop(ClusterFile cluster) {
     return cluster.gateways().values().stream()
         .map(gateway -> gateway.values().get(GatewayKeys.LOGOUT_TIMEOUT))
         .reduce(Duration.ofSeconds(10), Comparators::max)
         .plusSeconds(5)
+        .plus(
+            cluster.engines().stream()
+                .map(TradingEngine::handoverMax)
+                .reduce(Duration.ZERO, Comparators::max))
         .plus(Timings.selfFenceLead(cluster.sessionTimeout()));
   }
 

@@ -44,6 +44,7 @@ public final class Renderer {
       files.addAll(NodeYaml.of(place));
       files.add(NodeUnit.of(place));
       files.addAll(TunnelUnits.of(place));
+      files.addAll(EngineUnits.of(place));
       files.addAll(PrometheusConf.of(place));
       files.addAll(StateUnits.of(place));
       files.addAll(GrafanaFiles.of(place));

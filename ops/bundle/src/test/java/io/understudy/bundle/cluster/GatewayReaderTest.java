@@ -62,7 +62,6 @@ final class GatewayReaderTest {
           units: [a@.service]                   | units[0]: a@.service (expected: a system unit like engine.service or job.timer)
           units: [--all.service]                | units[0]: --all.service (expected: a system unit like engine.service or job.timer)
           units: [understudyd.service]          | units[0]: understudyd.service must also run on a standby (name only the engine's units)
-          units: [a.timer, a.timer]             | units: a.timer is already part of the engine of live (name it once)
           units: [a.timer], compose: /a/b.yml   | units: not used with compose (remove one of them)
           compose: /opt/$x/%i.yml               | compose: /opt/$x/%i.yml (expected: an absolute path on the nodes, made of letters, digits and . _ + -)
           compose: /a.yml, state: [/a/../etc]   | state[0]: /a/../etc (expected: an absolute path on the nodes, made of letters, digits and . _ + -)
@@ -73,6 +72,20 @@ final class GatewayReaderTest {
           """)
   void aMistakeInAnEngineIsOneProblem(String keys, String problem) {
     assertThat(onlyProblem(TOTP + "engine: {" + keys + "}")).isEqualTo("engine." + problem);
+  }
+
+  @Test
+  void theJobOfATimerBelongsToNoOtherEngine() {
+    String paper = "mode: paper, relay-port: 4002, program-port: 5002, second-factor: none, ";
+
+    assertThat(
+            onlyProblem(
+                TOTP
+                    + "engine: {units: [a.timer]}}, paper: {"
+                    + paper
+                    + "engine: {units: [a.service]}"))
+        .isEqualTo(
+            "gateways.paper.engine.units: a.service is already part of the engine of live (name it once)");
   }
 
   @Test

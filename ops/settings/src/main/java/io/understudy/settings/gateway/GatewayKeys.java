@@ -54,6 +54,11 @@ public final class GatewayKeys {
   /** The name of the tolerance for instrument classes that have none of their own. */
   public static final String OTHER_CLASSES = "default";
 
+  /**
+   * What the agent may need after {@code engine.stop-timeout}, to kill an engine and see its end.
+   */
+  public static final Duration ENGINE_KILL_TIME = ofSeconds(10);
+
   private static final List<Key<?>> ALL = new ArrayList<>();
   private static final String OWN_CERTIFICATE =
       "is derived by render (remove it; the cluster's authority issues the relays' certificates)";

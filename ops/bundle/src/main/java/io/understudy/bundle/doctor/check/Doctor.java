@@ -36,6 +36,7 @@ public final class Doctor {
           new SpaceCheck(),
           new StateCheck(),
           new UnitCheck(),
+          new EngineCheck(),
           new PortCheck(),
           new FirewallCheck(),
           new GateCheck());

@@ -67,6 +67,10 @@ public enum Symptom {
   CORE_DUMPS_ON(Severity.WARNING),
   SYSTEMD_OLD(Severity.WARNING),
 
+  ENGINE_MISSING(Severity.ERROR),
+  ENGINE_UNGUARDED(Severity.ERROR),
+  ENGINE_CUT_OFF(Severity.ERROR),
+
   PORT_SILENT(Severity.ERROR),
   PORT_OPEN_TO_ALL(Severity.ERROR),
   PORT_ELSEWHERE(Severity.ERROR),

@@ -1,0 +1,166 @@
+package io.understudy.node.driver.engine;
+
+import com.google.common.base.Ticker;
+import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.EngineStatus.Health;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.EngineDriver;
+import io.understudy.settings.gateway.GatewayKeys;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Runs an engine through root's agent, {@code engine-agent.sh} of the bundle. The agent stops the
+ * engine when the connection that started it ends, which the kernel sees to when this process dies.
+ *
+ * <p>Connections stay open, because systemd accepts no new one while the host shuts down.
+ */
+public final class AgentEngine implements EngineDriver {
+  /** The agent gives each program that it asks 4 s. */
+  private static final Duration PATIENCE = Duration.ofSeconds(6);
+
+  private static final Duration HEALTH_PATIENCE = Duration.ofSeconds(2);
+
+  /** Each look starts programs, so an engine that is as it should be is looked at less often. */
+  private static final Duration STEADY = Duration.ofMillis(2_500);
+
+  private final Path socket;
+  private final Duration stopPatience;
+  private final Optional<HealthUrl> health;
+  private final Ticker ticker;
+  private final AgentLine control;
+  private final AgentLine watch;
+
+  /** Grows when a start or stop returns. */
+  private final AtomicLong changes = new AtomicLong();
+
+  private Seen last = new Seen(EngineStatus.UNSEEN, 0, 0);
+
+  private record Seen(EngineStatus status, long changes, long nanos) {}
+
+  AgentEngine(Path socket, Duration stopPatience, Optional<URI> health, Ticker ticker) {
+    this.socket = socket;
+    this.stopPatience = stopPatience;
+    this.health = health.map(url -> new HealthUrl(url, HEALTH_PATIENCE));
+    this.ticker = ticker;
+    this.control = new AgentLine(socket);
+    this.watch = new AgentLine(socket);
+  }
+
+  /** Empty if the gateway declares no engine. */
+  public static Optional<EngineDriver> of(GatewayConfig gateway) {
+    return gateway
+        .engine()
+        .map(settings ->
+            new AgentEngine(
+                gateway.path(GatewayKeys.ENGINE_SOCKET),
+                settings.stopTimeout(),
+                gateway.find(GatewayKeys.ENGINE_HEALTH),
+                Ticker.systemTicker()));
+  }
+
+  @Override
+  public void start(Epoch epoch, boolean clean) throws DriverException {
+    command("start " + epoch.number() + (clean ? " clean" : " unclean"), PATIENCE);
+  }
+
+  @Override
+  public void stop() throws DriverException {
+    command("stop", stopPatience);
+  }
+
+  private void command(String request, Duration patience) throws DriverException {
+    try {
+      String answer = control.ask(request, patience);
+      if (!answer.equals("ok")) {
+        throw DriverException.transientError(answer.replaceFirst("^" + AgentConnection.ERROR, ""));
+      }
+    } catch (IOException e) {
+      throw DriverException.transientError(unanswered(e), e);
+    } finally {
+      changes.incrementAndGet();
+    }
+  }
+
+  @Override
+  public EngineStatus observe() {
+    // One more look is enough, unless the engine is started or stopped again during it.
+    for (int looks = 0; looks < 3; looks++) {
+      long before = changes.get();
+      if (last.changes() != before || !steady(last)) {
+        last = new Seen(look(), before, ticker.read());
+      }
+      if (changes.get() == before) {
+        return last.status();
+      }
+    }
+    return unknown("it is being started and stopped");
+  }
+
+  private boolean steady(Seen seen) {
+    EngineStatus status = seen.status();
+    return ticker.read() - seen.nanos() < STEADY.toNanos()
+        && (status.activity() == Activity.STOPPED || status.activity() == Activity.RUNNING)
+        && status.health() != Health.UNHEALTHY;
+  }
+
+  private EngineStatus look() {
+    String answer;
+    try {
+      answer = watch.ask("look", PATIENCE);
+    } catch (IOException e) {
+      return unknown(unanswered(e));
+    }
+    String[] words = answer.split(" ", 2);
+    String detail = words.length > 1 ? words[1].strip() : "";
+    return switch (words[0]) {
+      case "running" -> running(detail);
+      case "stopped" -> without(Activity.STOPPED, detail);
+      case "starting" -> without(Activity.STARTING, detail);
+      case "stopping" -> without(Activity.STOPPING, detail);
+      case "failed" -> without(Activity.FAILED, detail);
+      case "unknown" -> unknown(detail);
+      default -> unknown("its agent said: " + answer);
+    };
+  }
+
+  private EngineStatus running(String detail) {
+    if (health.isEmpty()) {
+      return without(Activity.RUNNING, detail);
+    }
+    return health
+        .get()
+        .complaint()
+        .map(complaint -> new EngineStatus(Activity.RUNNING, Health.UNHEALTHY, complaint))
+        .orElseGet(() -> new EngineStatus(Activity.RUNNING, Health.HEALTHY, detail));
+  }
+
+  /** A status for which the health URL was not asked. */
+  private EngineStatus without(Activity activity, String detail) {
+    return new EngineStatus(activity, health.isEmpty() ? Health.UNCHECKED : Health.UNKNOWN, detail);
+  }
+
+  private EngineStatus unknown(String detail) {
+    return without(Activity.UNKNOWN, detail);
+  }
+
+  private String unanswered(IOException e) {
+    return "the engine's agent at %s does not answer: %s (run understudy cluster doctor on this node)"
+        .formatted(socket, Objects.requireNonNullElse(e.getMessage(), "the connection is closed"));
+  }
+
+  @Override
+  public void close() {
+    control.close();
+    watch.close();
+    health.ifPresent(HealthUrl::close);
+  }
+}

@@ -1,0 +1,69 @@
+package io.understudy.node.driver.engine;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to the engine's agent that stays open between requests, and is opened again after it
+ * broke. One thread asks; any thread may close it.
+ */
+final class AgentLine implements AutoCloseable {
+  private final Path socket;
+  private @Nullable AgentConnection connection;
+  private boolean closed;
+
+  AgentLine(Path socket) {
+    this.socket = socket;
+  }
+
+  /** After a failure the connection is ended, so a late answer is never taken for the next one. */
+  String ask(String request, Duration patience) throws IOException {
+    try {
+      return askOnce(request, patience);
+    } catch (InterruptedIOException e) {
+      throw e;
+    } catch (IOException _) {
+      // The agent may have ended long ago. Then it has also undone what it had started.
+      return askOnce(request, patience);
+    }
+  }
+
+  private String askOnce(String request, Duration patience) throws IOException {
+    AgentConnection open = connection();
+    try {
+      open.send(request);
+      return open.readLine(patience).orElseThrow(() -> new EOFException("it has ended"));
+    } catch (IOException e) {
+      drop();
+      throw e;
+    }
+  }
+
+  private synchronized AgentConnection connection() throws IOException {
+    if (closed) {
+      throw new ClosedChannelException();
+    }
+    if (connection == null) {
+      connection = AgentConnection.open(socket);
+    }
+    return connection;
+  }
+
+  private synchronized void drop() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    drop();
+  }
+}

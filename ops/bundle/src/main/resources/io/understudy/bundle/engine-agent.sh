@@ -1,0 +1,175 @@
+#!/usr/bin/env bash
+# Runs the trading engine of one gateway for understudyd, which has no rights to do so. What it starts and stops comes only from
+# engine-GATEWAY.conf beside it.
+#
+#   engine-agent.sh GATEWAY serve     one connection of the daemon; answers each line with one line
+#       look                          stopped, starting, running, stopping, failed or unknown, and then a detail
+#       start EPOCH clean|unclean     ok, once the start has begun
+#       stop                          ok, once the end was observed
+#   engine-agent.sh GATEWAY release   after that connection, however it ended: stops the engine if the connection had started it
+#   engine-agent.sh GATEWAY check     for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, separated by tabs
+#
+# An answer that begins with "error: " explains what was not done.
+#
+# Files in $run, which a reboot empties:
+#   lock          held during a start or stop
+#   wanted        exists while the engine may run, and names the connection that started it
+#   started.conf  the configuration at that start, kept until the end: a new bundle must not orphan what runs
+#   starting      exists during a start; failure then says why it failed
+#   environment   what the engine is told
+set -uo pipefail
+export LC_ALL=C
+umask 022
+
+HERE=${BASH_SOURCE[0]%/*}
+# shellcheck source-path=SCRIPTDIR source=engine-units.sh
+. "$HERE/engine-units.sh"
+# shellcheck source-path=SCRIPTDIR source=engine-compose.sh
+. "$HERE/engine-compose.sh"
+
+GATEWAY=${1:-}
+CONNECTION=${INVOCATION_ID:-$$}
+LOCK_SECONDS=4
+# After stop-timeout: for the engine's own database to stop too, and for what was killed to end.
+GRACE_SECONDS=3 KILL_SECONDS=4
+STARTER=''
+run='' placing='' kind='' relay_host='' relay_port='' stop_seconds=0
+
+# shellcheck source=/dev/null
+read_declared() { . "$HERE/engine-$GATEWAY.conf"; }
+# shellcheck source=/dev/null
+read_started() { . "$run/started.conf" 2>/dev/null || read_declared; }
+
+answer() { printf '%.400s\n' "${*//[^[:print:]]/ }"; }
+finding() { printf '%s\t%.400s\t%s\n' "$1" "${2//[^[:print:]]/ }" "$3"; } # FINDING SENTENCE REMEDY
+last_line() { sed '/^\s*$/d' | tail -n 1 | tail -c 300; }
+now() { # in hundredths of a second, by a clock that nobody sets
+  local up
+  read -r up _ </proc/uptime
+  echo "$((10#${up/./}))"
+}
+
+variables() { # EPOCH HANDOVER
+  printf '%s\n' "UNDERSTUDY_RELAY=$relay_host:$relay_port" "UNDERSTUDY_RELAY_HOST=$relay_host" "UNDERSTUDY_RELAY_PORT=$relay_port" \
+    "UNDERSTUDY_EPOCH=$1" "UNDERSTUDY_HANDOVER=$2"
+}
+
+# ${kind}_parts prints a line for each unit or container: up, rising, falling, done (ended as it should) or down, and then a detail.
+alive() { grep -qE '^(up|rising|falling)' <<<"$1"; } # PARTS
+first() { sed -n "s/^$1 \(..*\)/\1/p" <<<"$2" | head -n 1; } # STATE PARTS
+look() {
+  local parts wanted=false
+  read_started
+  if [ -e "$run/wanted" ]; then
+    wanted=true
+    if [ -e "$run/starting" ]; then answer starting; return; fi
+    if [ -s "$run/failure" ]; then answer "failed $(<"$run/failure")"; return; fi
+  fi
+  if ! parts=$("${kind}_parts" 2>&1); then
+    answer "unknown $(last_line <<<"$parts")"
+  elif ! $wanted || [ ! -e "$run/wanted" ]; then
+    if ! alive "$parts"; then answer stopped; elif [ -e "$run/started.conf" ]; then answer stopping; else answer running it was not started by Understudy; fi
+  elif grep -q '^down' <<<"$parts"; then
+    answer "failed $(first down "$parts")"
+  elif grep -qE '^(rising|falling)' <<<"$parts"; then
+    answer "starting $(first '[rf][a-z]*ing' "$parts")"
+  else
+    answer "running $(first '[ud][a-z]*' "$parts")"
+  fi
+}
+
+ended() {
+  local parts
+  parts=$("${kind}_parts" 2>&1) && ! alive "$parts"
+}
+# The caller holds the lock.
+end_engine() {
+  local begun
+  read_started
+  rm -f "$run"/{wanted,starting,failure}
+  if ! ended; then
+    echo "Stopping the engine of $GATEWAY" >&2
+    "${kind}_stop" >&2
+    begun=$(now)
+    until ended; do
+      (($(now) - begun < KILL_SECONDS * 100)) || return 1
+      echo "<4>Killing the engine of $GATEWAY, which has not stopped within $stop_seconds s" >&2
+      "${kind}_kill" >&2
+      sleep 0.1
+    done
+  fi
+  rm -f "$run/started.conf"
+}
+lock() { mkdir -p "$run" && exec 9>"$run/lock" && flock --wait "$1" 9; } # SECONDS
+unlock() { exec 9>&-; }
+lock_for_stop() { lock $((stop_seconds + GRACE_SECONDS + KILL_SECONDS)); }
+
+# In the background, because the end of the connection must be noticed during a slow start.
+begin() {
+  local said
+  if ! said=$("${kind}_start" 2>&1); then
+    printf '%s\n' "$said" >&2
+    echo "it could not be started: $(last_line <<<"$said")" >"$run/failure"
+  fi
+  rm -f "$run/starting"
+}
+start() { # EPOCH HANDOVER
+  if ! lock "$LOCK_SECONDS" || [ -e "$run/wanted" ] || { [ -e "$run/started.conf" ] && ! { read_started && ended; }; }; then
+    answer "error: its previous run has not ended yet"
+  elif [ -e "$placing" ]; then
+    answer "error: its state is only partly in place"
+  elif ! { read_declared && variables "$1" "$2" >"$run/environment" && cp "$HERE/engine-$GATEWAY.conf" "$run/next.conf" &&
+    mv "$run/next.conf" "$run/started.conf" && touch "$run/starting" && echo "$CONNECTION" >"$run/wanted"; }; then
+    rm -f "$run/wanted"
+    answer "error: $run cannot be written (free some space in /run)"
+  else
+    echo "Starting the engine of $GATEWAY: epoch=$1 handover=$2" >&2
+    set -m
+    begin </dev/null >&2 &
+    STARTER=$!
+    set +m
+    answer ok
+  fi
+  unlock
+}
+stop() {
+  if [ -n "$STARTER" ] && [ -e "$run/starting" ]; then kill -TERM -- "-$STARTER" 2>/dev/null; fi
+  STARTER=''
+  # Also without the lock: nothing may keep the engine from being stopped.
+  lock_for_stop
+  if end_engine; then answer ok; else answer "error: it has not ended: $("${kind}_parts" 2>&1 | grep -vE '^(down|done)' | sed -E 's/^(up|rising|falling) *//' | last_line)"; fi
+  unlock
+}
+
+serve() {
+  local line
+  while IFS= read -r -n 64 line; do
+    if [[ $line =~ ^start\ ([1-9][0-9]{0,18})\ (clean|unclean)$ ]]; then
+      start "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
+    elif [[ $line == look || $line == stop ]]; then
+      "$line"
+    else
+      answer "error: what is '$line'? (expected: look, stop, or start EPOCH clean|unclean)"
+      return
+    fi </dev/null
+  done
+}
+
+ours() { [ "$(cat "$run/wanted" 2>/dev/null)" = "$CONNECTION" ]; }
+# A newer connection may have stopped the engine, and started it again, before this one gets the lock.
+release() {
+  ours || return 0
+  lock_for_stop
+  ! ours || end_engine
+}
+
+if [[ ! $GATEWAY =~ ^[a-z][a-z0-9-]*$ || ! ${2:-} =~ ^(serve|release|check)$ ]]; then
+  echo "usage: ${0##*/} GATEWAY serve|release|check" >&2
+  exit 2
+fi
+read_declared || exit 1
+case $2 in
+  serve) serve ;;
+  release) release </dev/null >&2 ;;
+  check) "${kind}_check" </dev/null; exit 0 ;;
+esac
