@@ -13,6 +13,28 @@ import java.util.Optional;
 final class IbGatewayProgram implements GatewayProgram {
   private static final Path DISPLAY = Path.of("/usr/bin/Xvfb");
 
+  /**
+   * The program closes for longer than a node waits for one that hangs. Each run of the program
+   * loses the first settings that it is to save.
+   */
+  private static final String DEMANDING =
+      """
+      set restart-closing 7s
+      set restart-form 7s
+      at start lose-clicks save 1
+      """;
+
+  /** That installer with the scenario of {@link LabSettings.Desktop#DEMANDING}. */
+  static ImmutableList<String> demanding(ImmutableList<String> installer, Path labDirectory) {
+    Path scenario = labDirectory.resolve("ib-gateway.scenario");
+    try {
+      Files.writeString(scenario, DEMANDING);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write " + scenario, e);
+    }
+    return ImmutableList.<String>builder().addAll(installer).add("scenario=" + scenario).build();
+  }
+
   @Override
   public String folder() {
     return "ibgateway";

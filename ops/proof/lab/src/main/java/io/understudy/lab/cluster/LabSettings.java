@@ -36,6 +36,7 @@ public record LabSettings(
     DrillMeans drillMeans,
     Shortcuts shortcuts,
     Books books,
+    Desktop desktop,
     ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
   /** Long enough to keep the lead on a busy machine. */
@@ -82,6 +83,13 @@ public record LabSettings(
     SHARED,
     /** Each in a file of its own. At first, only that of the first node is current. */
     ON_EACH_NODE
+  }
+
+  /** How the stand-in of IB Gateway behaves. */
+  public enum Desktop {
+    QUICK,
+    /** It restarts slowly and loses a click. Its order precautions are declared as bypassed. */
+    DEMANDING
   }
 
   /** How the nodes are started. */
@@ -173,6 +181,7 @@ public record LabSettings(
         DrillMeans.OWN,
         shortcuts,
         Books.SHARED,
+        Desktop.QUICK,
         ImmutableList.of(),
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));
   }

@@ -279,6 +279,9 @@ public final class LabWorld {
   private LabProcess installGateway(String node, Driver driver, Installation simulator) {
     ImmutableList<String> installer =
         driver.program().installer(gatewayProgram(node, driver), node, broker);
+    if (driver == Driver.IB_GATEWAY && settings.desktop() == LabSettings.Desktop.DEMANDING) {
+      installer = IbGatewayProgram.demanding(installer, directory);
+    }
     ImmutableList<String> command =
         JavaCommand.of()
             .program(

@@ -46,6 +46,9 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
       if (driver == Driver.CLIENT_PORTAL) {
         settings.switchedOn().forEach(key -> gateway.set("client-portal." + key, true));
       }
+      if (driver == Driver.IB_GATEWAY && settings.desktop() == LabSettings.Desktop.DEMANDING) {
+        gateway.set("ib-gateway.bypass-precautions", ImmutableList.of("order-precautions"));
+      }
       if (driver != Driver.WEB_API && settings.secondFactor() == LabSettings.SecondFactor.NONE) {
         gateway.set("second-factor.kind", "none");
         gateway.remove("second-factor.secret-file");

@@ -23,6 +23,9 @@ import java.nio.file.Path;
 final class Engine {
   private static final JsonMapper JSON = new JsonMapper();
 
+  /** At 180 USD, so many shares exceed IB Gateway's default limit of 100,000 USD for an order. */
+  private static final int ABOVE_PRECAUTION = 600;
+
   private final LabProcess process;
   private EngineLog log = EngineLog.EMPTY;
 
@@ -40,6 +43,9 @@ final class Engine {
   static Engine start(LabCluster cluster, int seed) {
     ObjectNode settings = JSON.createObjectNode();
     settings.put("api", cluster.settings().drivers().contains(Driver.IB_GATEWAY) ? "tws" : "rest");
+    if (cluster.settings().drivers().contains(Driver.IB_GATEWAY)) {
+      settings.put("shares", ABOVE_PRECAUTION);
+    }
     settings.put("account", LabCluster.ACCOUNT).put("seed", Math.abs((long) seed));
     settings.put("authority", cluster.authority().toString());
     settings.putRawValue("books", new RawValue(LabPositions.expected()));

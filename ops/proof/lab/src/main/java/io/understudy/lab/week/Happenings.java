@@ -74,7 +74,7 @@ final class Happenings {
     narrator.say(event.description() + " Node " + leader.id() + " leads.");
     Instant begun = Instant.now();
     switch (event) {
-      case DAILY_RESTART -> resumes(dailyRestart(), Waiting.PATIENCE);
+      case DAILY_RESTART -> restartWithinSession();
       case WEEKLY_LOGIN -> weeklyLogin();
       case WEEKEND -> weekend();
       case SWITCHOVER -> switchover();
@@ -102,6 +102,14 @@ final class Happenings {
       narrator.say("The engine trades undisturbed for %d s.".formatted(CALM.toSeconds()));
       trading.goOnFor(CALM);
       loginsBeforeCalm = logins();
+    }
+  }
+
+  private void restartWithinSession() {
+    int before = broker.report().path("submissions").asInt();
+    resumes(dailyRestart(), Waiting.PATIENCE);
+    if (hasIbGateway() && broker.report().path("submissions").asInt() != before) {
+      throw new LabException("The restart has cost the session: the password was submitted again");
     }
   }
 

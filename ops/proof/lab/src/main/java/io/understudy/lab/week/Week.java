@@ -124,6 +124,7 @@ public final class Week implements Callable<Integer> {
         LabSettings.DrillMeans.OWN,
         LabSettings.Shortcuts.NONE,
         LabSettings.Books.ON_EACH_NODE,
+        LabSettings.Desktop.DEMANDING,
         ImmutableList.of("orders-once"),
         ImmutableMap.of());
   }

@@ -16,6 +16,7 @@ const Connection = require(`./${settings.api}.cjs`);
 
 const RESTING_MIN = 4;
 const RESTING_MAX = 6;
+const SHARES_MIN = settings.shares ?? 100;
 const SHARE = { conid: 265598, symbol: 'AAPL' };
 
 const saved = settings.state && fs.existsSync(settings.state) ? JSON.parse(fs.readFileSync(settings.state, 'utf8')) : settings;
@@ -100,7 +101,7 @@ async function step() {
   const resting = [...orders.values()];
   if (resting.length < RESTING_MIN || (resting.length < RESTING_MAX && random(3) === 0)) {
     const side = random(2) ? 'BUY' : 'SELL';
-    const order = { ...SHARE, reference: `week-${++references}${instance}`, side, quantity: 100 + 5 * random(20), filled: 0, price: price() };
+    const order = { ...SHARE, reference: `week-${++references}${instance}`, side, quantity: SHARES_MIN + 5 * random(20), filled: 0, price: price() };
     orders.set(order.reference, order);
     return place(order);
   }
