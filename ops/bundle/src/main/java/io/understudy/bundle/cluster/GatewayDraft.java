@@ -1,5 +1,6 @@
 package io.understudy.bundle.cluster;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param device the second factor to choose in IB Gateway; empty for the default
  * @param readOnly whether IB Gateway's API refuses orders
  * @param restartTime of IB Gateway's daily restart; empty for the default
+ * @param programKeys further keys of the section {@code ib-gateway}, each with its value as YAML
  */
 @Immutable
 public record GatewayDraft(
@@ -31,7 +33,8 @@ public record GatewayDraft(
     Optional<SessionPolicy> competingSession,
     Optional<String> device,
     boolean readOnly,
-    Optional<LocalTime> restartTime) {
+    Optional<LocalTime> restartTime,
+    ImmutableMap<String, String> programKeys) {
   private static final int RELAY_LIVE = 4001;
   private static final int RELAY_PAPER = 4002;
 
@@ -47,7 +50,8 @@ public record GatewayDraft(
         Optional.empty(),
         Optional.empty(),
         /* readOnly= */ false,
-        Optional.empty());
+        Optional.empty(),
+        ImmutableMap.of());
   }
 
   /** Its section of the file. */
@@ -76,8 +80,10 @@ public record GatewayDraft(
       keys.add("read-only: true");
     }
     restartTime.ifPresent(time -> keys.add("restart-time: \"%s\"".formatted(time)));
+    programKeys.forEach((key, value) -> keys.add(key + ": " + value));
     if (!keys.isEmpty()) {
-      text.append("    ib-gateway: {%s}\n".formatted(String.join(", ", keys)));
+      text.append("    ib-gateway:\n");
+      keys.forEach(key -> text.append("      %s\n".formatted(key)));
     }
     text.append(
         """

@@ -44,6 +44,10 @@ record ForeignProgram(
     ImmutableList<String> restartTime,
     ImmutableList<String> port,
     OptionalInt ownPort) {
+  static final String DOCKER = "ib-gateway-docker";
+  static final String IBGA = "IBGA";
+  static final String IBC = "IBC";
+
   static final ImmutableSet<String> YES = ImmutableSet.of("true", "yes", "on", "1", "t", "y");
   static final ImmutableSet<String> NO = ImmutableSet.of("false", "no", "off", "0", "f", "n");
 
@@ -54,7 +58,7 @@ record ForeignProgram(
   static final ImmutableList<ForeignProgram> ALL =
       ImmutableList.of(
           new ForeignProgram(
-              "ib-gateway-docker",
+              DOCKER,
               Driver.IB_GATEWAY,
               ImmutableList.of("TWS_USERID", "IBC_USERID"),
               ImmutableList.of("TWS_PASSWORD", "IBC_PASSWORD"),
@@ -72,7 +76,7 @@ record ForeignProgram(
               NONE,
               OptionalInt.empty()),
           new ForeignProgram(
-              "IBGA",
+              IBGA,
               Driver.IB_GATEWAY,
               ImmutableList.of("IB_USERNAME"),
               ImmutableList.of("IB_PASSWORD"),
@@ -110,7 +114,7 @@ record ForeignProgram(
               NONE,
               OptionalInt.of(5000)),
           new ForeignProgram(
-              "IBC",
+              IBC,
               Driver.IB_GATEWAY,
               ImmutableList.of("IbLoginId"),
               ImmutableList.of("IbPassword"),

@@ -21,8 +21,10 @@ final class Remarks {
           .put(
               named("2FA|TWO_?FA|MFA|SECOND_?FACTOR|RELOGIN|FAILED_AUTH|RESTART_CAP"),
               "a budget limits logins on all nodes together")
-          .put(named("VNC|RDP"), "there is no screen; see `understudy gateway picture`")
-          .put(named("^TZ$|TIME_?ZONE"), "the hosts' own time zone counts")
+          .put(named("VNC|RDP"), "`understudy gateway view` offers the screen on demand")
+          .put(named("BYPASS"), "ib-gateway.bypass-precautions decides; see docs/ib-gateway.md")
+          .put(named("BLIND"), "questions about an order are left to an operator")
+          .put(named("^TZ$|TIME_?ZONE"), "with IB Gateway, ib-gateway.time-zone decides")
           .put(named("^SSH_"), "nodes and trading hosts are connected by WireGuard")
           .put(named("PORT"), "the relay's port is relay-port in cluster.yaml")
           .put(

@@ -8,6 +8,7 @@ import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
 import io.understudy.settings.SettingsFile;
 import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
 import io.understudy.settings.gateway.SessionPolicy;
@@ -99,6 +100,8 @@ final class Translation {
       var _ = certain(program.totp());
     }
     Optional<String> device = certain(program.device()).map(Setting::text);
+    ImmutableMap<String, String> keys =
+        new ProgramKeys(settings, this::certain, checks, remarks).of(program);
     return new GatewayDraft(
         name,
         program.driver(),
@@ -109,7 +112,8 @@ final class Translation {
         competingSession(),
         device,
         program.driver() == Driver.IB_GATEWAY && readOnly(),
-        restartTime());
+        restartTime(keys.containsKey(GatewayKeys.IB_TIME_ZONE.name())),
+        keys);
   }
 
   /**
@@ -142,8 +146,7 @@ final class Translation {
     return readOnly;
   }
 
-  /** The nodes' time zone is not known here, so the time is not converted. */
-  private Optional<LocalTime> restartTime() {
+  private Optional<LocalTime> restartTime(boolean hasZone) {
     Optional<Setting> setting = certain(program.restartTime());
     if (setting.isEmpty()) {
       return Optional.empty();
@@ -154,12 +157,12 @@ final class Translation {
         words.matches() ? time(words.group(1) + " " + words.group(2)) : Optional.empty();
     if (time.isEmpty()) {
       remarks.put(name, "is no time like 11:45 PM: set ib-gateway.restart-time yourself");
-    } else {
+    } else if (!hasZone || !words.group(3).isEmpty()) {
       String zone = words.group(3);
       checks.put(
           name,
-          "is now restart-time in cluster.yaml; change it if the nodes have another time zone"
-              + (ZoneId.getAvailableZoneIds().contains(zone) ? " than " + zone : ""));
+          "is now restart-time in cluster.yaml; ib-gateway.time-zone must name its time zone"
+              + (ZoneId.getAvailableZoneIds().contains(zone) ? ", " + zone : ""));
     }
     return time;
   }
@@ -173,7 +176,13 @@ final class Translation {
   }
 
   /** Every device but IB Key shows a code, which only an operator can read. */
-  private static SecondFactor withoutKey(Optional<String> device) {
+  private SecondFactor withoutKey(Optional<String> device) {
+    if (program.driver() == Driver.IB_GATEWAY
+        && certain(List.of("PASSKEY_AUTHENTICATE"))
+            .filter(setting -> ForeignProgram.YES.contains(setting.word()))
+            .isPresent()) {
+      return SecondFactor.PASSKEY;
+    }
     return device.isEmpty() || device.get().toLowerCase(Locale.ROOT).startsWith("ib key")
         ? SecondFactor.PUSH
         : SecondFactor.OPERATOR;

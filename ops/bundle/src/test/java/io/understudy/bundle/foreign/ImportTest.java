@@ -51,13 +51,12 @@ final class ImportTest {
         .containsEntry("paper-password", "hunter2paper")
         .hasSize(3);
     assertThat(taken.remarks())
-        .containsOnlyKeys(
-            "TWS_PASSWORD", "VNC_SERVER_PASSWORD", "TWOFA_TIMEOUT_ACTION", "TIME_ZONE");
-    assertThat(taken.checks()).containsOnlyKeys("AUTO_RESTART_TIME");
-    assertThat(taken.checks().get("AUTO_RESTART_TIME")).contains("time zone");
+        .containsOnlyKeys("TWS_PASSWORD", "VNC_SERVER_PASSWORD", "TWOFA_TIMEOUT_ACTION");
+    assertThat(taken.checks()).isEmpty();
     assertThat(taken.gateways())
         .allSatisfy(gateway -> {
           assertThat(gateway.readOnly()).isTrue();
+          assertThat(gateway.programKeys()).containsEntry("time-zone", "Europe/Zurich");
           assertThat(gateway.restartTime()).contains(LocalTime.of(23, 59));
         });
   }
@@ -145,8 +144,92 @@ final class ImportTest {
     }
   }
 
+  private static Map<String, String> keys(Import taken) {
+    return taken.gateways().getFirst().programKeys();
+  }
+
+  @Test
+  void ibcLiftsOnlyThePrecautionsThatSayYes(@TempDir Path folder) throws Exception {
+    Import taken =
+        of(
+            folder,
+            "config.ini",
+            """
+            IbLoginId=a
+            TradingMode=paper
+            BypassOrderPrecautions=Yes
+            BypassBondWarning=no
+            BypassCalledBondWarning=
+            BypassRedirectOrderWarning=true
+            OverrideTwsMasterClientID=0
+            BYPASS_WARNING=yes
+            """);
+
+    assertThat(keys(taken))
+        .isEqualTo(Map.of("bypass-precautions", "[order-precautions]", "master-client-id", "0"));
+    assertThat(taken.checks())
+        .containsOnlyKeys("BypassOrderPrecautions", "OverrideTwsMasterClientID");
+    assertThat(taken.remarks()).containsOnlyKeys("BypassRedirectOrderWarning", "BYPASS_WARNING");
+  }
+
+  @Test
+  void filesThatDisagreeLiftNoPrecaution(@TempDir Path folder) throws Exception {
+    Path first = Files.writeString(folder.resolve("a"), "TWS_USERID=a\nBYPASS_WARNING=no");
+    Import taken = of(List.of(first, Files.writeString(folder.resolve("b"), "BYPASS_WARNING=yes")));
+
+    assertThat(keys(taken)).isEmpty();
+    assertThat(taken.remarks().get("BYPASS_WARNING")).contains("no precaution is lifted");
+  }
+
+  @Test
+  void theStockComposeFilePassesTheProgramsSettingsOn(@TempDir Path folder) throws Exception {
+    var _ = Files.writeString(folder.resolve(".env"), "BYPASS_WARNING=yes\nTIME_ZONE=Asia/Tokyo");
+    Import taken =
+        of(
+            folder,
+            "compose.yml",
+            """
+            services:
+              ib-gateway:
+                environment:
+                  TWS_USERID: a
+                  BYPASS_WARNING: ${BYPASS_WARNING:-}
+                  TWS_MASTER_CLIENT_ID: ${TWS_MASTER_CLIENT_ID:-}
+                  TIME_ZONE: ${TIME_ZONE:-Etc/UTC}
+                  TZ: ${TIME_ZONE:-Etc/UTC}
+                  JAVA_HEAP_SIZE: 1024
+            """);
+
+    assertThat(keys(taken)).containsOnlyKeys("bypass-precautions", "time-zone", "java-options");
+    assertThat(taken.remarks()).isEmpty();
+  }
+
+  @Test
+  void valuesThatAreNoNumberOrZoneAreNamedAndLeftOut(@TempDir Path folder) throws Exception {
+    Import taken =
+        of(folder, "e", "TWS_USERID=a\nTWS_MASTER_CLIENT_ID=-1\nJAVA_HEAP_SIZE=2g\nTIME_ZONE=Mars");
+
+    assertThat(keys(taken)).isEmpty();
+    assertThat(taken.remarks())
+        .containsOnlyKeys("TWS_MASTER_CLIENT_ID", "JAVA_HEAP_SIZE", "TIME_ZONE");
+  }
+
+  @Test
+  void ibgasLogAndZoneAndAPasskeyAreTakenOver(@TempDir Path folder) throws Exception {
+    String ibga = "IB_USERNAME=a\nIB_LOGINTYPE=paper\nIB_APILOG=data\nIB_TIMEZONE=America/New York";
+    assertThat(keys(of(folder, "e", ibga)))
+        .isEqualTo(Map.of("api-log", "true", "time-zone", "America/New_York"));
+    assertThat(of(folder, "e", "TWS_USERID=a\nPASSKEY_AUTHENTICATE=yes").gateways())
+        .extracting(GatewayDraft::secondFactor)
+        .containsExactly(SecondFactor.PASSKEY);
+  }
+
   @Test
   void theClusterFileHasWhatWasTakenOver(@TempDir Path folder) throws Exception {
+    Path more =
+        Files.writeString(
+            folder.resolve("more"),
+            "BYPASS_WARNING=yes\nTWS_MASTER_CLIENT_ID=7\nJAVA_HEAP_SIZE=1024");
     ClusterDraft draft =
         new ClusterDraft(
             "main",
@@ -157,7 +240,7 @@ final class ImportTest {
             "alpha",
             ImmutableList.of("anna"),
             ImmutableList.of(),
-            of("gnzsnz.env").gateways());
+            of(List.of(FOLDER.resolve("gnzsnz.env"), more)).gateways());
 
     ClusterFile cluster =
         ClusterFile.load(Files.writeString(folder.resolve("cluster.yaml"), draft.text()));
@@ -169,6 +252,14 @@ final class ImportTest {
             values -> values.get(GatewayKeys.IB_READ_ONLY),
             values -> values.get(GatewayKeys.IB_RESTART_TIME))
         .containsOnly(org.assertj.core.groups.Tuple.tuple("IB Key", true, LocalTime.of(23, 59)));
+    assertThat(cluster.gateways().values())
+        .extracting(Gateway::values)
+        .allSatisfy(values -> {
+          assertThat(values.get(GatewayKeys.IB_BYPASS_PRECAUTIONS)).hasSize(9);
+          assertThat(values.get(GatewayKeys.IB_MASTER_CLIENT_ID)).isEqualTo(7);
+          assertThat(values.get(GatewayKeys.IB_JAVA_OPTIONS)).containsExactly("-Xmx1024m");
+          assertThat(values.get(GatewayKeys.IB_TIME_ZONE)).hasToString("Europe/Zurich");
+        });
   }
 
   @Test
