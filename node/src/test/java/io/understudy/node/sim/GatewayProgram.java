@@ -3,6 +3,7 @@ package io.understudy.node.sim;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
 final class GatewayProgram {
   private final World world;
   private final Chance chance;
+  private final Chance settings;
   private final Machine machine;
   private final Username username;
   private ProcessState process = ProcessState.STOPPED;
@@ -35,9 +37,15 @@ final class GatewayProgram {
   /** It takes longer to begin than anybody waits. */
   boolean startsSlowly;
 
+  /** After some logins its read-only is not as declared for a while. */
+  boolean settingsGetLost;
+
+  private long wronglySetUntil;
+
   GatewayProgram(World world, Machine machine, Username username) {
     this.world = world;
     chance = world.chance("program " + machine.id(), username.gateway.hashCode());
+    settings = world.chance("settings " + machine.id(), username.gateway.hashCode());
     this.machine = machine;
     this.username = username;
   }
@@ -68,6 +76,10 @@ final class GatewayProgram {
     return ours() && signedOnBy.filter(life -> life == daemon).isPresent();
   }
 
+  boolean wronglySet() {
+    return signedOn && world.now() < wronglySetUntil;
+  }
+
   boolean answers() {
     return process == ProcessState.LISTENING && !hung;
   }
@@ -94,6 +106,8 @@ final class GatewayProgram {
   void signOn() {
     signedOn = true;
     signedOnBy = machine.daemon();
+    wronglySetUntil =
+        settingsGetLost && settings.of(0.5) ? world.now() + settings.millis(0, 40_000) : 0;
     displaced = false;
     strayed = false;
     int started = life;
@@ -184,7 +198,8 @@ final class GatewayProgram {
     ProcessState seen = hung && process == ProcessState.LISTENING ? ProcessState.STARTING : process;
     SessionState session = session();
     return new GatewayStatus(
-        seen, session, "simulated", Optional.of(clockOffset), machine.shutOutUntil());
+        seen, session, "simulated", Optional.of(clockOffset), machine.shutOutUntil())
+        .with(wronglySet() ? new SettingsCheck("", "it is read-only") : SettingsCheck.AGREES);
   }
 
   private SessionState session() {

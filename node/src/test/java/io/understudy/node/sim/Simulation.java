@@ -9,6 +9,7 @@ import io.understudy.node.core.model.GatewayId;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -104,6 +105,11 @@ final class Simulation {
     ImmutableList<String> lines() {
       return lines;
     }
+  }
+
+  /** Lets a search add faults and checks of its own before the run. */
+  void prepare(BiConsumer<World, Cluster> search) {
+    search.accept(world, cluster);
   }
 
   /** Runs to the end, or fails with a {@link Failure}. */

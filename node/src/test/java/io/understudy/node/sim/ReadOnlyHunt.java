@@ -1,0 +1,44 @@
+package io.understudy.node.sim;
+
+/**
+ * The simulation with programs whose {@code read-only} is wrong for a while after some logins. It
+ * is a search of its own, so that the seeds of {@link Hunt} keep their runs.
+ */
+public final class ReadOnlyHunt {
+  private static final long TROUBLED = 300 * World.SECOND;
+  private static final long LOOK_EVERY = 100 * World.MILLI;
+
+  private ReadOnlyHunt() {}
+
+  /** The seed and the sentence of the first broken promise; empty when all held. */
+  public static String hunt(long first, long last) {
+    for (long seed = first; seed <= last; seed++) {
+      Simulation simulation = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage());
+      try {
+        simulation.prepare(ReadOnlyHunt::watch);
+        var _ = simulation.run();
+      } catch (Simulation.Failure failure) {
+        return "seed " + seed + ", " + failure.sentence();
+      }
+    }
+    return "";
+  }
+
+  private static void watch(World world, Cluster cluster) {
+    for (Machine machine : cluster.machines()) {
+      machine
+          .programs()
+          .forEach((gateway, program) -> {
+            program.settingsGetLost = true;
+            if (program.ours()
+                && program.wronglySet()
+                && machine.daemon().filter(it -> it.edges().forwards(gateway)).isPresent()) {
+              throw new PromiseBroken(
+                  Promise.GATE_AFTER_RECONCILE,
+                  machine.id() + " lets orders of " + gateway + " pass with a wrong read-only");
+            }
+          });
+    }
+    world.after(LOOK_EVERY, () -> watch(world, cluster));
+  }
+}
