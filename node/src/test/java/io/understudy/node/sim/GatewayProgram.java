@@ -198,7 +198,7 @@ final class GatewayProgram {
     ProcessState seen = hung && process == ProcessState.LISTENING ? ProcessState.STARTING : process;
     SessionState session = session();
     return new GatewayStatus(
-        seen, session, "simulated", Optional.of(clockOffset), machine.shutOutUntil())
+            seen, session, "simulated", Optional.of(clockOffset), machine.shutOutUntil())
         .with(wronglySet() ? new SettingsCheck("", "it is read-only") : SettingsCheck.AGREES);
   }
 

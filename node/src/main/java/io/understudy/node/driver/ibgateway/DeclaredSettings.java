@@ -26,6 +26,7 @@ public record DeclaredSettings(
       new DeclaredSettings(Optional.empty(), Optional.empty(), false, false);
 
   static final String READ_ONLY = "read-only";
+  static final String PORT = "the port";
 
   private static final String API = "API/Settings";
   private static final String PRECAUTIONS = GatewayKeys.IB_BYPASS_PRECAUTIONS.name();
@@ -60,7 +61,7 @@ public record DeclaredSettings(
     String master = masterClient.orElse(ApiSession.MASTER_CLIENT_ID).toString();
     all.add(
         Control.box(READ_ONLY, API, "Read-Only API", readOnly, /* fresh= */ true),
-        Control.field("the port", API, "Socket port", Integer.toString(port)),
+        Control.field(PORT, API, "Socket port", Integer.toString(port)),
         Control.field(MASTER, API, "Master API client ID", master)
             .enforcedIf(everDeclared.contains(MASTER)),
         Control.box("api-log", API, "Create API message log file", apiLog, /* fresh= */ false),

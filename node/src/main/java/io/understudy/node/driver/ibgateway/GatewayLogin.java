@@ -615,12 +615,13 @@ final class GatewayLogin {
                 .isPresent();
     if (portMissing.is(isLoggedIn && !configured)) {
       conversation.progress("Setting the port of IB Gateway's API to " + settings.port());
-      portFailure = configure();
+      portFailure = configure().portFailure();
+      portMissing.reset();
       configured = portFailure.isEmpty();
     }
   }
 
-  private Optional<String> configure() {
+  private SettingsReading configure() {
     return keeper.apply(epoch, whole.left(SettingsKeeper.APPLY_MAX), work::isCut);
   }
 

@@ -9,7 +9,6 @@ import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Lasting;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -66,16 +65,15 @@ final class SettingsKeeper {
     return check;
   }
 
-  /** Sets the values and reads them back; returns why the dialog could not be used. */
-  Optional<String> apply(Epoch epoch, Duration limit, BooleanSupplier isCut) {
+  /** Sets the values and reads them back. */
+  SettingsReading apply(Epoch epoch, Duration limit, BooleanSupplier isCut) {
     try {
       SettingsDialog dialog = SettingsDialog.of(agent, epoch, Countdown.of(limit), isCut);
       reading = reading.read(dialog.set(reading.controls()));
-      return Optional.empty();
     } catch (DriverException e) {
       reading = reading.failed(String.valueOf(e.getMessage()));
-      return Optional.of(reading.failure());
     }
+    return reading;
   }
 
   /** Ends a try: asks the API whether it is read-only, which no new caption can hide. */
@@ -106,7 +104,7 @@ final class SettingsKeeper {
 
   /** Begins another try if one is due. It has its own thread, since a look must be quick. */
   void retry(Epoch epoch) {
-    if (check().equals(SettingsCheck.AGREES) || !next.isOver() || retrying.getAndSet(true)) {
+    if (!reading.isUnsettled() || !next.isOver() || retrying.getAndSet(true)) {
       return;
     }
     var _ =

@@ -53,11 +53,24 @@ record SettingsReading(
     return new SettingsCheck(differences(), objection());
   }
 
+  /** Whether another try may help. It does not with a missing control or a value set by hand. */
+  boolean isUnsettled() {
+    return !failure.isEmpty()
+        || !objection().isEmpty()
+        || found.entrySet().stream().anyMatch(it -> it.getKey().changes(it.getValue()));
+  }
+
+  /** Why the program may not have the daemon's port. */
+  Optional<String> portFailure() {
+    return failure.isEmpty() ? difference(control(DeclaredSettings.PORT)) : Optional.of(failure);
+  }
+
+  private Control control(String name) {
+    return controls.stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+  }
+
   private Control readOnlyBox() {
-    return controls.stream()
-        .filter(control -> control.name().equals(DeclaredSettings.READ_ONLY))
-        .findFirst()
-        .orElseThrow();
+    return control(DeclaredSettings.READ_ONLY);
   }
 
   private boolean wantsReadOnly() {

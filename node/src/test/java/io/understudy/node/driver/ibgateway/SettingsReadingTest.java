@@ -153,6 +153,21 @@ class SettingsReadingTest {
   }
 
   @Test
+  void onlyWhatAVisitCanChangeIsTriedAgain() throws DriverException {
+    ImmutableList<Control> usual = controls(DeclaredSettings.USUAL, false, Set.of());
+    program.missing = Set.of("queue-orders");
+    program.saved.put(LARGE, "true");
+    assertThat(set(usual).isUnsettled()).isFalse();
+    assertThat(set(usual).portFailure()).isEmpty();
+
+    program.saved.put("the port", "4001");
+    program.savesLost = SettingsDialog.VISITS_MAX;
+    SettingsReading reading = set(usual);
+    assertThat(reading.isUnsettled()).isTrue();
+    assertThat(reading.portFailure()).contains("the port stays 4001 instead of 5000");
+  }
+
+  @Test
   void aLaterVisitThatFailsDoesNotShutTheGate() throws DriverException {
     SettingsReading verified = set(controls(DeclaredSettings.USUAL, true, Set.of()));
     assertThat(verified.failed("no dialog").check())
