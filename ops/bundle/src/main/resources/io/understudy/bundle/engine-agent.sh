@@ -84,7 +84,7 @@ ended() {
 }
 # The caller holds the lock.
 end_engine() {
-  local begun
+  local begun killed=''
   read_started
   rm -f "$run"/{wanted,starting,failure}
   if ! ended; then
@@ -93,7 +93,8 @@ end_engine() {
     begun=$(now)
     until ended; do
       (($(now) - begun < KILL_SECONDS * 100)) || return 1
-      echo "<4>Killing the engine of $GATEWAY, which has not stopped within $stop_seconds s" >&2
+      [ -n "$killed" ] || echo "<4>Killing the engine of $GATEWAY, which has not stopped within $stop_seconds s" >&2
+      killed=yes
       "${kind}_kill" >&2
       sleep 0.1
     done

@@ -9,11 +9,13 @@ has() { command -v "$1" >/dev/null; }
 within() { env -u INVOCATION_ID timeout --foreground "$@" 9>&-; } # SECONDS COMMAND...
 containers() { within "$1" "$(has docker && echo docker || echo podman)" "${@:2}"; } # SECONDS ARGUMENT...
 
+# Asking takes time that a takeover should not spend.
+has_plugin() { [ -x /usr/libexec/docker/cli-plugins/docker-compose ] || [[ $(within 4 docker compose version 2>/dev/null) == 'Docker Compose'* ]]; }
 # Sets COMPOSE to the command with the user's files. With -f, compose does not look for the override file itself.
 find_compose() {
   local file variable
   NO_PULL=()
-  if has docker && [[ $(within 4 docker compose version 2>/dev/null) == 'Docker Compose'* ]]; then
+  if has docker && has_plugin; then
     COMPOSE=(docker compose) NO_PULL=(--pull never)
   elif has docker && has docker-compose; then
     COMPOSE=(docker-compose)
@@ -54,7 +56,7 @@ inventory() {
   echo "the container engine cannot inspect its containers" >&2
   return 1
 }
-living() { inventory | awk '$2 !~ /^(exited|stopped|created|configured|dead)$/ { print $1 }'; }
+living() { inventory | awk -v one_off="${1:-.}" '$2 !~ /^(exited|stopped|created|configured|dead)$/ && $6 " " ~ one_off { print $1 }'; } # [true]: only one-off ones
 
 compose_parts() {
   local found name status code policy service one_off
@@ -85,9 +87,16 @@ override() { # RESOLVED
   done
   if lacks_bridge "$1"; then echo "networks: {default: {driver_opts: {$BRIDGE_OPTION: \"$bridge\"}}}"; fi
 }
+# A start that was interrupted leaves replacements beside the containers, whose names would make the next one fail.
+remove_replacements() {
+  inventory | awk '{ status[$1] = $2 } END { for (name in status) if (status[name] == "created" && name ~ /^[0-9a-f]+_/ && substr(name, 14) in status) print name }' |
+    while read -r name; do containers 4 rm "$name"; done
+}
 compose_start() {
   local config
+  remove_replacements &
   find_compose && config=$(resolved) || return
+  wait
   services <<<"$config" >"$run/services"
   lasting <<<"$config" >"$run/lasting"
   override "$config" >"$run/override.yaml" &&
@@ -97,8 +106,9 @@ compose_start() {
 # Compose stops the services in the reverse order of their dependencies. It leaves out one-off containers, and fails if its file is broken.
 # shellcheck disable=SC2086 # One word for each.
 compose_stop() {
-  local begun left names
+  local begun left name names
   begun=$(now)
+  living true | while read -r name; do containers 4 kill --signal TERM "$name"; done
   find_compose && within $((stop_seconds + GRACE_SECONDS)) "${COMPOSE[@]}" stop --timeout "$stop_seconds"
   names=$(living)
   left=$((stop_seconds - ($(now) - begun) / 100))
@@ -111,7 +121,8 @@ check_images() { # RESOLVED
   local image images
   # Only version 2 of Docker's program knows the names of the images that are built here.
   images=$(within 4 "${COMPOSE[@]}" config --images 2>/dev/null) || images=$(section services <<<"$1" | awk '/^    image:/ { print $2 }')
-  for image in $images; do
+  sort -u <<<"$images" | while read -r image; do
+    [ -n "$image" ] || continue
     containers 4 image inspect "$image" >/dev/null 2>&1 ||
       finding EngineMissing "The image $image is not on this host, so the engine cannot start here." "${COMPOSE[*]} pull, or build"
   done

@@ -12,9 +12,19 @@ find_jobs() {
 }
 is_job() { [[ " ${JOBS[*]} " == *" $1 "* ]]; } # UNIT
 
+# The control groups that have processes. With KillMode=process these outlive their unit, and systemd forgets them.
+populated() {
+  local unit group
+  for unit in "${units[@]}" "${JOBS[@]}"; do
+    for group in /sys/fs/cgroup/*.slice/{,*.slice/}"$unit"; do
+      if [[ -d $group && $(<"$group/cgroup.events") == 'populated 1'* ]]; then echo "$group"; fi
+    done
+  done
+} 2>/dev/null
+
 units_parts() {
   local shown
-  find_jobs && shown=$(ask_systemd show -p Id,LoadState,ActiveState,SubState,Result,Type,Job,TasksCurrent "${units[@]}" "${JOBS[@]}") || return
+  find_jobs && shown=$(ask_systemd show -p Id,LoadState,ActiveState,SubState,Result,Type,Job "${units[@]}" "${JOBS[@]}") || return
   awk -v RS= -F'\n' -v jobs=" ${JOBS[*]} " '{
     split("", is)
     for (i = 1; i <= NF; i++) is[substr($i, 1, index($i, "=") - 1)] = substr($i, index($i, "=") + 1)
@@ -23,14 +33,11 @@ units_parts() {
     else if (state == "activating" && !once) print "rising " id (is["SubState"] ~ /^auto-restart/ ? " has ended, and systemd restarts it" : " is starting")
     else if (state != "inactive" && state != "failed") print "up"
     else if (is["Job"] != "") print (once ? "up" : "rising " id " waits for another unit")
-    else {
-      # With KillMode=process, processes outlive their unit.
-      if (is["TasksCurrent"] ~ /^[1-9][0-9]?[0-9]?[0-9]?[0-9]?$/) print "up " id " has left processes behind"
-      if (is["LoadState"] != "loaded") print "down " id " is " is["LoadState"]
-      else if (state == "failed") print (job ? "done " : "down ") id " has failed (" is["Result"] ")"
-      else print (once ? "done" : "down " id " has ended")
-    }
+    else if (is["LoadState"] != "loaded") print "down " id " is " is["LoadState"]
+    else if (state == "failed") print (job ? "done " : "down ") id " has failed (" is["Result"] ")"
+    else print (once ? "done" : "down " id " has ended")
   }' <<<"$shown"
+  [ -z "$(populated)" ] || echo up
 }
 
 units_start() {
@@ -50,8 +57,10 @@ units_stop() {
 }
 
 units_kill() {
+  local group
   ask_systemd stop --no-block "${units[@]}" "${JOBS[@]}"
   ask_systemd kill --signal=KILL "${units[@]}" "${JOBS[@]}"
+  populated | while read -r group; do echo 1 >"$group/cgroup.kill"; done
 } 2>/dev/null
 
 # Whether the bundle's condition is there, and no later drop-in has emptied the list of conditions.
