@@ -1,5 +1,6 @@
 package io.understudy.simulator.desktop;
 
+import javax.swing.JTable;
 import ibgateway.GatewayFrame;
 import java.util.function.Consumer;
 import javax.swing.JLabel;
@@ -36,6 +37,9 @@ final class MainWindow {
               new JLabel("Status"),
               new JLabel("API Server"),
               api,
+              new JTable(
+                  new String[][] {{"Market Data Farm", "ON: usfarm"}},
+                  new String[] {"Purpose", "Status"}),
               new JLabel("IBKR GATEWAY"));
         });
   }

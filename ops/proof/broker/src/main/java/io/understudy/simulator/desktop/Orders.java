@@ -12,7 +12,7 @@ import javax.swing.SwingUtilities;
  * Carries out orders of a scenario or of the broker's control API:
  *
  * <ul>
- *   <li>{@code show WINDOW} opens one of {@code windows.txt}; {@code ask WINDOW} at the beginning
+ *   <li>{@code show WINDOW} opens one of {@code windows.txt}, and logs its answer; {@code ask WINDOW} at the beginning
  *       of a login also holds the login up until a button is pressed
  *   <li>{@code hang} stops the event thread and the API, {@code freeze} the event thread alone;
  *       {@code resume} ends both
@@ -24,10 +24,12 @@ final class Orders {
   private final Scenario scenario;
   private final NoticeTable notices;
   private final Predicate<List<String>> session;
+  private final LauncherLog log;
   private volatile CountDownLatch frozen = new CountDownLatch(0);
 
   /** {@code session} carries out what concerns the session or the API. */
-  Orders(Scenario scenario, NoticeTable notices, Predicate<List<String>> session) {
+  Orders(Scenario scenario, NoticeTable notices, Predicate<List<String>> session, LauncherLog log) {
+ this.log = log;
     this.scenario = scenario;
     this.notices = notices;
     this.session = session;
@@ -83,15 +85,16 @@ final class Orders {
       System.err.println(
           "No window is called " + name + " (expected one of: " + notices.names() + ")");
     }
-    shown.ifPresent(prompt -> Thread.ofVirtual().name("notice").start(() -> await(prompt)));
+    shown.ifPresent(prompt -> Thread.ofVirtual().name("notice").start(() -> log.info("Window " + name + " got: " + await(prompt))));
     return shown;
   }
 
-  private static void await(Prompt prompt) {
+  private static String await(Prompt prompt) {
     try {
-      var _ = prompt.await();
+      return prompt.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return Prompt.CLOSED;
     }
   }
 
