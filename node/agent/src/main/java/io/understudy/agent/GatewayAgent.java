@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.swing.AbstractButton;
 import org.jspecify.annotations.Nullable;
 
 /** The agent's entry, its clock, and the daemon's requests. */
@@ -48,6 +49,7 @@ public final class GatewayAgent {
   private final Reports reports;
   private final Lease lease = new Lease(System::nanoTime);
   private final Screen screen;
+  private final OpenWindows windows = new OpenWindows();
   private final Closing closing;
   private final ClosingNote note;
 
@@ -225,6 +227,12 @@ public final class GatewayAgent {
         case "describe":
           answer(request, GatewayAgent::describe);
           return;
+        case "windows":
+          answer(request, windows::list);
+          return;
+        case "press":
+          EventQueue.invokeLater(() -> press(request, words.text(2), words.text(3)));
+          return;
         case "forget":
           answer(request, this::forget);
           return;
@@ -313,17 +321,32 @@ public final class GatewayAgent {
 
   /** Something that is answered with a text. */
   private interface Question {
-    String answer() throws IOException;
+    String answer() throws IOException, Task.Refusal;
   }
 
   private void answer(String request, Question question) {
     EventQueue.invokeLater(() -> {
       try {
         reports.send("done", request, question.answer());
+      } catch (Task.Refusal e) {
+        reports.send("refused", request, e.sentence);
       } catch (IOException e) {
         reports.send("refused", request, "The picture could not be made");
       }
     });
+  }
+
+  /** Not a task, which would end the one that a login waits for. */
+  private void press(String request, String window, String caption) {
+    try {
+      AbstractButton button = windows.button(window, caption);
+      screen.demandLease();
+      // First, since a click may open a dialog and return only when that is closed.
+      reports.send("done", request, "");
+      button.doClick(0);
+    } catch (Task.Refusal e) {
+      reports.send("refused", request, e.sentence);
+    }
   }
 
   private String forget() {

@@ -107,7 +107,7 @@ final class LoginForm implements Task {
       if (Arrays.equals(present, value)) {
         return true;
       }
-      field.setText(new String(value));
+      Typing.unseen(field, value);
       return false;
     } finally {
       Arrays.fill(present, '\0');

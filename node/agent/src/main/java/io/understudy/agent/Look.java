@@ -128,6 +128,11 @@ final class Look {
     return textKeys.contains(Plain.key(whole));
   }
 
+  /** All texts as they are, however long. */
+  String wholeText() {
+    return String.join("\n", texts);
+  }
+
   /** All texts in one line. */
   String text() {
     return Plain.line(String.join(" ", texts));

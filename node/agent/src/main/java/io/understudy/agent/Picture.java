@@ -2,6 +2,7 @@ package io.understudy.agent;
 
 import java.awt.Color;
 import java.awt.Component;
+import java.awt.Graphics;
 import java.awt.Graphics2D;
 import java.awt.Point;
 import java.awt.Rectangle;
@@ -16,6 +17,7 @@ import javax.swing.AbstractButton;
 import javax.swing.JComboBox;
 import javax.swing.JList;
 import javax.swing.JTable;
+import javax.swing.RootPaneContainer;
 
 /**
  * A picture of all windows as they lie on the screen. Whatever may hold a value that was typed, or
@@ -23,13 +25,14 @@ import javax.swing.JTable;
  */
 final class Picture {
   private static final int SIDE_MAX = 2_048;
+  private static final int TITLE_HEIGHT = 18;
   private static final Color BLANK = new Color(0x9a, 0xa5, 0xb1);
 
   private Picture() {}
 
   /** A PNG in Base64. */
   static String of(List<Window> windows) throws IOException {
-    Rectangle all = new Rectangle(0, 0, 1, 1);
+    Rectangle all = new Rectangle(0, -TITLE_HEIGHT, 1, 1);
     for (Window window : windows) {
       all = all.union(window.getBounds());
     }
@@ -38,43 +41,70 @@ final class Picture {
             Math.min(all.width, SIDE_MAX),
             Math.min(all.height, SIDE_MAX),
             BufferedImage.TYPE_INT_RGB);
-    Graphics2D graphics = image.createGraphics();
-    try {
-      for (Window window : windows) {
-        Graphics2D place =
-            (Graphics2D)
-                graphics.create(
-                    window.getX() - all.x,
-                    window.getY() - all.y,
-                    window.getWidth(),
-                    window.getHeight());
-        try {
-          window.printAll(place);
-          blank(new Look(window), place);
-        } finally {
-          place.dispose();
-        }
+    for (Window window : windows) {
+      Graphics2D screen = image.createGraphics();
+      try {
+        screen.translate(-all.x, -all.y);
+        paint(new Look(window), screen);
+      } finally {
+        screen.dispose();
       }
-    } finally {
-      graphics.dispose();
     }
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(image, "png", png);
     return Base64.getEncoder().encodeToString(png.toByteArray());
   }
 
-  private static void blank(Look look, Graphics2D place) {
-    place.setColor(BLANK);
-    Point corner = look.window.getLocationOnScreen();
+  /**
+   * The display has no window manager, so a window has no title bar, and Java would print one over
+   * its first row. Here the title stands above the window.
+   */
+  private static void paint(Look look, Graphics2D screen) {
+    Component content =
+        look.window instanceof RootPaneContainer
+            ? ((RootPaneContainer) look.window).getRootPane()
+            : look.window;
+    Point corner = content.getLocationOnScreen();
+    int width = content.getWidth();
+    screen.clipRect(corner.x, corner.y - TITLE_HEIGHT, width, content.getHeight() + TITLE_HEIGHT);
+    screen.setColor(Color.DARK_GRAY);
+    screen.fillRect(corner.x, corner.y - TITLE_HEIGHT, width, TITLE_HEIGHT);
+    screen.setColor(Color.WHITE);
+    screen.drawString(Plain.line(look.title), corner.x + 4, corner.y - 5);
+    Graphics place = screen.create(corner.x, corner.y, width, content.getHeight());
+    try {
+      content.printAll(place);
+    } finally {
+      place.dispose();
+    }
+    screen.setColor(BLANK);
+    boolean isMain = WindowKind.of(look) == WindowKind.MAIN;
     for (Component component : look.components) {
-      if (component.isShowing() && mayHoldValue(component)) {
-        Point at = component.getLocationOnScreen();
-        place.fillRect(
-            at.x - corner.x, at.y - corner.y, component.getWidth(), component.getHeight());
+      if (!component.isShowing()) {
+        continue;
+      }
+      if (isMain && component instanceof JTable) {
+        blankAccounts((JTable) component, screen);
+      } else if (mayHoldValue(component)) {
+        screen.fill(new Rectangle(component.getLocationOnScreen(), component.getSize()));
       }
     }
-    if (Plain.namesAccount(look.title)) {
-      place.fillRect(0, 0, look.window.getWidth(), look.window.getInsets().top);
+  }
+
+  /** The main window's table tells the state of the connections, and nothing is typed there. */
+  private static void blankAccounts(JTable table, Graphics2D screen) {
+    Point corner = table.getLocationOnScreen();
+    Rectangle visible = table.getVisibleRect();
+    for (int row = Math.max(0, table.rowAtPoint(visible.getLocation()));
+        row < table.getRowCount() && table.getCellRect(row, 0, true).y < visible.getMaxY();
+        row++) {
+      for (int column = 0; column < table.getColumnCount(); column++) {
+        if (Plain.namesAccount(String.valueOf(table.getValueAt(row, column)))) {
+          Rectangle cell = table.getCellRect(row, column, true);
+          cell.translate(corner.x, corner.y);
+          screen.fill(cell);
+        }
+      }
     }
   }
 

@@ -98,8 +98,12 @@ final class Screen {
   private void report(Known one) {
     String title = Plain.line(one.look.title);
     String text = one.look.text();
-    String entries =
-        one.kind == WindowKind.DEVICE_LIST ? String.join("\n", one.look.entries()) : "";
+    String entries = "";
+    if (one.kind == WindowKind.DEVICE_LIST) {
+      entries = String.join("\n", one.look.entries());
+    } else if (one.kind == WindowKind.UNKNOWN) {
+      entries = String.join("\n", OpenWindows.captions(one.look));
+    }
     String now = one.kind + "\n" + title + "\n" + text + "\n" + entries;
     if (now.equals(one.told)) {
       return;
@@ -170,6 +174,13 @@ final class Screen {
   void demandLease(long epoch) throws Task.Refusal {
     if (closing || !lease.permits(epoch)) {
       throw new Task.Refusal("The agent has no fresh lease for epoch " + epoch);
+    }
+  }
+
+  /** The lease alone, which also runs while the node waits for an operator and may not act. */
+  void demandLease() throws Task.Refusal {
+    if (closing || !lease.isRunning()) {
+      throw new Task.Refusal("The agent has no fresh lease");
     }
   }
 

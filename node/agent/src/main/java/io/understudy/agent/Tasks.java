@@ -102,7 +102,7 @@ final class Tasks {
           // The window has changed since it was recognised.
           return false;
         }
-        field.setText(new String(code));
+        Typing.unseen(field, code);
         typed = true;
       }
       return screen.click(look.button("OK"), epoch, () -> {});

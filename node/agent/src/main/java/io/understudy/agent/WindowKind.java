@@ -1,6 +1,8 @@
 package io.understudy.agent;
 
 import java.awt.Frame;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import javax.swing.JList;
@@ -9,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Every window that the agent knows, how it is recognised, and what is done about it. The first
  * kind that fits counts. Texts are compared without regard to case, blanks, hyphens and markup.
+ *
+ * <p>A button alone never decides an answer: the agent agrees only to a title or text that it
+ * knows. Each answer has a row in docs/ib-gateway-windows.md.
  *
  * <p>All of it comes from the sources of other tools and from reports about the program; no row was
  * verified against it. "Not known" marks what no source tells.
@@ -51,19 +56,12 @@ enum WindowKind {
       Answer.report()),
   DEVICE_LIST(look -> isSecondFactor(look) && look.has(JList.class), Answer.report()),
   CODE_PAGE(look -> isSecondFactor(look) && CodePage.field(look) != null, Answer.report()),
-  PUSH_PAGE(
-      look -> isSecondFactor(look),
-      Answer.choice("change-device", SecurityDeviceLink.TEXT),
-      Answer.choice("cancel", "Cancel")),
+  PUSH_PAGE(look -> isSecondFactor(look), Answer.choice("change-device", SecurityDeviceLink.TEXT)),
   EXISTING_SESSION(
       look -> look.isTitled("Existing session detected"),
-      Answer.choice("continue", "Continue Login", "Reconnect This Session", "OK"),
-      Answer.choice("cancel", "Cancel", "Exit Application")),
+      Answer.choice("continue", "Continue Login", "Reconnect This Session", "OK")),
   /** After a takeover, and after a mere loss of the connection. */
-  RELOGIN(
-      look -> look.isTitled("Re-login is required"),
-      Answer.choice("relogin", "Re-login"),
-      Answer.choice("cancel", "Cancel")),
+  RELOGIN(look -> look.isTitled("Re-login is required"), Answer.choice("relogin", "Re-login")),
   TOKEN_EXPIRED(
       look ->
           (look.says("security tokens") && look.says("expired"))
@@ -104,7 +102,7 @@ enum WindowKind {
 
   // ---- orders: a program or an operator has sent them, and nobody here decides about them
 
-  ADVISOR_WARNING(look -> look.isTitled("Financial Advisor Warning"), Answer.pressIfLeading("Yes")),
+  ADVISOR_WARNING(look -> look.isTitled("Financial Advisor Warning"), Answer.report()),
   BLIND_TRADING(look -> look.says("blind trading"), Answer.report()),
   CRYPTO_ORDER(look -> look.isTitled("Cryptocurrency order confirmation"), Answer.report()),
   ORDER_CONFIRMATION(look -> look.button("Accept and Continue") != null, Answer.report()),
@@ -115,16 +113,17 @@ enum WindowKind {
   PASSWORD_NOTICE(
       look ->
           look.isTitled("Password Notice")
-              || (!look.isFrame() && look.says("password") && look.says("expire")),
+              || look.says("password will expire")
+              || look.says("password has expired"),
       Answer.press("OK", "Continue", "Acknowledge", "Close")),
   VERSION_NOTICE(
       look ->
-          look.says("is no longer supported")
+          (look.says("is no longer supported") && look.says("version"))
               || look.says("minimum supported version")
               || look.says("will be desupported on"),
       Answer.press("OK")),
   NEWER_VERSION(
-      look -> look.isTitled("Newer Version") || look.says("Newer Version"),
+      look -> look.isTitled("Newer Version") || look.text().contains("Newer Version"),
       Answer.press("OK", "No")),
   TIP_OF_THE_DAY(look -> look.isTitled("Tip of the Day"), Answer.press("Close")),
   /** Its button is not known. */
@@ -138,9 +137,10 @@ enum WindowKind {
   RESTART_NOTICE(
       look -> look.says("You have elected to have your trading platform restart automatically"),
       Answer.press("OK")),
-  DISCLAIMER(
-      look -> look.button("I understand and accept", "I Accept", "Acknowledge") != null,
-      Answer.press("I understand and accept", "I Accept", "Acknowledge")),
+  /** It closes by itself. */
+  PENDING_TASKS(
+      look -> look.isTitled("Pending Tasks") || look.mentions("Downloading settings from server"),
+      Answer.report()),
   LOG_EXPORT(
       look ->
           look.isTitled("View Logs")
@@ -200,6 +200,10 @@ enum WindowKind {
   /** As it stands in messages. */
   String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  List<Answer> answers() {
+    return Arrays.asList(answers.clone());
   }
 
   /** What the agent does by itself; a report if nothing. */

@@ -26,7 +26,7 @@
  * <tr><td>{@code hello VERSION JAVA}<td>first line; the version of this protocol, and of Java
  * <tr><td>{@code renew STAMP}<td>asks for the lease; the stamp is a time of the agent's own clock
  * <tr><td>{@code window ID KIND TITLE TEXT ENTRIES}<td>a window appeared or changed; the entries of
- *     a list of second factors, one a line
+ *     a list of second factors or the buttons of an unknown window, one a line
  * <tr><td>{@code gone ID}<td>the window has disappeared
  * <tr><td>{@code pressed ID CAPTION}<td>the agent has answered the window by itself
  * <tr><td>{@code unknown ID COMPONENTS}<td>what an unknown window consists of, without field values
@@ -56,6 +56,9 @@
  * <tr><td>{@code close REQUEST}<td>closes the program as an operator would
  * <tr><td>{@code picture REQUEST}<td>answers with a PNG of all windows in Base64, without the
  *     contents of fields
+ * <tr><td>{@code windows REQUEST}<td>answers with the list of {@link
+ *     io.understudy.agent.OpenWindows}
+ * <tr><td>{@code press REQUEST NAME CAPTION}<td>presses a button of that list for an operator
  * <tr><td>{@code describe REQUEST}<td>answers with the components of all windows
  * </table>
  *

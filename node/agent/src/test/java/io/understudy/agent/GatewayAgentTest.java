@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.testing.SystemTier;
 import io.understudy.testing.Waits;
+import java.awt.Color;
+import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,11 +14,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
@@ -190,6 +194,25 @@ class GatewayAgentTest {
       byte[] other = Base64.getDecoder().decode(run.ask("picture").get(1));
       assertThat(other).isEqualTo(one);
       assertThat(ImageIO.read(new ByteArrayInputStream(one)).getWidth()).isGreaterThan(300);
+    }
+  }
+
+  @Test
+  void picturesShowTheFirstRowAndTheConnectionsButNoAccount() throws Exception {
+    try (AgentRun run = run("table", 7)) {
+      run.awaitWindow("main");
+      BufferedImage picture =
+          ImageIO.read(
+              new ByteArrayInputStream(Base64.getDecoder().decode(run.ask("picture").get(1))));
+      List<Color> fromTop =
+          IntStream.range(0, picture.getHeight())
+              .mapToObj(y -> new Color(picture.getRGB(280, y)))
+              .toList();
+      assertThat(Collections.frequency(fromTop, Color.BLUE)).as("the menus").isGreaterThan(15);
+      int first = fromTop.indexOf(Color.GREEN);
+      assertThat(first).as("the table").isPositive();
+      assertThat(fromTop.get(first + 10)).isEqualTo(Color.GREEN);
+      assertThat(fromTop.get(first + 30)).as("the account's row").isNotEqualTo(Color.GREEN);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.understudy.agent;
 
+import java.awt.Color;
 import java.awt.FlowLayout;
 import java.awt.Frame;
 import java.awt.Window;
@@ -17,6 +18,7 @@ import javax.swing.JMenu;
 import javax.swing.JMenuBar;
 import javax.swing.JMenuItem;
 import javax.swing.JPasswordField;
+import javax.swing.JTable;
 import javax.swing.JTextArea;
 import javax.swing.JTextField;
 import javax.swing.JToggleButton;
@@ -36,6 +38,8 @@ public final class PlayedProgram {
         loginForm();
       } else if (arguments[0].equals("rows")) {
         KnownWindows.show();
+      } else if (arguments[0].equals("table")) {
+        mainWindow(connections());
       } else if (arguments[0].equals("unknown")) {
         dialog(
             "Something new",
@@ -161,12 +165,24 @@ public final class PlayedProgram {
             }));
   }
 
-  static void mainWindow() {
+  /** Two green rows of 20 pixels, of which the second one names an account. */
+  private static JTable connections() {
+    JTable table = new JTable(new String[][] {{""}, {"U1234567"}}, new String[] {"Status"});
+    table.setRowHeight(20);
+    table.setBackground(Color.GREEN);
+    return table;
+  }
+
+  static void mainWindow(JComponent... contents) {
     JFrame frame = new JFrame("IBKR Gateway");
+    for (JComponent content : contents) {
+      frame.add(content);
+    }
     JMenuBar bar = new JMenuBar();
     for (String name : new String[] {"File", "Configure", "Help"}) {
       bar.add(new JMenu(name)).add(new JMenuItem("Settings"));
     }
+    bar.setBackground(Color.BLUE);
     frame.setJMenuBar(bar);
     frame.setDefaultCloseOperation(JFrame.DO_NOTHING_ON_CLOSE);
     frame.addWindowListener(

@@ -30,7 +30,8 @@ public final class DesktopProgram {
     folder = new SettingsFolder(settings);
     Dialogs dialogs = new Dialogs(scenario);
     session = new SessionSteps(link, options, scenario, dialogs, folder);
-    orders = new Orders(scenario, new NoticeTable(scenario), session::obey, new LauncherLog(settings));
+    orders =
+        new Orders(scenario, new NoticeTable(scenario), session::obey, new LauncherLog(settings));
     login = new LoginSteps(link, scenario, dialogs, orders, new LauncherLog(settings));
   }
 

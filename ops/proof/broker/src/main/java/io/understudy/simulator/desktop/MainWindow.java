@@ -1,12 +1,12 @@
 package io.understudy.simulator.desktop;
 
-import javax.swing.JTable;
 import ibgateway.GatewayFrame;
 import java.util.function.Consumer;
 import javax.swing.JLabel;
 import javax.swing.JMenu;
 import javax.swing.JMenuBar;
 import javax.swing.JMenuItem;
+import javax.swing.JTable;
 import javax.swing.SwingUtilities;
 
 /**

@@ -17,6 +17,7 @@ import java.util.Optional;
 import javax.swing.JButton;
 import javax.swing.JLabel;
 import javax.swing.JPasswordField;
+import javax.swing.SwingUtilities;
 import javax.swing.Timer;
 import twslaunch.feature.messages.MessageDialog;
 
@@ -100,7 +101,13 @@ final class NoticeTable {
   private void appearLater(JButton button) {
     button.setVisible(false);
     int millis = (int) scenario.time(Setting.STEP).toMillis() * LATE_BUTTON_STEPS;
-    Timer timer = new Timer(millis, _ -> button.setVisible(true));
+    Timer timer =
+        new Timer(
+            millis,
+            _ -> {
+              button.setVisible(true);
+              SwingUtilities.getWindowAncestor(button).pack();
+            });
     timer.setRepeats(false);
     timer.start();
   }

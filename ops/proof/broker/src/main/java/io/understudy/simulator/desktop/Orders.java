@@ -12,8 +12,8 @@ import javax.swing.SwingUtilities;
  * Carries out orders of a scenario or of the broker's control API:
  *
  * <ul>
- *   <li>{@code show WINDOW} opens one of {@code windows.txt}, and logs its answer; {@code ask WINDOW} at the beginning
- *       of a login also holds the login up until a button is pressed
+ *   <li>{@code show WINDOW} opens one of {@code windows.txt}, and logs its answer; {@code ask
+ *       WINDOW} at the beginning of a login also holds the login up until a button is pressed
  *   <li>{@code hang} stops the event thread and the API, {@code freeze} the event thread alone;
  *       {@code resume} ends both
  *   <li>{@code exit N}, {@code stubborn}: ends at once; ignores SIGTERM
@@ -29,7 +29,7 @@ final class Orders {
 
   /** {@code session} carries out what concerns the session or the API. */
   Orders(Scenario scenario, NoticeTable notices, Predicate<List<String>> session, LauncherLog log) {
- this.log = log;
+    this.log = log;
     this.scenario = scenario;
     this.notices = notices;
     this.session = session;
@@ -85,7 +85,10 @@ final class Orders {
       System.err.println(
           "No window is called " + name + " (expected one of: " + notices.names() + ")");
     }
-    shown.ifPresent(prompt -> Thread.ofVirtual().name("notice").start(() -> log.info("Window " + name + " got: " + await(prompt))));
+    shown.ifPresent(prompt ->
+        Thread.ofVirtual()
+            .name("notice")
+            .start(() -> log.info("Window " + name + " got: " + await(prompt))));
     return shown;
   }
 

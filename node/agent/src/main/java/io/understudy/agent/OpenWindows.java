@@ -1,0 +1,118 @@
+package io.understudy.agent;
+
+import java.awt.Dialog;
+import java.awt.Window;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.WeakHashMap;
+import javax.swing.AbstractButton;
+import javax.swing.JMenuItem;
+import javax.swing.JPasswordField;
+import javax.swing.JToggleButton;
+
+/**
+ * The windows as an operator gets them, from a look at this moment. A window's name changes with
+ * its title, text and buttons, and no other window gets it, even with the same text. So a press
+ * reaches exactly what was listed. Event thread only.
+ */
+final class OpenWindows {
+  private static final int WINDOWS_MAX = 200;
+  private static final int BUTTONS_MAX = 12;
+  private static final int CAPTION_MAX = 80;
+
+  private final Map<Window, UUID> salts = new WeakHashMap<>();
+
+  /** A line for each window: name, kind, password, title, text and buttons, separated by tabs. */
+  String list() throws Task.Refusal {
+    List<Window> showing = Screen.showing();
+    if (showing.size() > WINDOWS_MAX) {
+      throw new Task.Refusal("The program has more than " + WINDOWS_MAX + " windows open");
+    }
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < showing.size(); i++) {
+      Look look = new Look(showing.get(i));
+      List<String> fields = new ArrayList<>();
+      fields.add(name(look));
+      fields.add(WindowKind.of(look).word());
+      fields.add(password(look, showing.subList(i + 1, showing.size())));
+      fields.add(Plain.line(look.title));
+      fields.add(look.text());
+      fields.addAll(captions(look));
+      lines.add(String.join("\t", fields));
+    }
+    return String.join("\n", lines);
+  }
+
+  /** The one button with that caption in the window of that name. */
+  AbstractButton button(String name, String caption) throws Task.Refusal {
+    List<AbstractButton> found = new ArrayList<>();
+    for (Window window : Screen.showing()) {
+      Look look = new Look(window);
+      if (name(look).equals(name)) {
+        for (AbstractButton button : buttons(look)) {
+          if (caption(button).equals(caption)) {
+            found.add(button);
+          }
+        }
+      }
+    }
+    if (found.size() != 1) {
+      throw new Task.Refusal(
+          found.isEmpty()
+              ? "The window has closed or changed"
+              : "The window has several buttons with that caption");
+    }
+    return found.get(0);
+  }
+
+  /** The captions of the buttons that can be pressed. */
+  static List<String> captions(Look look) {
+    List<String> captions = new ArrayList<>();
+    for (AbstractButton button : buttons(look)) {
+      captions.add(caption(button));
+    }
+    return captions;
+  }
+
+  private static List<AbstractButton> buttons(Look look) {
+    List<AbstractButton> buttons = new ArrayList<>();
+    for (AbstractButton button : look.all(AbstractButton.class)) {
+      if (!(button instanceof JToggleButton || button instanceof JMenuItem)
+          && Tasks.isReady(button)
+          && !caption(button).isEmpty()
+          && buttons.size() < BUTTONS_MAX) {
+        buttons.add(button);
+      }
+    }
+    return buttons;
+  }
+
+  private static String caption(AbstractButton button) {
+    String caption = button.getText() == null ? "" : Plain.line(button.getText());
+    return caption.substring(0, Math.min(caption.length(), CAPTION_MAX));
+  }
+
+  /** Whether the window has a field for a password, and whether mouse and keys reach it. */
+  private static String password(Look look, List<Window> later) {
+    JPasswordField field = look.passwordField();
+    if (field == null) {
+      return "none";
+    }
+    for (Window window : later) {
+      if (window instanceof Dialog && ((Dialog) window).isModal()) {
+        return "covered";
+      }
+    }
+    AbstractButton submit = LoginForm.button(look);
+    return field.isEnabled() || (submit != null && submit.isEnabled()) ? "open" : "covered";
+  }
+
+  private String name(Look look) {
+    UUID salt = salts.computeIfAbsent(look.window, window -> UUID.randomUUID());
+    String all = salt + "\n" + look.title + "\n" + look.wholeText() + "\n" + captions(look);
+    return UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8)).toString().substring(0, 8);
+  }
+}
