@@ -10,7 +10,9 @@ JDK_WITH_WINDOWS=openjdk-$JDK_MIN-jdk
   LINT_TOOLS=(shellcheck libperl-critic-perl nodejs npm)
   BROWSER_TOOLS=(chromium chromium-driver)
   # x11-utils brings the libraries that Java needs for windows.
-  WINDOW_TOOLS=(xvfb x11-utils "$JDK_WITH_WINDOWS")
+  WINDOW_TOOLS=(xvfb x11-utils x11vnc "$JDK_WITH_WINDOWS")
+  # A VNC client that is not ours, for the test of `gateway view`.
+  VIEWER_TOOLS=(libnet-vnc-perl)
   # They read the files, keys and certificates of a bundle.
   BUNDLE_TOOLS=(iproute2 iputils-ping netcat-openbsd nftables openssl prometheus prometheus-alertmanager rsync sqlite3 systemd ufw wireguard-go wireguard-tools)
   HOSTS_TOOLS=(iproute2 mmdebstrap nftables procps systemd-container)
@@ -48,6 +50,7 @@ is_present() { # PACKAGE
   case $1 in
     "$JDK_PACKAGE") locate_jdk >/dev/null ;;
     "$JDK_WITH_WINDOWS") jdk=$(locate_jdk) && [ -e "$jdk/lib/libawt_xawt.so" ] ;;
+    libnet-vnc-perl) perl -MNet::VNC -e 1 2>/dev/null ;;
     *)
       for program in ${PROGRAMS_OF[$1]:-$1}; do
         command -v "$program" >/dev/null || [ -x "/usr/sbin/$program" ] || return 1

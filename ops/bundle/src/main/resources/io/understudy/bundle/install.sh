@@ -236,7 +236,8 @@ check_packages() {
     [[ -n $DEBS && -n $(deb_of "$package") ]] || fail "the package $package is not installed and not in ${DEBS:-a folder debs}; name the folder with Understudy's packages with --debs"
   done
   if ! $PACKAGES && ! $CHECK; then
-    missing=$(missing_packages | xargs)
+    # The node runs without the VNC server, and the doctor warns of that.
+    missing=$(missing_packages | sed /^x11vnc$/d | xargs)
     [ -z "$missing" ] || fail "Debian's packages $missing are not installed; run apt-get install $missing, or run without --no-packages"
   fi
 }

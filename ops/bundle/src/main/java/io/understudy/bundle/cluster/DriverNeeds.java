@@ -47,6 +47,9 @@ public record DriverNeeds(
   /** Its package depends on the X libraries and the font that Java needs to show windows. */
   private static final Program WINDOWS = new Program("/usr/bin/xdpyinfo", "x11-utils");
 
+  /** Only {@code understudy gateway view} needs it. */
+  public static final Program VNC_SERVER = new Program("/usr/bin/x11vnc", "x11vnc");
+
   /** Its package depends on the libraries that the Chromium within IB Gateway needs. */
   private static final Program BROWSER = new Program("/usr/bin/chromium", "chromium");
 
@@ -142,7 +145,9 @@ public record DriverNeeds(
             + "/ibgateway "
             + directory
             + "/ibgateway.disabled",
-        passkey ? ImmutableList.of(display, WINDOWS, BROWSER) : ImmutableList.of(display, WINDOWS),
+        passkey
+            ? ImmutableList.of(display, WINDOWS, BROWSER)
+            : ImmutableList.of(display, WINDOWS, VNC_SERVER),
         1536 + (passkey ? CHROMIUM_MEMORY : 0),
         passkey ? CHROMIUM_MEMORY : 0,
         passkey ? 1024 : 512);

@@ -55,10 +55,13 @@ final class ProgramCheck implements Check {
     if (machine.executable(program.path()) instanceof Answer.Known<Boolean>(Boolean yes) && yes) {
       return Finding.healthy(program.path(), "It can be run.");
     }
+    boolean forViews = program.equals(DriverNeeds.VNC_SERVER);
     return new Finding(
-        Symptom.BROWSER_MISSING,
+        forViews ? Symptom.VNC_SERVER_MISSING : Symptom.BROWSER_MISSING,
         program.path(),
-        "A program that logins need is missing, or not executable for everybody.",
+        "A program that "
+            + (forViews ? "`understudy gateway view` needs" : "logins need")
+            + " is missing, or not executable for everybody.",
         program.debianPackage().isEmpty()
             ? "install it there, or correct its path in cluster.yaml"
             : "sudo apt-get install " + program.debianPackage());

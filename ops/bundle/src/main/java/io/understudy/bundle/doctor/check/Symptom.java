@@ -54,6 +54,7 @@ public enum Symptom {
 
   GATEWAY_PROGRAM_MISSING(Severity.ERROR),
   BROWSER_MISSING(Severity.ERROR),
+  VNC_SERVER_MISSING(Severity.WARNING),
   MEMORY_SHORT(Severity.WARNING),
   DISK_SHORT(Severity.WARNING),
   STATE_UNUSABLE(Severity.ERROR),
