@@ -110,12 +110,7 @@ public final class ClusterClient implements AutoCloseable {
    * @param node whose program is meant; the leader's if empty
    */
   public byte[] picture(Sighting sighting, String gateway, Optional<String> node) {
-    Endpoint asked =
-        node.map(name ->
-                sighting
-                    .endpointOf(name)
-                    .orElseThrow(() -> Failure.usage("The cluster has no node " + name + ".")))
-            .orElseGet(() -> sighting.leaderOf(gateway));
+    Endpoint asked = nodeOrLeader(sighting, gateway, node);
     try {
       return stub(asked)
           .getPicture(GetPictureRequest.newBuilder().setGateway(gateway).build())
@@ -124,6 +119,20 @@ public final class ClusterClient implements AutoCloseable {
     } catch (StatusException e) {
       throw RpcError.of(e).toFailure(context, asked);
     }
+  }
+
+  /** The windows of the gateway's program on that node, or on the leader. */
+  public WindowCalls windows(Sighting sighting, String gateway, Optional<String> node) {
+    Endpoint asked = nodeOrLeader(sighting, gateway, node);
+    return new WindowCalls(context, asked, connections.to(asked), timeout);
+  }
+
+  private static Endpoint nodeOrLeader(Sighting sighting, String gateway, Optional<String> node) {
+    return node.map(name ->
+            sighting
+                .endpointOf(name)
+                .orElseThrow(() -> Failure.usage("The cluster has no node " + name + ".")))
+        .orElseGet(() -> sighting.leaderOf(gateway));
   }
 
   /** Positions, open orders and executions, which the gateway's leader reads at IBKR. */

@@ -13,9 +13,11 @@ import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListDrillsResponse;
 import io.understudy.v1.ListHistoryResponse;
+import io.understudy.v1.ListWindowsResponse;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
+import io.understudy.v1.Window;
 import java.io.PrintStream;
 import java.util.HexFormat;
 import java.util.List;
@@ -71,6 +73,11 @@ public final class DocumentPrinter implements Printer {
   @Override
   public void discrepancies(String gateway, List<Discrepancy> discrepancies) {
     show(ListDiscrepanciesResponse.newBuilder().addAllDiscrepancies(discrepancies).build(), lines);
+  }
+
+  @Override
+  public void windows(List<Window> windows) {
+    show(ListWindowsResponse.newBuilder().addAllWindows(windows).build(), false);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.understudy.v1.Holdings;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
+import io.understudy.v1.Window;
 import java.util.List;
 
 /** Shows what a verb found out, on standard output. One implementation for each kind of reader. */
@@ -23,6 +24,9 @@ public interface Printer {
   void discrepancies(String gateway, List<Discrepancy> discrepancies);
 
   void holdings(Holdings holdings);
+
+  /** In the order given. */
+  void windows(List<Window> windows);
 
   /** The end of a halt that also cancelled orders. People have been shown the halt before. */
   void cancellation(String gateway, Result halt);

@@ -2,6 +2,7 @@ package io.understudy.controller.output;
 
 import com.google.protobuf.Struct;
 import io.understudy.controller.text.Spans;
+import io.understudy.controller.text.Words;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Drill;
@@ -11,6 +12,7 @@ import io.understudy.v1.Holdings;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
+import io.understudy.v1.Window;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -72,6 +74,22 @@ public final class TablePrinter implements Printer {
               Table.Cell.number(discrepancy.getTolerance())));
     }
     table.print(canvas);
+  }
+
+  @Override
+  public void windows(List<Window> windows) {
+    if (windows.isEmpty()) {
+      canvas.println("No window is open.");
+    }
+    for (Window window : windows) {
+      String title = window.getTitle() + (window.getHoldsOrders() ? " (may hold up orders)" : "");
+      canvas.println(Words.visible(window.getName()) + "  ", Words.visible(title));
+      canvas.println("  text     ", Words.visible(window.getText()));
+      if (window.getButtonsCount() > 0) {
+        String buttons = String.join("\", \"", window.getButtonsList());
+        canvas.println("  buttons  ", "\"" + Words.visible(buttons) + "\"");
+      }
+    }
   }
 
   @Override

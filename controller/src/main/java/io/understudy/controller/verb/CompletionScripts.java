@@ -25,7 +25,8 @@ final class CompletionScripts {
   private static final Map<CompletionVerb.What, List<String>> NAMES =
       new EnumMap<>(
           Map.of(
-              CompletionVerb.What.gateways, List.of("--gateway", "-g", "picture"),
+              CompletionVerb.What.gateways,
+                  List.of("--gateway", "-g", "picture", "windows", "press"),
               CompletionVerb.What.nodes, List.of("--to", "--node"),
               CompletionVerb.What.contexts, List.of("--context", "use-context", "set-context")));
 

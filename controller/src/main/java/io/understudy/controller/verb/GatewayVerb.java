@@ -8,12 +8,16 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** What concerns the gateway program itself. */
-@Command(name = "gateway", description = "Look at a gateway's program.")
+@Command(name = "gateway", description = "Look at a gateway's program, or act in it.")
 final class GatewayVerb implements Runnable {
   @Spec private @Nullable CommandSpec spec;
 
   static CommandLine line(Understudy root) {
-    return new CommandLine(new GatewayVerb()).addSubcommand(new GatewayPictureVerb(root));
+    return new CommandLine(new GatewayVerb())
+        .addSubcommand(new GatewayPictureVerb(root))
+        .addSubcommand(new GatewayWindowsVerb(root))
+        .addSubcommand(new GatewayPressVerb(root))
+        .addSubcommand(new GatewayViewVerb(root));
   }
 
   @Override

@@ -66,6 +66,7 @@ final class ApiServices implements AutoCloseable {
     return ImmutableList.of(
         new ControlPlaneService(this),
         new DrillsService(this),
+        new WindowsService(control),
         new PeerService(control),
         health.getHealthService(),
         ProtoReflectionServiceV1.newInstance());

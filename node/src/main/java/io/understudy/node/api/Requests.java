@@ -147,8 +147,11 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
   }
 
   static String reason(CancelOrdersRequest request) throws RefusedException {
-    return reason(
-        MutationRequest.newBuilder().setReason(request.getReason()).build(), ReasonRule.REQUIRED);
+    return reason(request.getReason());
+  }
+
+  static String reason(String required) throws RefusedException {
+    return reason(MutationRequest.newBuilder().setReason(required).build(), ReasonRule.REQUIRED);
   }
 
   private static String reason(MutationRequest request, ReasonRule rule) throws RefusedException {

@@ -33,6 +33,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Journal;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.PeerClient;
+import io.understudy.node.spi.ProgramWindows;
 import io.understudy.node.spi.ProhibitionStore;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.Tunnels;
@@ -90,6 +91,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final ImmutableSet<NodeId> configuredPeers;
   private final Map<GatewayId, String> loginProgress = new ConcurrentHashMap<>();
   private final CopyOnWriteArrayList<Consumer<NodeStatus>> listeners = new CopyOnWriteArrayList<>();
+  private final Map<GatewayId, WindowDesk> windows = new ConcurrentHashMap<>();
   private final Duration stopTimeout;
   private Observations seen;
   private NodeState state;
@@ -123,6 +125,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     guard = new EpochGuard(clocks::monotonic);
     ImmutableMap.Builder<GatewayId, CellLanes> lanes = ImmutableMap.builder();
     for (CellDrivers cell : drivers.make(guard)) {
+      cell.gateway().windows().ifPresent(shown -> windows.put(cell.id(), desk(cell.id(), shown)));
       lanes.put(
           cell.id(),
           new CellLanes(
@@ -436,6 +439,39 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   }
 
   @Override
+  public WindowDesk windows(GatewayId gateway) throws DriverException {
+    WindowDesk desk = windows.get(gateway);
+    if (desk == null) {
+      throw DriverException.permanentError(
+          "Gateway "
+              + gateway
+              + " has no windows on this node: only the driver ib-gateway has any");
+    }
+    return desk;
+  }
+
+  private WindowDesk desk(GatewayId gateway, ProgramWindows shown) {
+    return new WindowDesk(
+        gateway,
+        shown,
+        () -> guard.leased(gateway),
+        clocks::monotonic,
+        (epoch, operator, line) -> recordCommand(gateway, epoch, operator, line));
+  }
+
+  private void recordCommand(GatewayId gateway, Epoch epoch, String operator, String line) {
+    effects.record(
+        gateway,
+        new HistoryEntry(
+            clocks.now().wall(),
+            status.self().node(),
+            epoch,
+            HistoryKind.COMMAND.text(),
+            operator,
+            line));
+  }
+
+  @Override
   public Holdings holdings(GatewayId gateway) throws DriverException {
     return effects.desk(gateway).holdings(guard);
   }
@@ -451,16 +487,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
                 .filter(records -> records.directives().value().tradingHalted())
                 .isPresent();
     BiConsumer<Epoch, String> history =
-        (epoch, line) ->
-            effects.record(
-                gateway,
-                new HistoryEntry(
-                    clocks.now().wall(),
-                    status.self().node(),
-                    epoch,
-                    HistoryKind.COMMAND.text(),
-                    operator,
-                    line));
+        (epoch, line) -> recordCommand(gateway, epoch, operator, line);
     return effects.desk(gateway).cancel(guard, isHalted, reason, history);
   }
 

@@ -61,6 +61,13 @@ public interface NodeControl {
   byte[] picture(GatewayId gateway) throws DriverException;
 
   /**
+   * The windows of the gateway's program on this node.
+   *
+   * @throws DriverException if it has none
+   */
+  WindowDesk windows(GatewayId gateway) throws DriverException;
+
+  /**
    * Positions, open orders and executions from the broker. Blocks for a few minutes at most.
    *
    * @throws DriverException if this node does not hold the gateway's session

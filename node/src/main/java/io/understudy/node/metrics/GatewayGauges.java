@@ -128,6 +128,7 @@ final class GatewayGauges {
     cell(MeterName.SHUT_OUT_UNTIL, tags, cell -> seconds(cell.access().shutOutUntil()));
     cell(MeterName.LAST_LOGIN_HERE, tags, cell -> seconds(cell.access().lastLogin()));
     cell(MeterName.SETTINGS_DIFFER, tags, cell -> number(!cell.recorded().settings().isEmpty()));
+    cell(MeterName.WINDOW_OPEN, tags, cell -> number(cell.recorded().openWindow().isPresent()));
     cell(MeterName.STANDBY_UNTRIED, tags, cell -> number(cell.access().untried()));
     gauge(
         MeterName.LOGIN_CODE_REQUESTED,

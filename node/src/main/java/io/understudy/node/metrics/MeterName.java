@@ -177,6 +177,12 @@ public enum MeterName {
       "",
       by("gateway"),
       "1 while IB Gateway's settings on this node are not the declared ones, or could not be read"),
+  WINDOW_OPEN(
+      "understudy.window.open",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "1 while IB Gateway shows a window that can hold up orders"),
   SHUT_OUT_UNTIL(
       "understudy.shut.out.until.timestamp",
       Kind.GAUGE,

@@ -14,6 +14,7 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -163,6 +164,11 @@ public interface GatewayDriver extends AutoCloseable {
    * @throws DriverException if there is nothing to see; the message says why
    */
   byte[] picture() throws DriverException;
+
+  /** Empty unless the program has windows that an operator can answer. Any thread. */
+  default Optional<ProgramWindows> windows() {
+    return Optional.empty();
+  }
 
   /** Releases what the driver holds in this process. The program was fenced before. */
   @Override

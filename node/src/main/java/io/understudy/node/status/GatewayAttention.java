@@ -45,6 +45,9 @@ final class GatewayAttention {
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
             logins(gateway, commands, status.at()),
             EngineAttention.of(view),
+            gateway.getCellsList().stream()
+                .filter(Cell::hasOpenWindow)
+                .map(cell -> openWindow(gateway, cell)),
             view.located().flatMap(located -> notCompared(gateway, located, commands)),
             view.located()
                 .filter(located -> located.cell().drifts())
@@ -210,6 +213,14 @@ final class GatewayAttention {
             "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or look with `understudy gateway view %s`"
                 .formatted(cell.getNode(), cell.getSettingsDifferences(), gateway.getId()))
         .named("SettingsDiffer");
+  }
+
+  private static Attention openWindow(Gateway gateway, Cell cell) {
+    return critical(
+            gateway,
+            "the window \"%s\" on %s waits for an answer, and may hold up orders: `understudy gateway windows %s` shows it"
+                .formatted(cell.getOpenWindow(), cell.getNode(), gateway.getId()))
+        .named("WindowOpen");
   }
 
   private static Attention untried(Gateway gateway, Cell cell, GatewayCommands commands) {

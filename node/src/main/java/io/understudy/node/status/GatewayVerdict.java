@@ -46,6 +46,7 @@ final class GatewayVerdict {
   private static boolean degraded(GatewayView view, NodeStatus status) {
     return !status.connected()
         || view.cells().values().stream().filter(OrderFlow::serves).count() != 1
+        || view.cells().values().stream().anyMatch(cell -> cell.recorded().openWindow().isPresent())
         || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart)
         || EngineAttention.trouble(view).isPresent();
   }

@@ -127,7 +127,8 @@ final class FromStored {
             ? Optional.of(
                 new TermResults.Failure(WireTimes.instant(failure.getAt()), failure.getSentence()))
             : Optional.empty(),
-        message.getSettingsDifferences());
+        message.getSettingsDifferences(),
+        message.hasOpenWindow() ? Optional.of(message.getOpenWindow()) : Optional.empty());
   }
 
   private static RelayRecord relay(Cell message) {

@@ -66,6 +66,7 @@ public final class ShownMessages {
 
   private static void add(Cell.Builder cell, TermResults results) {
     cell.setSwitchoverRequest(results.switchover()).setSettingsDifferences(results.settings());
+    results.openWindow().ifPresent(cell::setOpenWindow);
     for (TermResults.Compared compared : results.comparisons()) {
       ComparisonResult.Builder message =
           cell.addComparisonsBuilder()

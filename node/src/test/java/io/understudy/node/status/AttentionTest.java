@@ -84,6 +84,17 @@ class AttentionTest {
   }
 
   @Test
+  void aWindowThatMayHoldUpOrdersDegradesAGatewayThatServes() {
+    cluster.results(A, TermResults.NONE.withOpenWindow(Optional.of("Order Preview")));
+    assertThat(said())
+        .containsExactly(
+            "CRITICAL gateway live: the window \"Order Preview\" on a waits for an answer, and may"
+                + " hold up orders: `understudy gateway windows live` shows it");
+    Cluster shown = ClusterView.of(cluster.status(), ImmutableMap.of());
+    assertThat(shown.getGateways(0).getVerdict().getDegraded()).isTrue();
+  }
+
+  @Test
   void aLostStandbyIsAWarningAndServiceGoesOn() {
     cluster.gone(B);
     assertThat(said())

@@ -15,6 +15,7 @@ import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Holdings;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.loop.WindowDesk;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Secret;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.function.Function;
  * a function. Any thread.
  */
 public final class FakeNodeControl implements NodeControl {
+  private volatile Optional<WindowDesk> windows = Optional.empty();
   private final List<Consumer<NodeStatus>> listeners = new CopyOnWriteArrayList<>();
   private final List<Command> submitted = new CopyOnWriteArrayList<>();
   private final List<String> codes = new CopyOnWriteArrayList<>();
@@ -164,6 +166,15 @@ public final class FakeNodeControl implements NodeControl {
   @Override
   public ImmutableList<Discrepancy> discrepancies(GatewayId gateway) {
     return discrepancies;
+  }
+
+  public void windows(WindowDesk desk) {
+    windows = Optional.of(desk);
+  }
+
+  @Override
+  public WindowDesk windows(GatewayId gateway) throws DriverException {
+    return windows.orElseThrow(() -> DriverException.permanentError("The program has no windows"));
   }
 
   @Override

@@ -550,6 +550,7 @@ final class StoredRecordsTest {
         new NodeRecord.Access(Optional.of(AT), Optional.of(AT.minusSeconds(1)), true),
         new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30)),
         TermResults.claimedFor("r0")
+            .withOpenWindow(Optional.of("Order Preview"))
             .compared("r1", report)
             .notCompared("r2", new TermResults.Failure(AT, "no such file"))
             .ifAny(),

@@ -144,6 +144,17 @@ groups:
             `understudy status` says under WHY what stands against it.
           now: *now
           runbook_url: runbooks/alerts/StandbyNotReady.md
+      - alert: WindowOpen
+        expr: max by (cluster, gateway, node) (understudy_window_open) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: A window of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} waits for an answer, and may hold up orders
+          description: >-
+            Node {{ $labels.node }} does not answer it, and leaves the trading gate as it is.
+            `understudy gateway windows {{ $labels.gateway }}` shows its text and buttons.
+          now: *now
+          runbook_url: runbooks/alerts/WindowOpen.md
       - alert: UntriedStandby
         expr: max by (cluster, gateway, node) (understudy_standby_untried) == 1
         for: 1h

@@ -268,7 +268,10 @@ public final class NodeDecider {
         cell.report(),
         AddressRules.access(cell),
         RouteRules.announcement(cell),
-        cell.results().withSettings(status.settings().differences()).ifAny(),
+        cell.results()
+            .withSettings(status.settings().differences())
+            .withOpenWindow(status.openWindow())
+            .ifAny(),
         Optional.of(ProhibitionRules.compliance(cell, pass)),
         Optional.empty());
   }

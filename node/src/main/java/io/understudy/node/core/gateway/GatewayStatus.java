@@ -18,6 +18,7 @@ import java.util.Optional;
  *     were too many requests (429); it is not asked before then. Present on a standby too
  * @param reach what the driver's probe says of IBKR, if this look asked it
  * @param settings whether the program's own settings are the declared ones
+ * @param openWindow the title of a window that can hold up orders; no decision depends on it
  */
 @Immutable
 public record GatewayStatus(
@@ -27,7 +28,8 @@ public record GatewayStatus(
     Optional<Duration> brokerClockOffset,
     Optional<Instant> shutOutUntil,
     Reach reach,
-    SettingsCheck settings) {
+    SettingsCheck settings,
+    Optional<String> openWindow) {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
           ProcessState.UNKNOWN,
@@ -54,17 +56,23 @@ public record GatewayStatus(
         brokerClockOffset,
         shutOutUntil,
         Reach.UNKNOWN,
-        SettingsCheck.AGREES);
+        SettingsCheck.AGREES,
+        Optional.empty());
   }
 
   public GatewayStatus with(Reach value) {
     return new GatewayStatus(
-        process, session, detail, brokerClockOffset, shutOutUntil, value, settings);
+        process, session, detail, brokerClockOffset, shutOutUntil, value, settings, openWindow);
   }
 
   public GatewayStatus with(SettingsCheck value) {
     return new GatewayStatus(
-        process, session, detail, brokerClockOffset, shutOutUntil, reach, value);
+        process, session, detail, brokerClockOffset, shutOutUntil, reach, value, openWindow);
+  }
+
+  public GatewayStatus withOpenWindow(Optional<String> title) {
+    return new GatewayStatus(
+        process, session, detail, brokerClockOffset, shutOutUntil, reach, settings, title);
   }
 
   public static GatewayStatus of(ProcessState process, SessionState session, String detail) {

@@ -116,6 +116,13 @@ final class AgentLink implements AutoCloseable {
     }
   }
 
+  /** The one that appeared or changed last comes last. */
+  ImmutableList<Shown> showing() {
+    synchronized (showing) {
+      return ImmutableList.copyOf(showing.values());
+    }
+  }
+
   /** What is shown now, for a sentence about a program that does not get on. */
   Optional<Shown> newest() {
     synchronized (showing) {
@@ -327,6 +334,7 @@ final class AgentLink implements AutoCloseable {
       case APP_LOCKED,
           LOGIN_MESSAGES,
           HANDOFF,
+          ADVISOR_WARNING,
           BLIND_TRADING,
           CRYPTO_ORDER,
           ORDER_CONFIRMATION,

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  *   gateway.pid     which process of ours runs
  *   agent.socket    where the agent connects
  *   picture.socket  hands out pictures of the windows
+ *   show.socket, input.socket   of the VNC servers, until the daemon has connected
  *   display.key     who may connect to the display
  *   closing         until when the program may close after the daemon's death; written by the agent
  *   api-port        the port that the program's own settings name, as far as we have set it

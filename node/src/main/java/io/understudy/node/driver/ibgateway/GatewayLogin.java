@@ -17,6 +17,7 @@ import io.understudy.settings.gateway.Mode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -77,6 +78,7 @@ final class GatewayLogin {
   private final boolean restarted;
   private final Runnable onSubmit;
   private final Rivals rivals;
+  private final BooleanSupplier viewed;
   private final Countdown whole;
   private final Lasting formReturned = new Lasting(FORM_SETTLE);
   private final Lasting codeRefused = new Lasting(CODE_SETTLE);
@@ -122,6 +124,7 @@ final class GatewayLogin {
    * @param hasPort whether the program's own settings name our port, as far as is known
    * @param restarted whether the program is about to log in by itself
    * @param rivals decides whether this login may take the session from another one
+   * @param viewed whether an operator has a view open
    * @param onSubmit called immediately before credentials are submitted
    */
   GatewayLogin(
@@ -136,6 +139,7 @@ final class GatewayLogin {
       boolean restarted,
       boolean hasPort,
       Rivals rivals,
+      BooleanSupplier viewed,
       Runnable onSubmit) {
     this.settings = settings;
     this.program = program;
@@ -149,6 +153,7 @@ final class GatewayLogin {
     this.restarted = restarted;
     this.onSubmit = onSubmit;
     this.rivals = rivals;
+    this.viewed = viewed;
     // A program that was never told the port has another one: there is nothing to wait for.
     this.portMissing = new Lasting(hasPort ? settings.timings().port() : PROGRESS_SETTLE);
     // A restart has the time of a start, and a whole login may follow.
@@ -346,13 +351,21 @@ final class GatewayLogin {
 
   /** The login goes on only when somebody has read them; what they say is not known here. */
   private Optional<LoginResult> unreadMessages() {
-    return messagesUnread.is(program.agent().find(Shown.Kind.LOGIN_MESSAGES).isPresent())
+    boolean shown = program.agent().find(Shown.Kind.LOGIN_MESSAGES).isPresent();
+    boolean attended =
+        viewed.getAsBoolean() && (shown || program.agent().find(Shown.Kind.UNKNOWN).isPresent());
+    if (attended && deadline.left().compareTo(settings.timings().answer()) < 0) {
+      // An operator is about to answer, so only the time for the whole login counts.
+      deadline = Countdown.of(settings.timings().answer());
+    }
+    return messagesUnread.is(shown && !attended)
         ? Optional.of(
             LoginResult.of(
                 Kind.MESSAGES_UNREAD,
                 "IBKR has messages for this username, and the login goes on only when somebody has"
-                    + " read them: log in with it at IBKR's website or in TWS, answer them, then"
-                    + " run 'understudy login'"))
+                    + " read them: log in with it at IBKR's website or in TWS, and answer them,"
+                    + " or open 'understudy gateway view' to answer them there; then run"
+                    + " 'understudy login'"))
         : Optional.empty();
   }
 

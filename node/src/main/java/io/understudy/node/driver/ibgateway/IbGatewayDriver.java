@@ -33,6 +33,7 @@ import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
+import io.understudy.node.spi.ProgramWindows;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +88,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   private final GatewayHost host;
   private final ApiSession api;
   private final Diagnosis diagnosis;
+  private final OperatorWindows windows;
   private final NodeAddresses nodes;
   private final Rivals rivals;
   private final OrderWatch orders;
@@ -135,6 +137,7 @@ public final class IbGatewayDriver implements GatewayDriver {
     this.guard = guard;
     this.folder = new GatewayFolder(settings.stateDirectory(), settings.gateway());
     this.host = new GatewayHost(settings, folder, this::right);
+    this.windows = new OperatorWindows(settings, folder, host, this::stage);
     this.diagnosis = new Diagnosis(folder.diagnosis());
     this.api = new ApiSession(settings, TextClient::connect);
     this.nodes = new NodeAddresses(settings.nodeAddresses());
@@ -181,6 +184,20 @@ public final class IbGatewayDriver implements GatewayDriver {
       throw DriverException.transientError("There is no picture: " + reply.text());
     }
     return BaseEncoding.base64().decode(reply.text());
+  }
+
+  @Override
+  public Optional<ProgramWindows> windows() {
+    return Optional.of(windows);
+  }
+
+  private InputRule.Stage stage() {
+    if (!mayHoldSession || ending || used) {
+      return InputRule.Stage.NO_SESSION;
+    }
+    return loggingIn && guard.permits(settings.gateway(), epoch)
+        ? InputRule.Stage.PERMIT
+        : InputRule.Stage.SESSION;
   }
 
   /** The program must be gone by the lease's end, so it closes as early as a fence begins. */
@@ -264,7 +281,8 @@ public final class IbGatewayDriver implements GatewayDriver {
     GatewayStatus seen = look();
     return new GatewayStatus(
             seen.process(), seen.session(), seen.detail(), clockCheck.offset(), seen.shutOutUntil())
-        .with(checkSettings(seen));
+        .with(checkSettings(seen))
+        .withOpenWindow(windows.holdingOrders());
   }
 
   private SettingsCheck checkSettings(GatewayStatus seen) {
@@ -458,6 +476,7 @@ public final class IbGatewayDriver implements GatewayDriver {
                 restarted,
                 folder.hasPort(settings.port()),
                 rivals,
+                windows::isViewed,
                 () -> mayHoldSession = true)
             .run(clockCheck);
     if (result.reportsSuccess()) {

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
  * @param id the same as long as it is shown
  * @param kind the agent's word for what it recognised
  * @param text all its texts on one line, without account numbers
- * @param entries of a list of second factors
+ * @param entries of a list of second factors, or the buttons of an unknown window
  */
 record Shown(String id, Kind kind, String title, String text, ImmutableList<String> entries) {
   /** The pages for a second factor. */
@@ -47,6 +47,7 @@ record Shown(String id, Kind kind, String title, String text, ImmutableList<Stri
     PASSWORD_NOTICE,
     VERSION_NOTICE,
     HANDOFF,
+    ADVISOR_WARNING,
     BLIND_TRADING,
     CRYPTO_ORDER,
     ORDER_CONFIRMATION,

@@ -2,24 +2,37 @@ package io.understudy.node.driver.ibgateway;
 
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.program.OwnProcesses;
+import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
+import io.understudy.node.spi.ProgramWindows;
+import io.understudy.node.spi.ProgramWindows.Window;
 import io.understudy.node.spi.Secret;
 import io.understudy.testing.LongTier;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -111,5 +124,109 @@ class OpenWindowsTest {
     // The agent has seen the others when it answers the last one.
     await("the tip is closed").until(() -> answers().contains("tip-of-the-day got: Close"));
     assertThat(answers()).containsExactly("tip-of-the-day got: Close");
+    GatewayStatus status = driver.probe();
+    assertThat(status.usable()).as(status.detail()).isTrue();
+    assertThat(status.openWindow()).isPresent();
+
+    List<Window> waiting = windows().list().stream().filter(Window::holdsOrders).toList();
+    assertThat(waiting).hasSize(5);
+    Window order = waiting.getFirst();
+    assertThat(order.buttons()).containsExactly("Accept and Continue", "Cancel");
+    assertThatThrownBy(() -> press(order, "Yes")).hasMessageContaining("no such button");
+    assertThatThrownBy(
+            () -> windows().press(order.name(), "Cancel", () -> Optional.of("No lease"), _ -> {}))
+        .hasMessage("No lease");
+    for (Window window : waiting) {
+      assertThat(press(window, window.buttons().getLast())).isTrue();
+    }
+    await("the status is clean").until(() -> driver.probe().openWindow().isEmpty());
+    await("all are answered").until(() -> answers().size() == 6);
+    assertThat(answers()).contains("order-confirmation got: Cancel", "advisor-warning got: No");
+
+    played.order("show order-confirmation");
+    assertThat(awaitWindow("Order confirmation").text()).isEqualTo(order.text());
+    assertThatThrownBy(() -> press(order, "Accept and Continue"))
+        .as("the question about another order")
+        .hasMessageContaining("has closed or changed");
+  }
+
+  @Test
+  void aViewTakesInputDuringALoginAndNeverBeginsOne() throws Exception {
+    assumeTrue(Files.isExecutable(VncServer.PROGRAM), "install the package x11vnc for this");
+    start("at login ask login-messages");
+    List<String> ignored = new CopyOnWriteArrayList<>();
+    try (ProgramWindows.View view = windows().view(Optional::empty, ignored::add);
+        ProgramWindows.Connection viewer = view.connect()) {
+      assertThat(viewer.write(ByteBuffer.wrap(new byte[] {1}))).isZero();
+      assertThat(clickDownwards(viewer)).as("at the login form").isZero();
+      assertThat(ignored.getLast()).contains("no login permit");
+
+      CompletableFuture<Void> login = CompletableFuture.runAsync(this::logIn);
+      await("the messages can be answered")
+          .until(() -> awaitWindow("Login Messages").buttons().contains("Resume login"));
+      // For longer than a login without an operator would wait for them.
+      await("the login waits").during(Duration.ofSeconds(11)).until(() -> !login.isDone());
+      assertThat(clickDownwards(viewer)).isPositive();
+      login.get();
+      assertThat(vncServers()).hasSize(2).noneMatch(OpenWindowsTest::hasInternetSocket);
+
+      played.order("lose-connection");
+      Window relogin = awaitWindow("Re-login is required");
+      assertThat(clickDownwards(viewer)).isZero();
+      assertThat(ignored.getLast()).contains("needs a permit of its own");
+      assertThatThrownBy(() -> press(relogin, "Re-login"))
+          .hasMessageContaining("needs a permit of its own");
+    }
+    assertThat(vncServers()).isEmpty();
+    assertThat(played.report().path("logins").path("succeeded").asInt()).isEqualTo(1);
+  }
+
+  private ProgramWindows windows() {
+    return driver.windows().orElseThrow();
+  }
+
+  private boolean press(Window window, String button) throws DriverException {
+    return windows().press(window.name(), button, Optional::empty, _ -> {});
+  }
+
+  private Window awaitWindow(String title) throws DriverException {
+    await(title).until(() -> windows().list().stream().anyMatch(it -> it.title().equals(title)));
+    return windows().list().stream().filter(it -> it.title().equals(title)).findFirst().get();
+  }
+
+  /** Along the left edge of the stand-in's windows, which meets their first button in any font. */
+  private static int clickDownwards(ProgramWindows.Connection viewer) throws IOException {
+    ByteBuffer clicks = ByteBuffer.allocate(1_000);
+    for (int y = 70; y < 170; y += 10) {
+      clicks.put((byte) 5).put((byte) 1).putShort((short) 85).putShort((short) y);
+      clicks.put((byte) 5).put((byte) 0).putShort((short) 85).putShort((short) y);
+    }
+    return viewer.write(clicks.flip());
+  }
+
+  private List<ProcessHandle> vncServers() {
+    GatewayFolder folder = new GatewayFolder(directory, new GatewayId("live"));
+    return OwnProcesses.find(folder.markers(), folder.pidFile()).stream()
+        .filter(process -> process.info().command().orElse("").endsWith("x11vnc"))
+        .toList();
+  }
+
+  private static boolean hasInternetSocket(ProcessHandle process) {
+    Path proc = Path.of("/proc/" + process.pid());
+    try (Stream<Path> files = Files.list(proc.resolve("fd"))) {
+      String unix = Files.readString(proc.resolve("net/unix"));
+      for (Path file : files.toList()) {
+        String target = Files.readSymbolicLink(file).toString();
+        if (target.startsWith("socket:")
+            && !Pattern.compile("\\b" + target.replaceAll("\\D", "") + "\\b")
+                .matcher(unix)
+                .find()) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

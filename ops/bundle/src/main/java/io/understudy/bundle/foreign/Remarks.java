@@ -23,7 +23,9 @@ final class Remarks {
               "a budget limits logins on all nodes together")
           .put(named("VNC|RDP"), "`understudy gateway view` offers the screen on demand")
           .put(named("BYPASS"), "ib-gateway.bypass-precautions decides; see docs/ib-gateway.md")
-          .put(named("BLIND"), "an operator answers questions about an order with `understudy gateway press`")
+          .put(
+              named("BLIND"),
+              "an operator answers questions about an order with `understudy gateway press`")
           .put(named("^TZ$|TIME_?ZONE"), "with IB Gateway, ib-gateway.time-zone decides")
           .put(named("^SSH_"), "nodes and trading hosts are connected by WireGuard")
           .put(named("PORT"), "the relay's port is relay-port in cluster.yaml")

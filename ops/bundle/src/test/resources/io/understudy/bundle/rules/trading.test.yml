@@ -4,6 +4,29 @@ rule_files:
 evaluation_interval: 30s
 
 tests:
+  # One window closes by itself, and the next one waits until an operator answers it.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x50'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_window_open{cluster="main", gateway="live", node="alpha"}', values: '1x2 0x4 1x11 0x20'}
+      - {series: 'understudy_window_open{cluster="main", gateway="live", node="beta"}', values: '0x50'}
+    alert_rule_test:
+      - alertname: WindowOpen
+        eval_time: 30s
+      - alertname: WindowOpen
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, severity: critical}
+            exp_annotations:
+              summary: "A window of gateway live of cluster main waits for an answer, and may hold up orders"
+              description: "Node alpha does not answer it, and leaves the trading gate as it is. `understudy gateway windows live` shows its text and buttons."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/WindowOpen.md"
+      - alertname: WindowOpen
+        eval_time: 6m
   # Positions differ, until an operator accepts that. What a standby compared last is of no interest.
   - interval: 15s
     input_series:

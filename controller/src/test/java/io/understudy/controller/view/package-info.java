@@ -1,0 +1,4 @@
+@NullMarked
+package io.understudy.controller.view;
+
+import org.jspecify.annotations.NullMarked;
