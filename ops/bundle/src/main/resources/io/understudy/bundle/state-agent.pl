@@ -440,6 +440,14 @@ sub owners {
   return [ map { "$_ $names{$_}" } grep { defined $names{$_} } sort keys %names ];
 }
 
+# Its files fit together only while the server is shut down.
+sub refuse_postgresql {
+  my ($folder, $entries) = @_;
+  my ($data) = grep { $entries->{"./${_}PG_VERSION"} } map { m{^\./(.*/|)postmaster\.pid\z}s } keys %{$entries};
+  die "$folder/$data holds a running PostgreSQL, which cannot be copied as files; keep the database outside engine.state\n" if defined $data;
+  return;
+}
+
 sub snapshot {
   my ($epoch, $time, $final) = @_;
   die "the engine's folders are partly replaced, so they are not copied\n" if -e "$store/placing";
@@ -449,6 +457,7 @@ sub snapshot {
   my %had     = map { $_ => 1 } every($live, 'folder');
   my @present = grep { $had{$_} || lstat } @folders;
   my %entries = map { $_ => listing(view($_)) } @present;
+  refuse_postgresql($_, $entries{$_}) for @present;
   require_size(bytes(values %entries));
   make_path("$store/work/out", "$store/work/copy", { mode => oct 700 });
   enter("$store/work/out");
@@ -517,10 +526,10 @@ sub serve {
 
 # ---- Putting a copy in place
 
-sub set_aside {
+# Copies the live folders to work/aside, and returns the name under which they are to be kept.
+sub prepare_aside {
   my ($copy, @replaced) = @_;
-  my @entries = map { values %{ listing("$VIEWS$_") } } @replaced;
-  return if !@entries;
+  return if !any { %{ listing("$VIEWS$_") } } @replaced;
   for my $folder (@replaced) {
     make_path("$store/work/aside$folder");
     run("cannot set $folder aside", @RSYNC, qw(--recursive --checksum --exclude=/lost+found), linked_to($copy, $folder),
@@ -530,12 +539,26 @@ sub set_aside {
   # Copied: the new state has grown from the last snapshot of these folders, and they have not changed since.
   my $live   = live();
   my $copied = one($live, 'resting') && one($live, 'name') eq one($copy, 'origin') && last_change(map { "$VIEWS$_" } @replaced) <= one($live, 'resting');
-  my $kind = $copied ? 'copied' : 'uncopied';
   my ($last) = map { /^([0-9]+)/ } reverse names_in("$store/set-aside");
-  my $name = sprintf '%06d-%s-epoch-%d-%s', ($last // 0) + 1, strftime('%Y%m%dT%H%M%SZ', gmtime), one($live, 'name') =~ s/-.*//r || 0, $kind;
-  commit("$store/work/aside", "$store/set-aside/$name");
-  print STDERR $copied ? '<5>' : '<4>', "Set the engine's former state aside folder=$store/set-aside/$name\n";
-  return $kind;
+  return sprintf '%06d-%s-epoch-%d-%s', ($last // 0) + 1, strftime('%Y%m%dT%H%M%SZ', gmtime), one($live, 'name') =~ s/-.*//r || 0,
+    $copied ? 'copied' : 'uncopied';
+}
+
+# A replacement that is refused sets nothing aside, or its repetitions would push older state out.
+sub begin_placing {
+  my ($copy, @replaced) = @_;
+  my $aside = prepare_aside($copy, @replaced);
+  for my $folder (@replaced) {
+    my $new = listing("$store/copies/" . one($copy, 'name') . $folder);
+    # rsync writes one file at a time beside the old one.
+    require_room("$VIEWS$folder", max(0, bytes($new) - bytes(listing("$VIEWS$folder"))) + max 0, map { $_->{size} } values %{$new});
+  }
+  commit("$store/work/aside", "$store/set-aside/$aside") if $aside;
+  write_record("$store/placing", copy => one($copy, 'name'));
+  return if !$aside;
+  my $kind = $aside =~ s/.*-//r;
+  print STDERR $kind eq 'copied' ? '<5>' : '<4>', "Set the engine's former state aside folder=$store/set-aside/$aside\n";
+  return drop_oldest($kind);
 }
 
 sub drop_oldest {
@@ -565,13 +588,15 @@ sub owner_maps {
   return @options;
 }
 
-# The engine's agent holds this lock from a start until the end of the stop.
+# The engine's agent holds this lock during a start or stop.
 sub keep_engine_stopped {
-  sysopen my $lock, one($config, 'engine-lock'), O_RDONLY or return;
-  local $SIG{ALRM} = sub { die "the engine still runs, so its folders are not replaced\n" };
+  my $run = one($config, 'engine');
+  sysopen my $lock, "$run/lock", O_RDONLY or return;
+  local $SIG{ALRM} = sub { die "the engine is being started or stopped, so its folders are not replaced\n" };
   alarm 3;
-  flock $lock, LOCK_EX or die "cannot lock ${\ one($config, 'engine-lock')}: $!\n";
+  flock $lock, LOCK_EX or die "cannot lock $run/lock: $!\n";
   alarm 0;
+  die "the engine still runs, so its folders are not replaced\n" if -e "$run/wanted";
   return $lock;
 }
 
@@ -594,12 +619,7 @@ sub place {
     mkdir basename($folder), oct 700 and flush('.');
     view($folder);
   }
-  if (!$resumed) {
-    my $kind = set_aside($copy, @replaced);
-    drop_oldest($kind) if $kind;
-    require_room("$VIEWS$_", bytes(listing("$source$_"))) for @replaced;
-    write_record("$store/placing", copy => $name);
-  }
+  begin_placing($copy, @replaced) if !$resumed;
   for my $folder (@replaced) {
     run("cannot put the engine's state into $folder", @replace, "$source$folder/", "$VIEWS$folder/");
     flush_tree("$VIEWS$folder");

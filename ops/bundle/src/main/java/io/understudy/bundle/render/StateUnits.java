@@ -13,6 +13,9 @@ import io.understudy.bundle.cluster.TradingEngine;
 /**
  * What copies the state of engines. For each of them, root's agent answers the daemon on a socket.
  * For all of them, a read-only rsync offers the copies to the other nodes.
+ *
+ * <p>A leader that shuts down still takes its last snapshot and offers it. By then systemd starts
+ * nothing that has default dependencies, or lies in a slice of its own.
  */
 final class StateUnits {
   private static final String RSYNCD = "/etc/understudy/copies.conf";
@@ -62,7 +65,7 @@ final class StateUnits {
   private static String settings(Place place, TradingEngine engine) {
     StringBuilder text = new StringBuilder(place.header());
     text.append("store %s\n".formatted(store(engine)))
-        .append("engine-lock /run/understudy-engine/%s/lock\n".formatted(engine.gateway()))
+        .append("engine /run/understudy-engine/%s\n".formatted(engine.gateway()))
         .append("mib-max %d\n".formatted(StateCopies.mibMax(place.cluster(), engine)))
         .append("owners %s\n".formatted(engine.compose().isPresent() ? "ids" : "names"));
     engine.state().forEach(folder -> text.append("folder %s\n".formatted(folder)));
@@ -148,6 +151,8 @@ final class StateUnits {
         + """
         [Unit]
         Description=Requests of the node about the state of the engine of %1$s
+        DefaultDependencies=no
+        Before=sockets.target
 
         [Socket]
         ListenStream=%2$s
@@ -171,10 +176,11 @@ final class StateUnits {
         [Unit]
         Description=Copy of the state of the engine of %s
         CollectMode=inactive-or-failed
-        RequiresMountsFor=%s %s
+        DefaultDependencies=no
 
         [Service]
         Type=exec
+        Slice=system.slice
         ExecStart=%s %s
         StandardInput=socket
         StandardOutput=socket
@@ -201,8 +207,6 @@ final class StateUnits {
         """
             .formatted(
                 engine.gateway(),
-                store(engine),
-                String.join(" ", engine.state()),
                 StateCopies.AGENT,
                 StateCopies.settings(engine.gateway()),
                 peerAddresses(place));
@@ -213,6 +217,8 @@ final class StateUnits {
         + """
         [Unit]
         Description=Copies of the engines' state for the other nodes
+        DefaultDependencies=no
+        Before=sockets.target
 
         [Socket]
         ListenStream=%s:%d
@@ -237,9 +243,11 @@ final class StateUnits {
         [Unit]
         Description=Copy of an engine's state for another node
         CollectMode=inactive-or-failed
+        DefaultDependencies=no
 
         [Service]
         Type=exec
+        Slice=system.slice
         # A caller that goes away is no failure of this host.
         ExecStart=-%s --serve %s %s
         StandardInput=socket
@@ -257,6 +265,8 @@ final class StateUnits {
                     .collect(joining(" ")))
         + UnitFile.hardening(
             "CapabilityBoundingSet=CAP_DAC_READ_SEARCH CAP_SETGID CAP_SETUID CAP_SYS_CHROOT",
+            "# It would depend on /tmp, which a shutdown unmounts.",
+            "PrivateTmp=no",
             "DevicePolicy=closed",
             "ProtectProc=invisible",
             "ProcSubset=pid",

@@ -99,7 +99,9 @@ class StateAgentTest {
                 last alpha snapshot 1 2
                 rm $A/x.db && truncate -s 9M $A/large
                 last alpha snapshot 1 2
-                rm $A/large && mkdir $A/inner && mount -t tmpfs disk $A/inner
+                rm $A/large && mkdir $A/pg && touch $A/pg/{PG_VERSION,postmaster.pid}
+                last alpha snapshot 1 2
+                rm -r $A/pg && mkdir $A/inner && mount -t tmpfs disk $A/inner
                 last alpha snapshot 1 2
                 umount $A/inner && rm -r $A
                 last alpha snapshot 1 2
@@ -114,13 +116,14 @@ class StateAgentTest {
             error: the database /mnt/engine/state/x.db is locked; let the engine use WAL mode without an exclusive lock
             error: the database /mnt/engine/state/x.db is damaged; repair it, or move it out of the folder
             error: the engine's state has 9 MiB, and the limit is 8 MiB; move logs and market data out of its folders, or raise engine.state-max-mib
+            error: /mnt/engine/state/pg/ holds a running PostgreSQL, which cannot be copied as files; keep the database outside engine.state
             error: /mnt/engine/state/inner is a mount point within /mnt/engine/state; mount it elsewhere, and name both in engine.state
             error: cannot open the folder /mnt/engine/state: No such file or directory; create it, or correct engine.state
             error: /mnt/engine/state leads through a symbolic link; if /mnt/engine/more is the engine's folder, name that in engine.state
             error: what is 'pull ../x'? (expected: observe, snapshot EPOCH TIME [final], pull NODE or place EPOCH SEQUENCE TIME)
             error: gamma is no other node in this host's bundle; install the newest bundle
             error: copy 9 of epoch 1 is not the newest one on this node
-            seen|live 1 1 1 running|empty|end
+            seen|live 1 1 1 running|end
             unusable\t/mnt/engine/state
             sound\t/mnt/engine/more
             """);
@@ -260,8 +263,8 @@ class StateAgentTest {
                 mkdir beta/engine/more/lost+found
                 for folder in state more; do echo new >alpha/engine/$folder/file; echo old >beta/engine/$folder/file; done
                 must alpha snapshot 2 1 && offer alpha && must beta pull alpha
-                mkdir -p beta/run/understudy-engine/live && exec 5>beta/run/understudy-engine/live/lock && flock 5
-                last beta place 2 1 1 5>&- && flock -u 5
+                mkdir -p beta/run/understudy-engine/live && touch beta/run/understudy-engine/live/{lock,wanted}
+                last beta place 2 1 1 && rm beta/run/understudy-engine/live/wanted
                 cat /dev/zero >beta/engine/more/lost+found/full 2>/dev/null || true
                 last beta place 2 1 1 && cat beta/engine/*/file | xargs && rm beta/engine/more/lost+found/full
                 around_rsync '$RSYNC "$@"; [[ $* != *--delete* ]] || kill -9 $PPID'

@@ -1,0 +1,65 @@
+package io.understudy.bundle.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.bundle.authority.Material;
+import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.Host;
+import io.understudy.bundle.cluster.StateCopies;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StateUnitsTest {
+  private static final ClusterFile CLUSTER = withEngine("units: [a.service], state: [/opt/a/b]");
+
+  private static ClusterFile withEngine(String keys) {
+    return Clusters.withGateway("second-factor: totp, engine: {" + keys + "}");
+  }
+
+  private static String file(Material material, Host host, String name) {
+    return Rendered.file(Rendered.bundle(CLUSTER, material, host), "/etc/understudy/" + name);
+  }
+
+  @Test
+  void anEngineWithoutStateGetsNoUnitAndNoPort() {
+    Place place = new Place(withEngine("units: [a.service]"), Materials.STEADY, Clusters.ALPHA);
+
+    assertThat(StateUnits.of(place)).isEmpty();
+    assertThat(Firewall.doors(place)).noneMatch(door -> door.port() == StateCopies.PORT);
+    assertThat(Firewall.clusterPorts(place)).doesNotContain(StateCopies.PORT);
+  }
+
+  @Test
+  void onlyTheOtherNodeReachesTheCopies() {
+    Place alpha = new Place(CLUSTER, Materials.STEADY, Clusters.ALPHA);
+
+    assertThat(Firewall.doors(alpha))
+        .filteredOn(door -> door.port() == StateCopies.PORT)
+        .flatExtracting(Firewall.Door::from)
+        .containsExactly(Clusters.BETA.address());
+    assertThat(Firewall.clusterPorts(alpha)).contains(StateCopies.PORT);
+    assertThat(Firewall.doors(new Place(CLUSTER, Materials.STEADY, Clusters.GAMMA)))
+        .noneMatch(door -> door.port() == StateCopies.PORT);
+  }
+
+  @Test
+  void onlyRootOfTheTwoNodesCanReadAPassword() {
+    String password = file(Materials.STEADY, Clusters.BETA, "copies-alpha.password").strip();
+
+    assertThat(Renderer.render(CLUSTER, Materials.STEADY))
+        .flatExtracting(Bundle::files)
+        .filteredOn(file -> file.content().contains(password))
+        .hasSize(2)
+        .allMatch(file -> file.secret() && file.owner().equals("root:root"));
+  }
+
+  @Test
+  void aNodeIsAdmittedWhileTheOtherIsOneStepAheadInARotation() {
+    for (Material caller : List.of(Materials.STEADY, Materials.ROTATING)) {
+      String user = file(caller, Clusters.BETA, "state-live.conf").replaceAll("(?s).*://|@.*", "");
+
+      assertThat(file(Materials.ROTATING, Clusters.ALPHA, "copies.passwords"))
+          .contains("\n" + user + ":" + file(caller, Clusters.BETA, "copies-alpha.password"));
+    }
+  }
+}
