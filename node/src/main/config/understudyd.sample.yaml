@@ -442,6 +442,8 @@ gateways:
     #   state-socket: /run/understudy-state-live.socket
     #   # Between two snapshots of its state. Values: 1s to 10m.
     #   copy-interval: 5s
+    #   # How long a switchover waits for the last snapshot and its copy. Values: 5s to 5m.
+    #   copy-timeout: 30s
     #   # With if-current, it waits for an operator if an order or execution is newer than the copy
     #   # of its state. Values: if-current, always.
     #   start-after-crash: if-current

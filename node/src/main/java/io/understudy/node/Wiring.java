@@ -20,6 +20,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.driver.engine.AgentEngine;
+import io.understudy.node.driver.engine.RsyncEngineState;
 import io.understudy.node.driver.fault.SelfInflicted;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.peer.GrpcPeerClient;
@@ -466,6 +467,7 @@ final class Wiring {
         faults(config),
         new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()),
         books,
-        AgentEngine.of(gateway).map(engine -> new EngineDrivers(engine, Optional.empty())));
+        AgentEngine.of(gateway)
+            .map(engine -> new EngineDrivers(engine, RsyncEngineState.of(gateway))));
   }
 }

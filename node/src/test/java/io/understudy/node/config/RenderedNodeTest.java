@@ -57,7 +57,7 @@ class RenderedNodeTest {
           competing-session: yield
           warm-standby: false
           engine: {units: [engine.service], state: [/opt/engine/state], start-after-crash: always,
-            copy-interval: 2s,
+            copy-interval: 2s, copy-timeout: 1m,
             restart-after-reset: true, stop-timeout: 20s, health: "http://127.0.0.1:8080/health"}
           relay: {connections-max: 200}
           timings: {start-timeout: 40s, login-timeout: 3m, verify-timeout: 70s, logout-timeout: 12s,

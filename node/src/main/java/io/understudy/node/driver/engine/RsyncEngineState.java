@@ -1,11 +1,13 @@
 package io.understudy.node.driver.engine;
 
+import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.EngineState;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -41,10 +43,17 @@ public final class RsyncEngineState implements EngineState {
   /** Ended changes. An observation that overlaps the end of one may be older than its answer. */
   private long changes;
 
-  public RsyncEngineState(Path socket, InstantSource clock, LongSupplier nanoTime) {
+  RsyncEngineState(Path socket, InstantSource clock, LongSupplier nanoTime) {
     this.socket = socket;
     this.clock = clock;
     this.nanoTime = nanoTime;
+  }
+
+  /** Empty if the gateway has no engine with state. */
+  public static Optional<EngineState> of(GatewayConfig gateway) {
+    return gateway
+        .findPath(GatewayKeys.ENGINE_STATE_SOCKET)
+        .map(socket -> new RsyncEngineState(socket, InstantSource.system(), System::nanoTime));
   }
 
   @Override
@@ -64,7 +73,12 @@ public final class RsyncEngineState implements EngineState {
   @Override
   public void putInPlace(StateStamp copy) throws DriverException {
     String request =
-        "place " + copy.epoch().number() + " " + copy.sequence() + " " + copy.begunAt().toEpochMilli();
+        "place "
+            + copy.epoch().number()
+            + " "
+            + copy.sequence()
+            + " "
+            + copy.begunAt().toEpochMilli();
     var _ = change(request, PATIENCE_ON_DISK, () -> true);
   }
 

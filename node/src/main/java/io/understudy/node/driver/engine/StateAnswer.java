@@ -36,7 +36,9 @@ record StateAnswer(Optional<StateStatus> status, Optional<String> error) {
       if (failed || line.equals("end")) {
         return new StateAnswer(
             seen ? Optional.of(new StateStatus(live, empty, copy)) : Optional.empty(),
-            failed ? Optional.of(line.substring(AgentConnection.ERROR.length())) : Optional.empty());
+            failed
+                ? Optional.of(line.substring(AgentConnection.ERROR.length()))
+                : Optional.empty());
       } else if (line.equals("seen")) {
         seen = true;
       } else if (line.equals("empty")) {

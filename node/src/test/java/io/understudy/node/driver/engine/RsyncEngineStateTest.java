@@ -95,7 +95,8 @@ class RsyncEngineStateTest {
   @Test
   void anAnswerIsRememberedForAWhile() throws Exception {
     takeSnapshot();
-    assertThat(state.observe()).isEqualTo(new StateStatus(Optional.of(LAST), false, Optional.empty()));
+    assertThat(state.observe())
+        .isEqualTo(new StateStatus(Optional.of(LAST), false, Optional.empty()));
 
     nanos.addAndGet(Duration.ofMinutes(1).toNanos());
     Future<StateStatus> seen = begin(state::observe);
@@ -110,7 +111,8 @@ class RsyncEngineStateTest {
     answer(expect("place 7 3 1000"), "seen|empty|copy 7 3 1000 final|error: the disk is full");
 
     assertThatThrownBy(placed::get).cause().hasMessage("the disk is full");
-    assertThat(state.observe()).isEqualTo(new StateStatus(Optional.empty(), true, Optional.of(LAST)));
+    assertThat(state.observe())
+        .isEqualTo(new StateStatus(Optional.empty(), true, Optional.of(LAST)));
   }
 
   @Test

@@ -1,9 +1,6 @@
 package io.understudy.bundle.cluster;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.common.collect.ImmutableList;
-import io.understudy.settings.gateway.GatewayKeys;
 
 /** What units, firewall and doctor know about the copies of the engines' state. */
 public final class StateCopies {
@@ -30,12 +27,6 @@ public final class StateCopies {
   /** Whether there is state, and another node to copy it. */
   public static boolean offered(ClusterFile cluster) {
     return cluster.nodes().size() > 1 && !engines(cluster).isEmpty();
-  }
-
-  public static int mibMax(ClusterFile cluster, TradingEngine engine) {
-    return requireNonNull(cluster.gateways().get(engine.gateway()))
-        .values()
-        .get(GatewayKeys.ENGINE_STATE_MAX_MIB);
   }
 
   /** The file that tells the agent the folders of a gateway's engine. */

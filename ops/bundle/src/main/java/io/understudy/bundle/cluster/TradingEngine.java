@@ -20,7 +20,9 @@ public record TradingEngine(
     ImmutableList<String> units,
     Optional<String> compose,
     ImmutableList<String> state,
-    Duration stopTimeout) {
+    Duration stopTimeout,
+    Duration copyTimeout,
+    int stateMibMax) {
 
   static Optional<TradingEngine> of(String gateway, GatewayValues values) {
     return values
@@ -31,12 +33,16 @@ public record TradingEngine(
                 units,
                 values.find(GatewayKeys.ENGINE_COMPOSE),
                 values.get(GatewayKeys.ENGINE_STATE),
-                values.get(GatewayKeys.ENGINE_STOP_TIMEOUT)));
+                values.get(GatewayKeys.ENGINE_STOP_TIMEOUT),
+                values.get(GatewayKeys.ENGINE_COPY_TIMEOUT),
+                values.get(GatewayKeys.ENGINE_STATE_MAX_MIB)));
   }
 
   /** The longest time by which it delays the stop of a daemon. */
   public Duration handoverMax() {
-    return stopTimeout.plus(GatewayKeys.ENGINE_KILL_TIME);
+    return stopTimeout
+        .plus(GatewayKeys.ENGINE_KILL_TIME)
+        .plus(state.isEmpty() ? Duration.ZERO : copyTimeout);
   }
 
   /** Its units, and for each timer the service of the same name, which it usually starts. */

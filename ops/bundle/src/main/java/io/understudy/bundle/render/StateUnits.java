@@ -66,7 +66,7 @@ final class StateUnits {
     StringBuilder text = new StringBuilder(place.header());
     text.append("store %s\n".formatted(store(engine)))
         .append("engine /run/understudy-engine/%s\n".formatted(engine.gateway()))
-        .append("mib-max %d\n".formatted(StateCopies.mibMax(place.cluster(), engine)))
+        .append("mib-max %d\n".formatted(engine.stateMibMax()))
         .append("owners %s\n".formatted(engine.compose().isPresent() ? "ids" : "names"));
     engine.state().forEach(folder -> text.append("folder %s\n".formatted(folder)));
     for (Host peer : peers(place)) {

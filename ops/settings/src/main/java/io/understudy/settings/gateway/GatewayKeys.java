@@ -727,6 +727,12 @@ public final class GatewayKeys {
               duration(ofSeconds(1), ofMinutes(10)),
               "Between two snapshots of its state.")
           .byDefault(ofSeconds(5));
+  public static final Key<Duration> ENGINE_COPY_TIMEOUT =
+      key(
+              "engine.copy-timeout",
+              duration(ofSeconds(5), ofMinutes(5)),
+              "How long a switchover waits for the last snapshot and its copy.")
+          .byDefault(ofSeconds(30));
 
   public static final Key<CrashPolicy> ENGINE_START_AFTER_CRASH =
       key(
