@@ -40,7 +40,10 @@ read_declared() { . "$HERE/engine-$GATEWAY.conf"; }
 # shellcheck source=/dev/null
 read_started() { . "$run/started.conf" 2>/dev/null || read_declared; }
 
-answer() { printf '%.400s\n' "${*//[^[:print:]]/ }"; }
+answer() {
+  local text=${*//[^[:print:]]/ }
+  printf '%.400s\n' "${text% }"
+}
 finding() { printf '%s\t%.400s\t%s\n' "$1" "${2//[^[:print:]]/ }" "$3"; } # FINDING SENTENCE REMEDY
 last_line() { sed '/^\s*$/d' | tail -n 1 | tail -c 300; }
 now() { # in hundredths of a second, by a clock that nobody sets

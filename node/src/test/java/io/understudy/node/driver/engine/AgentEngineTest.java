@@ -1,0 +1,186 @@
+package io.understudy.node.driver.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.base.Ticker;
+import com.sun.net.httpserver.HttpServer;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.EngineStatus.Health;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.spi.DriverException;
+import io.understudy.testing.Waits;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.StandardProtocolFamily;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The driver, with an agent that stops the engine when the connection that started it ends. */
+final class AgentEngineTest {
+  private static final Ticker STILL =
+      new Ticker() {
+        @Override
+        public long read() {
+          return 0;
+        }
+      };
+
+  @TempDir private Path directory;
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final List<SocketChannel> starters = new CopyOnWriteArrayList<>();
+  private ServerSocketChannel server;
+  private volatile String look = "stopped";
+  private volatile String stop = "ok\n";
+
+  @BeforeEach
+  void listen() throws IOException {
+    server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    server.bind(UnixDomainSocketAddress.of(directory.resolve("agent")));
+    Thread.startVirtualThread(() -> {
+      try {
+        while (true) {
+          SocketChannel connection = server.accept();
+          Thread.startVirtualThread(() -> serve(connection));
+        }
+      } catch (IOException _) {
+        // The test is over.
+      }
+    });
+  }
+
+  private void serve(SocketChannel connection) {
+    try (BufferedReader lines = new BufferedReader(Channels.newReader(connection, UTF_8))) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        requests.add(line);
+        if (line.startsWith("start")) {
+          starters.add(connection);
+          look = "running";
+        }
+        connection.write(
+            UTF_8.encode(line.equals("look") ? look + "\n" : line.equals("stop") ? stop : "ok\n"));
+      }
+    } catch (IOException _) {
+      // As at its end.
+    }
+    if (starters.contains(connection)) {
+      look = "stopped";
+    }
+  }
+
+  @AfterEach
+  void stopListening() throws IOException {
+    server.close();
+  }
+
+  private AgentEngine engine(Optional<URI> health) {
+    return new AgentEngine(directory.resolve("agent"), Duration.ofMinutes(1), health, STILL);
+  }
+
+  @Test
+  void itRunsUntilTheDriverLetsGoAndNothingOlderThanAStartIsReported() throws DriverException {
+    try (AgentEngine engine = engine(Optional.empty())) {
+      assertThat(engine.observe().activity()).isEqualTo(Activity.STOPPED);
+      assertThat(engine.observe().activity()).isEqualTo(Activity.STOPPED);
+      engine.start(new Epoch(7), false);
+
+      assertThat(engine.observe())
+          .isEqualTo(new EngineStatus(Activity.RUNNING, Health.UNCHECKED, ""));
+      assertThat(requests).containsExactly("look", "start 7 unclean", "look");
+    }
+    Waits.await().until(() -> look.equals("stopped"));
+  }
+
+  @Test
+  void anAgentThatHasEndedIsReplacedAndItsRefusalIsPassedOn() throws Exception {
+    try (AgentEngine engine = engine(Optional.empty())) {
+      engine.start(new Epoch(1), true);
+      starters.getFirst().close();
+      stop = "error: it has not ended\n";
+
+      assertThatThrownBy(engine::stop).hasMessage("it has not ended");
+    }
+  }
+
+  @Test
+  void aStopWithoutAWholeAnswerFailsAndEndsTheConnection() throws DriverException {
+    stop = "o";
+    try (AgentEngine engine =
+        new AgentEngine(directory.resolve("agent"), Duration.ofMillis(20), Optional.empty(), STILL)) {
+      engine.start(new Epoch(1), true);
+
+      assertThatThrownBy(engine::stop).hasMessageContaining("no answer came in time");
+      Waits.await().until(() -> look.equals("stopped"));
+    }
+  }
+
+  @Test
+  void whatCannotBeLearntIsUnknown() throws IOException {
+    try (AgentEngine engine = engine(Optional.empty())) {
+      look = "failed a.service has ended";
+      assertThat(engine.observe())
+          .isEqualTo(new EngineStatus(Activity.FAILED, Health.UNCHECKED, "a.service has ended"));
+      look = "fine";
+      assertThat(engine.observe().activity()).isEqualTo(Activity.UNKNOWN);
+      look = "stopped " + "x".repeat(5_000);
+      assertThat(engine.observe().detail()).contains("its answer is too long");
+      server.close();
+      assertThat(engine.observe().activity()).isEqualTo(Activity.UNKNOWN);
+    }
+  }
+
+  @Test
+  void theStatusOfTheHealthUrlCountsHoweverLongItsBodyIs() throws IOException {
+    AtomicInteger status = new AtomicInteger(503);
+    HttpServer web =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    web.createContext(
+        "/",
+        call -> {
+          call.sendResponseHeaders(status.get(), 0);
+          while (true) {
+            call.getResponseBody().write(new byte[8_192]);
+          }
+        });
+    web.start();
+    URI url = URI.create("http://127.0.0.1:" + web.getAddress().getPort() + "/health");
+    look = "running";
+    try (AgentEngine engine = engine(Optional.of(url))) {
+      assertThat(engine.observe())
+          .isEqualTo(
+              new EngineStatus(Activity.RUNNING, Health.UNHEALTHY, url + " answers with status 503"));
+      status.set(200);
+      assertThat(engine.observe().health()).isEqualTo(Health.HEALTHY);
+    } finally {
+      web.stop(0);
+    }
+  }
+
+  @Test
+  void aSilentEngineIsUnhealthy() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      URI url = URI.create("http://127.0.0.1:" + silent.getLocalPort());
+      try (HealthUrl health = new HealthUrl(url, Duration.ofMillis(20))) {
+        assertThat(health.complaint()).contains(url + " does not answer");
+      }
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package io.understudy.bundle.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.testing.SystemTier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Root's agent with its rendered files, beside scripts that play systemd and Docker. The story
+ * engine-follows of the hosts' lab has the real ones.
+ */
+@SystemTier
+class EngineAgentTest {
+  private static final String UNITS = "engine: {units: [trader.service, job.timer]}";
+  private static final String COMPOSE =
+      "container-network: br-engine, engine: {compose: /opt/engine/compose.yaml}";
+  private static final String PRELUDE =
+      """
+      cd "$1" && mkdir -p bin opt/engine && touch bin/containers opt/engine/compose.yaml
+      for program in systemctl docker; do install "$2/$program.sh" "bin/$program"; done
+      PATH=$PWD/bin:$PATH RUN=run/understudy-engine/live
+      agent() { INVOCATION_ID=$1 "$PWD/etc/understudy/engine-agent.sh" live "$2" 2>>journal; }
+      ask() { agent "$1" serve <<<"${*:2}"; }
+      start() { ask "$1" start "$2" "$3" && flock $RUN/lock true; }
+      """;
+
+  @TempDir private Path root;
+
+  private String run(String keys, String script) throws IOException {
+    Place place =
+        new Place(
+            Clusters.withGateway("second-factor: totp, " + keys), Materials.STEADY, Clusters.ALPHA);
+    for (RenderedFile file : EngineUnits.of(place)) {
+      Path path = Path.of(root + file.target());
+      Files.createDirectories(path.getParent());
+      Files.writeString(
+          path, file.content().replaceAll("/((run|var/lib)/understudy-|opt/engine)", root + "$0"));
+      Files.setPosixFilePermissions(path, file.permissions());
+    }
+    Path players = Path.of("src/test/resources/io/understudy/bundle/engine").toAbsolutePath();
+    return Tool.run("bash", "-c", PRELUDE + script, "test", root.toString(), players.toString())
+        .output();
+  }
+
+  @Test
+  void unitsRunAsLongAsTheConnectionThatStartedThem() throws IOException {
+    assertThat(
+            run(
+                UNITS,
+                """
+                start old 7 clean; cat $RUN/environment; ask new start 8 clean
+                agent watcher release; ask watcher look
+                echo failed >bin/nightly.service; ask watcher look
+                echo failed >bin/trader.service; ask watcher look
+                ask new stop; start new 8 unclean
+                agent old release; ask watcher look
+                agent new release; ask watcher look; head -n 2 bin/calls
+                """))
+        .isEqualTo(
+            """
+            ok
+            UNDERSTUDY_RELAY=10.77.0.1:4001
+            UNDERSTUDY_RELAY_HOST=10.77.0.1
+            UNDERSTUDY_RELAY_PORT=4001
+            UNDERSTUDY_EPOCH=7
+            UNDERSTUDY_HANDOVER=clean
+            error: its previous run has not ended yet
+            running
+            running nightly.service has failed (exit-code)
+            failed trader.service has failed (exit-code)
+            ok
+            ok
+            running
+            stopped
+            start --no-block trader.service job.timer
+            stop --no-block trader.service job.timer nightly.service
+            """);
+  }
+
+  @Test
+  void whatWasStartedIsKilledIfNeedBeAlsoAfterANewBundle() throws IOException {
+    assertThat(
+            run(
+                UNITS,
+                """
+                sed -i /^stop_seconds/s/10/0/ etc/understudy/engine-live.conf
+                start a 1 clean; touch bin/trader.service.stubborn
+                sed -i 's/trader.service //' etc/understudy/engine-live.conf
+                ask a stop; tail -n 1 bin/calls; ask a look
+                """))
+        .isEqualTo(
+            "ok\nok\nkill --signal=KILL trader.service job.timer nightly.service\nstopped\n");
+  }
+
+  @Test
+  void nothingStartsOnHalfAStateOrWithOtherValues() throws IOException {
+    assertThat(
+            run(
+                UNITS,
+                """
+                ask a start 1 clean x; ask a start '$(id)' clean
+                mkdir -p var/lib/understudy-state/live; touch var/lib/understudy-state/live/placing
+                ask a start 1 clean; ls bin
+                """))
+        .isEqualTo(
+            """
+            error: what is 'start 1 clean x'? (expected: look, stop, or start EPOCH clean|unclean)
+            error: what is 'start $(id) clean'? (expected: look, stop, or start EPOCH clean|unclean)
+            error: its state is only partly in place
+            containers
+            docker
+            systemctl
+            """);
+  }
+
+  @Test
+  void theCheckFindsMissingAndUnguardedUnits() throws IOException {
+    assertThat(
+            run(
+                UNITS,
+                """
+                echo missing >bin/job.timer; agent a check | cut -f 1,2
+                echo ConditionPathExists= >etc/systemd/system/trader.service.d/zz.conf
+                agent a check | cut -f 1,2 | grep trader
+                """))
+        .isEqualTo(
+            """
+            EngineMissing\tsystemd cannot load job.timer, so the engine cannot start here.
+            EngineUnguarded\tnightly.service is the job of a timer, and could start on a standby.
+            EngineUnguarded\ttrader.service lacks the bundle's condition, so it could start on a standby.
+            """);
+  }
+
+  @Test
+  void aComposeProjectLosesItsRestartPoliciesAndAnotherOneIsLeftAlone() throws IOException {
+    assertThat(
+            run(
+                COMPOSE,
+                """
+                echo '/other|running|0|always|other|False|/a/other-compose.yaml' >bin/containers
+                ask a look; start a 3 unclean; ask a look; tail -n 9 $RUN/override.yaml
+                sed -i '/^.trader/s/running|0|no/exited|0|always/' bin/containers; ask a look
+                sed -i '/^.trader/s/exited/running/' bin/containers; agent a release
+                cut -d'|' -f1,2,4 bin/containers
+                """))
+        .isEqualTo(
+            """
+            stopped
+            ok
+            running
+              "trader":
+                restart: "no"
+                environment:
+                  UNDERSTUDY_RELAY: "10.77.0.1:4001"
+                  UNDERSTUDY_RELAY_HOST: "10.77.0.1"
+                  UNDERSTUDY_RELAY_PORT: "4001"
+                  UNDERSTUDY_EPOCH: "3"
+                  UNDERSTUDY_HANDOVER: "unclean"
+            networks: {default: {driver_opts: {com.docker.network.bridge.name: "br-engine"}}}
+            failed trader has ended with status 0
+            /other|running|always
+            /migrate|exited|no
+            /trader|exited|no
+            """);
+  }
+}

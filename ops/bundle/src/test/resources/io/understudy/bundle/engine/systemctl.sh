@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# Plays systemd for the engine's agent. The file UNIT holds its state; a unit with the file UNIT.stubborn ignores SIGTERM.
+cd "${0%/*}" || exit
+[[ $1 == show || $1 == cat || $1 == reset-failed ]] || echo "$*" >>calls
+for unit; do
+  [[ $unit == *.service || $unit == *.timer ]] || continue
+  state=inactive type=simple
+  [ ! -e "$unit" ] || read -r state <"$unit"
+  [[ $unit != nightly* ]] || type=oneshot
+  case "$1 $2 $3" in
+    'show -p Unit') echo nightly.service ;;
+    'show -p LoadState') if [ "$state" = missing ]; then echo not-found; else echo loaded; fi ;;
+    'show -p NeedDaemonReload') echo no ;;
+    show*) printf '%s\n' "Type=$type" Result=exit-code "Id=$unit" LoadState=loaded "ActiveState=$state" SubState=any Job= '' ;;
+    cat*) cat "../etc/systemd/system/$unit.d"/* ;;
+    start*) echo active >"$unit" ;;
+    stop*) if [ -e "$unit.stubborn" ]; then echo deactivating >"$unit"; else rm -f "$unit"; fi ;;
+    kill*) rm -f "$unit" "$unit.stubborn" ;;
+  esac
+done
