@@ -69,6 +69,12 @@ case_it_refuses_to_be_another_process_than_the_first() {
   refuses 'it must be process 1 of its container'
 }
 
+case_a_declared_engine_is_refused() {
+  touch "$BOX/bundle/files/etc/understudy/engine-agent.sh"
+  start understudy-init node
+  refuses 'cluster.yaml declares an engine, which a node in a container cannot start or stop'
+}
+
 case_a_wrong_time_is_refused_before_the_daemon_starts() {
   set_in_unit TimeoutStopSec soon
   start understudy-init node

@@ -124,7 +124,8 @@ final class AgentEngineTest {
   void aStopWithoutAWholeAnswerFailsAndEndsTheConnection() throws DriverException {
     stop = "o";
     try (AgentEngine engine =
-        new AgentEngine(directory.resolve("agent"), Duration.ofMillis(20), Optional.empty(), STILL)) {
+        new AgentEngine(
+            directory.resolve("agent"), Duration.ofMillis(20), Optional.empty(), STILL)) {
       engine.start(new Epoch(1), true);
 
       assertThatThrownBy(engine::stop).hasMessageContaining("no answer came in time");
@@ -166,7 +167,8 @@ final class AgentEngineTest {
     try (AgentEngine engine = engine(Optional.of(url))) {
       assertThat(engine.observe())
           .isEqualTo(
-              new EngineStatus(Activity.RUNNING, Health.UNHEALTHY, url + " answers with status 503"));
+              new EngineStatus(
+                  Activity.RUNNING, Health.UNHEALTHY, url + " answers with status 503"));
       status.set(200);
       assertThat(engine.observe().health()).isEqualTo(Health.HEALTHY);
     } finally {
