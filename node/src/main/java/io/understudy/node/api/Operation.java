@@ -202,7 +202,7 @@ final class Operation {
         .cell()
         .engine()
         .filter(engine -> movesIt && located.cell().phase() == Phase.SERVING && !engine.healthy())
-        .map(engine -> new Reason("Engine", engine.sentence()));
+        .map(engine -> new Reason("Engine", "engine: " + engine.sentence()));
   }
 
   private Result result(Ending ending, Acceptance by) {

@@ -2,6 +2,7 @@ package io.understudy.node.status;
 
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.failover.EngineView;
+import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ final class EngineAttention {
             EngineView.of(located.cell()).stream()
                 .flatMap(engine ->
                     Stream.concat(
-                        trouble(located, engine).stream(), copy(located, engine).stream())));
+                        trouble(located, engine).stream(), copy(view, located, engine).stream())));
   }
 
   /** Why the engine of the leader does not trade. */
@@ -24,6 +25,15 @@ final class EngineAttention {
     return view.leading()
         .flatMap(leading -> EngineView.of(leading.cell()))
         .flatMap(EngineView::trouble);
+  }
+
+  /** Unlike a copy that is merely not there yet, a failing one rarely ends without an operator. */
+  static boolean standbyCannotCopy(GatewayView view) {
+    return view.located()
+        .flatMap(located -> EngineView.of(located.cell()).stream())
+        .anyMatch(engine ->
+            engine.copyFailure().isPresent()
+                && engine.cell().reason().is(ReasonCode.ENGINE_NOT_READY));
   }
 
   private static Optional<Attention> trouble(LocatedCell located, EngineView view) {
@@ -39,14 +49,16 @@ final class EngineAttention {
   }
 
   /** A standby that is not ready because of it has that warning already. */
-  private static Optional<Attention> copy(LocatedCell located, EngineView view) {
+  private static Optional<Attention> copy(
+      GatewayView gateway, LocatedCell located, EngineView view) {
     return view.copyFailure()
-        .filter(failure -> !located.cell().reason().sentence().contains(failure))
+        .filter(failure ->
+            gateway.located().noneMatch(each -> each.cell().reason().sentence().contains(failure)))
         .map(failure ->
             Attention.ofGateway(
                     Level.WARNING,
                     located.cell().gateway().value(),
-                    "%s could not copy the engine's state: %s".formatted(located.node(), failure))
+                    "copying the engine's state fails on %s: %s".formatted(located.node(), failure))
                 .named("EngineCopyBehind"));
   }
 }

@@ -48,7 +48,8 @@ final class GatewayVerdict {
         || view.cells().values().stream().filter(OrderFlow::serves).count() != 1
         || view.cells().values().stream().anyMatch(cell -> cell.recorded().openWindow().isPresent())
         || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart)
-        || EngineAttention.trouble(view).isPresent();
+        || EngineAttention.trouble(view).isPresent()
+        || EngineAttention.standbyCannotCopy(view);
   }
 
   private static String sentence(OrderFlow flow, int warnings, Optional<String> engineTrouble) {

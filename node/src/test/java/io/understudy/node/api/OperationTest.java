@@ -5,16 +5,22 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.grpc.StatusRuntimeException;
+import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer.Accepted;
+import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.ClusterScript;
+import io.understudy.node.testing.SampleEngine;
+import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OperationTest {
@@ -51,5 +57,49 @@ class OperationTest {
 
     assertThat(operation.over()).isTrue();
     assertThat(operation.requestsSameAs(reconcile("another reason"))).isTrue();
+  }
+
+  @Test
+  void aSwitchoverShowsTheStepsOfTheEngine() {
+    ClusterScript cluster = new ClusterScript().cell(ClusterScript.A, Phase.SERVING, 7);
+    Command failover =
+        new Command.Failover(
+            new Command.Meta(LIVE, "r1", Epoch.NONE, "why", "olga", false),
+            Optional.empty(),
+            false);
+    Operation operation = new Operation(failover, cluster.status(), new MonotonicTime(1));
+    Steps steps = new Steps(new ArrayList<>());
+    operation.follow(steps, false);
+    operation.accept(new Accepted(failover, new Epoch(7), false, "accepted"), cluster.status());
+
+    cluster.engine(ClusterScript.A, SampleEngine.in(Condition.STOPPING, "it is being stopped"));
+    operation.observe(cluster.status(), new MonotonicTime(2));
+
+    assertThat(steps.said()).containsExactly("accepted", "engine: it is being stopped");
+  }
+
+  private record Steps(List<String> said) implements ProgressSink {
+    @Override
+    public void progress(Progress progress) {
+      said.add(progress.getReason().getSentence());
+    }
+
+    @Override
+    public void done(Progress last) {
+      said.add("done");
+    }
+
+    @Override
+    public void failed(StatusRuntimeException refusal) {
+      throw refusal;
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public boolean gone() {
+      return false;
+    }
   }
 }

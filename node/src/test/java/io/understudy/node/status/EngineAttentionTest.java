@@ -71,12 +71,15 @@ class EngineAttentionTest {
     cluster.engine(B, SampleEngine.copied(Condition.IDLE, cluster.now(), "the disk is full"));
     assertThat(verdict().getAdviceList())
         .extracting(Advice::getSentence)
-        .containsExactly("b could not copy the engine's state: the disk is full");
+        .containsExactly("copying the engine's state fails on b: the disk is full");
 
     cluster.notReady(B, ReasonCode.ENGINE_NOT_READY.text(), "no copy: the disk is full");
     assertThat(verdict().getAdviceList())
         .extracting(Advice::getSentence)
         .containsExactly("b could not take over now: no copy: the disk is full");
-    assertThat(verdict().getDegraded()).isFalse();
+    assertThat(verdict().getDegraded()).isTrue();
+
+    cluster.engine(B, SampleEngine.copied(Condition.IDLE, cluster.now(), ""));
+    assertThat(verdict().getDegraded()).as("the copy is only late").isFalse();
   }
 }
