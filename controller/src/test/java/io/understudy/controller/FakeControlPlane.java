@@ -30,6 +30,8 @@ import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Picture;
 import io.understudy.v1.Progress;
 import io.understudy.v1.ReconcileRequest;
+import io.understudy.v1.RestartProgramRequest;
+import io.understudy.v1.RestartProgramResponse;
 import io.understudy.v1.Result;
 import io.understudy.v1.SetAutomationRequest;
 import io.understudy.v1.WatchEventsRequest;
@@ -42,6 +44,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A node's operator service that answers what the test scripted, and remembers what it was asked.
@@ -58,6 +61,9 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
 
   /** An empty one stands for an earlier version, which does not know the call. */
   public volatile byte[] picture = new byte[0];
+
+  public volatile Function<RestartProgramRequest, RestartProgramResponse> restart =
+      _ -> RestartProgramResponse.getDefaultInstance();
 
   /** Whether it lists discrepancies where there are none; else it is of an earlier version. */
   public volatile boolean listsNone;
@@ -280,6 +286,14 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
     }
     requests.add(request);
     observer.onNext(cancellation.get());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void restartProgram(
+      RestartProgramRequest request, StreamObserver<RestartProgramResponse> observer) {
+    requests.add(request);
+    observer.onNext(restart.apply(request));
     observer.onCompleted();
   }
 

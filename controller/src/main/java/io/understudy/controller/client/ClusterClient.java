@@ -17,6 +17,8 @@ import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
+import io.understudy.v1.RestartProgramRequest;
+import io.understudy.v1.RestartProgramResponse;
 import io.understudy.v1.WatchEventsRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ public final class ClusterClient implements AutoCloseable {
   // How long a node may take for what it asks of IBKR.
   private static final Duration READING_MAX = Duration.ofMinutes(3);
   private static final Duration CANCELLING_MAX = Duration.ofMinutes(6);
+  private static final Duration RESTARTING_MAX = Duration.ofMinutes(8);
 
   private final Context context;
   private final Channels channels;
@@ -155,6 +158,24 @@ public final class ClusterClient implements AutoCloseable {
               CancelOrdersRequest.newBuilder().setGateway(gateway).setReason(reason).build());
     } catch (StatusException e) {
       throw RpcError.of(e).toFailure(context, leader);
+    }
+  }
+
+  /** Has the leader restart the gateway's program, or say what that would do. */
+  public RestartProgramResponse restart(Sighting sighting, RestartProgramRequest request) {
+    Endpoint leader = sighting.leaderOf(request.getGateway());
+    try {
+      return stub(leader, request.getDryRun() ? timeout : timeout.plus(RESTARTING_MAX))
+          .restartProgram(request);
+    } catch (StatusException e) {
+      RpcError error = RpcError.of(e);
+      if (request.getDryRun() || !error.transport()) {
+        throw error.toFailure(context, leader);
+      }
+      throw new Failure(
+          ExitCode.UNKNOWN,
+          "OUTCOME_UNKNOWN",
+          error.unreached(context, leader) + ". The restart may go on: see `understudy history`.");
     }
   }
 

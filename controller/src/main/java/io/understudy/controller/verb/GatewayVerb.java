@@ -15,6 +15,7 @@ final class GatewayVerb implements Runnable {
   static CommandLine line(Understudy root) {
     return new CommandLine(new GatewayVerb())
         .addSubcommand(new GatewayPictureVerb(root))
+        .addSubcommand(new GatewayRestartVerb(root))
         .addSubcommand(new GatewayWindowsVerb(root))
         .addSubcommand(new GatewayPressVerb(root))
         .addSubcommand(new GatewayViewVerb(root));

@@ -48,6 +48,7 @@ final class AccessTable {
           "SetAutomation",
           "HaltTrading",
           "CancelOrders",
+          "RestartProgram",
           "ResumeTrading",
           "UnlockLogins",
           "StartEngine",

@@ -32,6 +32,8 @@ import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Picture;
 import io.understudy.v1.Progress;
 import io.understudy.v1.ReconcileRequest;
+import io.understudy.v1.RestartProgramRequest;
+import io.understudy.v1.RestartProgramResponse;
 import io.understudy.v1.SetAutomationRequest;
 import io.understudy.v1.WatchEventsRequest;
 import java.util.Optional;
@@ -208,6 +210,20 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
                         requests().gateway(request.getGateway()),
                         Caller.current().name(),
                         Requests.reason(request))));
+  }
+
+  @Override
+  public void restartProgram(
+      RestartProgramRequest request, StreamObserver<RestartProgramResponse> observer) {
+    askBroker(
+        observer,
+        "NO_RESTART",
+        () ->
+            Restarts.answer(
+                services.control(),
+                requests().gateway(request.getGateway()),
+                request,
+                Caller.current()));
   }
 
   private interface BrokerCall<T> {

@@ -92,6 +92,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final Map<GatewayId, String> loginProgress = new ConcurrentHashMap<>();
   private final CopyOnWriteArrayList<Consumer<NodeStatus>> listeners = new CopyOnWriteArrayList<>();
   private final Map<GatewayId, WindowDesk> windows = new ConcurrentHashMap<>();
+  private final Map<GatewayId, RestartDesk> restarts = new ConcurrentHashMap<>();
   private final Duration stopTimeout;
   private Observations seen;
   private NodeState state;
@@ -125,6 +126,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     guard = new EpochGuard(clocks::monotonic);
     ImmutableMap.Builder<GatewayId, CellLanes> lanes = ImmutableMap.builder();
     for (CellDrivers cell : drivers.make(guard)) {
+      restarts.put(cell.id(), restartDesk(cell));
       cell.gateway().windows().ifPresent(shown -> windows.put(cell.id(), desk(cell.id(), shown)));
       lanes.put(
           cell.id(),
@@ -457,6 +459,24 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
         () -> guard.leased(gateway),
         clocks::monotonic,
         (epoch, operator, line) -> recordCommand(gateway, epoch, operator, line));
+  }
+
+  @Override
+  public RestartDesk restarts(GatewayId gateway) throws DriverException {
+    RestartDesk desk = restarts.get(gateway);
+    if (desk == null) {
+      throw DriverException.permanentError("this node does not have the gateway " + gateway);
+    }
+    return desk;
+  }
+
+  private RestartDesk restartDesk(CellDrivers cell) {
+    return new RestartDesk(
+        cell,
+        () -> guard.leased(cell.id()),
+        this::status,
+        clocks,
+        (epoch, operator, line) -> recordCommand(cell.id(), epoch, operator, line));
   }
 
   private void recordCommand(GatewayId gateway, Epoch epoch, String operator, String line) {

@@ -68,6 +68,13 @@ public interface NodeControl {
   WindowDesk windows(GatewayId gateway) throws DriverException;
 
   /**
+   * Restarts the gateway's program on this node.
+   *
+   * @throws DriverException if this node does not have the gateway
+   */
+  RestartDesk restarts(GatewayId gateway) throws DriverException;
+
+  /**
    * Positions, open orders and executions from the broker. Blocks for a few minutes at most.
    *
    * @throws DriverException if this node does not hold the gateway's session

@@ -170,6 +170,11 @@ public interface GatewayDriver extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Empty unless a program runs that can restart without a whole login. Any thread. */
+  default Optional<ProgramRestart> restart() {
+    return Optional.empty();
+  }
+
   /** Releases what the driver holds in this process. The program was fenced before. */
   @Override
   void close();

@@ -14,6 +14,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Execution;
 import io.understudy.node.core.positions.Executions;
@@ -24,6 +25,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.LoginConversation.LoginAbandoned;
+import io.understudy.node.spi.ProgramRestart;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,6 +65,7 @@ final class FakeGateway implements GatewayDriver {
   private AccountReading account = new AccountReading(ImmutableList.of(), OrderCounts.NONE, true);
   private Optional<LoginResult> refusal = Optional.empty();
   private final Semaphore fenced = new Semaphore(0);
+  private volatile Optional<ProgramRestart> restart = Optional.empty();
   private volatile boolean stalls;
   private volatile boolean immortal;
   private volatile Optional<DriverException> broken = Optional.empty();
@@ -190,6 +193,28 @@ final class FakeGateway implements GatewayDriver {
     running = false;
     loggedIn = false;
     broker.logout(node);
+  }
+
+  /** From now on the program can restart, which ends it at once. */
+  void restarts(boolean keepsSession) {
+    restart =
+        Optional.of(
+            new ProgramRestart() {
+              @Override
+              public boolean keepsSession() {
+                return keepsSession;
+              }
+
+              @Override
+              public void run(Epoch epoch, BooleanSupplier mayGoOn) {
+                kill();
+              }
+            });
+  }
+
+  @Override
+  public Optional<ProgramRestart> restart() {
+    return restart;
   }
 
   @Override

@@ -28,10 +28,12 @@ import io.understudy.v1.LoginRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Progress;
 import io.understudy.v1.ReconcileRequest;
+import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.Result;
 import io.understudy.v1.Result.Outcome;
 import io.understudy.v1.SetAutomationRequest;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -183,6 +185,48 @@ class OperationsOverTwoNodesTest extends LivePair {
             .getCluster(GetClusterRequest.getDefaultInstance());
     assertThat(cluster.getGateways(0).getLeader()).isEqualTo("a");
     assertThat(cluster.getGateways(0).getCells(1).hasMayLeadIn()).isTrue();
+  }
+
+  @Test
+  void onlyALeaderThatWouldLogInAgainRestartsItsProgram() throws Exception {
+    RestartProgramRequest restart =
+        RestartProgramRequest.newBuilder().setGateway("live").setReason("memory").build();
+    var leader = ControlPlaneGrpc.newBlockingV2Stub(apiOfA.operator());
+    var standby = ControlPlaneGrpc.newBlockingV2Stub(apiOfB.operator());
+    assertThatThrownBy(() -> leader.restartProgram(restart)).hasMessageContaining("ib-gateway");
+    a.gateway.restarts(/* keepsSession= */ false);
+    b.gateway.restarts(/* keepsSession= */ true);
+    Instant served = a.cell().phaseSince();
+
+    assertThatThrownBy(() -> standby.restartProgram(restart)).hasMessageContaining("not serve");
+    assertThatThrownBy(() -> leader.restartProgram(restart)).hasMessageContaining("whole login");
+    assertThat(
+            leader
+                .restartProgram(restart.toBuilder().setDryRun(true).build())
+                .getResult()
+                .getSentence())
+        .contains("a whole login follows");
+    assertThat(a.cell().phaseSince()).isEqualTo(served);
+
+    RestartProgramRequest accepted = restart.toBuilder().setAcceptWholeLogin(true).build();
+    assertThat(leader.restartProgram(accepted).getResult().getOutcome())
+        .isEqualTo(Outcome.OUTCOME_DONE);
+    assertThat(a.cell().phaseSince()).isAfter(served);
+    await()
+        .untilAsserted(() ->
+            assertThat(a.loop.history(new GatewayId("live"), 20))
+                .extracting(HistoryEntry::sentence)
+                .contains(
+                    "restart the program: memory",
+                    "result of the restart: restarted, and serves again"));
+
+    Received<Progress> pause = new Received<>();
+    stub(apiOfA)
+        .setAutomation(
+            SetAutomationRequest.newBuilder().setMutation(request()).setPaused(true).build(),
+            pause);
+    var _ = pause.untilResult();
+    assertThatThrownBy(() -> leader.restartProgram(accepted)).hasMessageContaining("is paused");
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Holdings;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.loop.RestartDesk;
 import io.understudy.node.loop.WindowDesk;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Secret;
@@ -188,6 +189,11 @@ public final class FakeNodeControl implements NodeControl {
   @Override
   public Holdings holdings(GatewayId gateway) throws DriverException {
     throw DriverException.transientError("it has no session");
+  }
+
+  @Override
+  public RestartDesk restarts(GatewayId gateway) throws DriverException {
+    throw DriverException.transientError("it has no program");
   }
 
   @Override

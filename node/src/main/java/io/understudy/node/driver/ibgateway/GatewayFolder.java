@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,7 @@ final class GatewayFolder {
 
   private static final String DECLARED = "declared-";
   private static final Pattern PEER = Pattern.compile("(?m)^Peer=([\\w.-]{1,253}):(\\d{1,5})\\s*$");
+  private static final Pattern ZONE = Pattern.compile("(?m)^TimeZone=(\\S+)");
   private static final int INI_BYTES_MAX = 65_536;
 
   /** The longest path of a Unix socket, less its end. */
@@ -134,14 +136,29 @@ final class GatewayFolder {
 
   /** The server at which the program logs in, once it has noted that in its settings. */
   Optional<HostAndPort> loginServer() {
-    try (InputStream ini = Files.newInputStream(settings().resolve("jts.ini"))) {
-      Matcher peer =
-          PEER.matcher(new String(ini.readNBytes(INI_BYTES_MAX), StandardCharsets.ISO_8859_1));
+    try {
+      Matcher peer = PEER.matcher(ini());
       return peer.find()
           ? Optional.of(HostAndPort.fromParts(peer.group(1), Integer.parseInt(peer.group(2))))
           : Optional.empty();
     } catch (IOException | IllegalArgumentException _) {
       return Optional.empty();
+    }
+  }
+
+  /** The zone of the session, which the program notes at a login; in doubt, the machine's. */
+  ZoneId zone() {
+    try {
+      Matcher zone = ZONE.matcher(ini());
+      return zone.find() ? ZoneId.of(zone.group(1), ZoneId.SHORT_IDS) : ZoneId.systemDefault();
+    } catch (IOException | DateTimeException _) {
+      return ZoneId.systemDefault();
+    }
+  }
+
+  private String ini() throws IOException {
+    try (InputStream ini = Files.newInputStream(settings().resolve("jts.ini"))) {
+      return new String(ini.readNBytes(INI_BYTES_MAX), StandardCharsets.ISO_8859_1);
     }
   }
 

@@ -33,6 +33,7 @@ import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
+import io.understudy.node.spi.ProgramRestart;
 import io.understudy.node.spi.ProgramWindows;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -109,6 +110,9 @@ public final class IbGatewayDriver implements GatewayDriver {
 
   /** Whether a login has gone wrong in the program that runs now: another one starts afresh. */
   private volatile boolean used;
+
+  /** When credentials were last submitted; a restart does not change it. */
+  private volatile Instant wholeLogin = Instant.EPOCH;
 
   private volatile boolean ending;
 
@@ -216,7 +220,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   public GatewayStatus start() throws DriverException {
     Cuts.Work work = cuts.begin();
     // A program that restarts logs in by itself, so that is for the login, which has a permit.
-    if (restart(epoch).isEmpty()) {
+    if (restartToken(epoch).isEmpty()) {
       var _ = readyProgram(work);
     }
     return probe();
@@ -226,7 +230,7 @@ public final class IbGatewayDriver implements GatewayDriver {
    * Where a program that was logged in has left what it needs to go on after its daily restart;
    * empty if it ended otherwise, or if this node does not lead as it did then.
    */
-  private Optional<String> restart(Epoch under) {
+  private Optional<String> restartToken(Epoch under) {
     boolean endedByItself =
         mayHoldSession
             && !ending
@@ -235,6 +239,13 @@ public final class IbGatewayDriver implements GatewayDriver {
     return endedByItself && under.equals(epoch) && guard.permits(settings.gateway(), under)
         ? folder.restart()
         : Optional.empty();
+  }
+
+  @Override
+  public Optional<ProgramRestart> restart() {
+    return host.living()
+        .map(program ->
+            new EarlyRestart(program, keeper(program), folder.zone(), wholeLogin, clock));
   }
 
   private Running restarted(Cuts.Work work, String restart) throws DriverException {
@@ -428,7 +439,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   @Override
   public LoginResult login(LoginPermit permit, LoginConversation conversation) {
     Cuts.Work work = cuts.begin();
-    Optional<String> restart = restart(permit.epoch());
+    Optional<String> restart = restartToken(permit.epoch());
     epoch = permit.epoch();
     loggingIn = true;
     try {
@@ -477,7 +488,7 @@ public final class IbGatewayDriver implements GatewayDriver {
                 folder.hasPort(settings.port()),
                 rivals,
                 windows::isViewed,
-                () -> mayHoldSession = true)
+                this::submitting)
             .run(clockCheck);
     if (result.reportsSuccess()) {
       // The login's connection has a limit that is too short for long lists.
@@ -494,6 +505,11 @@ public final class IbGatewayDriver implements GatewayDriver {
       endFailed();
     }
     return described;
+  }
+
+  private void submitting() {
+    mayHoldSession = true;
+    wholeLogin = clock.instant();
   }
 
   private LoginResult describe(Running program, LoginResult result) {

@@ -102,6 +102,22 @@ final class SettingsKeeper {
     }
   }
 
+  /** Leaves the dialog to the caller until {@link #takeBack}; false while a try is under way. */
+  boolean lend() {
+    return !retrying.getAndSet(true);
+  }
+
+  /** Sets the declared values again; false if that must be tried again later. */
+  boolean takeBack(Epoch epoch) {
+    try {
+      boolean set = apply(epoch, APPLY_MAX, () -> false).failure().isEmpty();
+      confirm();
+      return set;
+    } finally {
+      retrying.set(false);
+    }
+  }
+
   /** Begins another try if one is due. It has its own thread, since a look must be quick. */
   void retry(Epoch epoch) {
     if (!reading.isUnsettled() || !next.isOver() || retrying.getAndSet(true)) {

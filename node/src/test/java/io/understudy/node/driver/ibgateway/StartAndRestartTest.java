@@ -3,6 +3,7 @@ package io.understudy.node.driver.ibgateway;
 import static io.understudy.node.testing.DriverWaits.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -15,10 +16,14 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
+import io.understudy.node.spi.ProgramRestart;
 import io.understudy.node.spi.Secret;
 import io.understudy.testing.LongTier;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +31,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StartAndRestartTest {
   private static final LoginPermit PERMIT = new LoginPermit("attempt", new Epoch(7));
   private static final Duration STOP = Duration.ofSeconds(20);
+
+  private static final String[] DECLARED_TIME = {"time=12\\:05", "morning=true"};
 
   private static final LeaseGuard LEADING =
       new LeaseGuard() {
@@ -174,6 +182,46 @@ class StartAndRestartTest {
     logIn();
 
     assertThat(submissions()).isEqualTo(1);
+  }
+
+  /** In another zone, the stand-in would not restart at the time that it is given. */
+  @Test
+  void aRestartOnRequestComesByTheDeclaredZoneAndKeepsTheSession() throws Exception {
+    install("set restart-timer yes");
+    ibkr().declaresZone("Asia/Kathmandu");
+    start();
+    logIn();
+    assertThat(directory.resolve("ib-gateway/live/settings/jts.ini"))
+        .content()
+        .contains("TimeZone=Asia/Kathmandu");
+
+    driver().restart().orElseThrow().run(PERMIT.epoch(), () -> true);
+    var _ = awaitEnd();
+    logIn();
+
+    assertThat(submissions()).isEqualTo(1);
+    assertThat(ibkr().configuration()).contains(DECLARED_TIME);
+  }
+
+  @Test
+  void aRestartThatIsCalledOffLeavesTheDeclaredTime() throws Exception {
+    loggedIn();
+    ProgramRestart restart = driver().restart().orElseThrow();
+
+    assertThatThrownBy(() -> restart.run(PERMIT.epoch(), this::hasDeclaredTime))
+        .isInstanceOf(DriverException.class);
+
+    assertThat(ibkr().configuration()).contains(DECLARED_TIME);
+    assertThat(driver().probe().session()).isEqualTo(SessionState.ESTABLISHED);
+  }
+
+  private boolean hasDeclaredTime() {
+    try {
+      String saved = ibkr().configuration();
+      return !saved.contains("time=") || Stream.of(DECLARED_TIME).allMatch(saved::contains);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test
