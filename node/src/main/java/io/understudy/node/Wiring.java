@@ -14,6 +14,7 @@ import io.understudy.node.config.PrivateDirectory;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.config.SecretFile;
 import io.understudy.node.config.TlsFiles;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.model.GatewayId;
@@ -266,11 +267,19 @@ final class Wiring {
     return NotifySocket.of(System.getenv());
   }
 
-  /** How long a clean stop may take: the slowest gateway's logout, then its fence. */
+  /** How long a clean stop may take: the slowest gateway's engine, logout and fence. */
   Duration stopTimeout() {
     return config.gateways().values().stream()
         .map(gateway ->
-            gateway.get(GatewayKeys.LOGOUT_TIMEOUT).plus(gateway.get(GatewayKeys.FENCE_TIMEOUT)))
+            gateway
+                .get(GatewayKeys.LOGOUT_TIMEOUT)
+                .plus(gateway.get(GatewayKeys.FENCE_TIMEOUT))
+                .plus(
+                    gateway
+                        .cellSettings()
+                        .engine()
+                        .map(EngineSettings::handoverMax)
+                        .orElse(Duration.ZERO)))
         .max(Duration::compareTo)
         .orElse(Duration.ZERO)
         .plus(STOP_SLACK);

@@ -67,6 +67,7 @@ final class CellLanes implements AutoCloseable {
   private final Lane peer;
   private final Lane drill;
   private final OrderDesk desk;
+  private final Optional<EngineLanes> engine;
   private volatile @Nullable LoginTalk talk;
 
   /** What may keep the gateway busy; none once something else is asked of it. */
@@ -125,6 +126,9 @@ final class CellLanes implements AutoCloseable {
     peer = new Lane("peer-" + cell.id(), mailbox);
     drill = new Lane("drill-" + cell.id(), mailbox);
     desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks);
+    engine =
+        cell.engine()
+            .map(drivers -> new EngineLanes(cell, drivers, action, guard, clocks, mailbox));
   }
 
   /** What the lines of the effects that come from now on are about. */
@@ -132,6 +136,11 @@ final class CellLanes implements AutoCloseable {
     for (Lane lane : new Lane[] {action, probe, fence, relay, peer, drill}) {
       lane.about(subject);
     }
+    engine.ifPresent(lanes -> lanes.about(subject));
+  }
+
+  EngineLanes engine() {
+    return engine.orElseThrow();
   }
 
   void call(Effect.CallFormerHolder call) {
@@ -491,6 +500,7 @@ final class CellLanes implements AutoCloseable {
   @Override
   public void close() {
     patient = null;
+    engine.ifPresent(EngineLanes::close);
     for (Lane lane : new Lane[] {action, probe, fence, relay, peer, drill}) {
       lane.close();
     }

@@ -19,6 +19,8 @@
  *   <li>{@code relay-G}, {@code peer-G}: opens and shuts the relay; calls the former leader.
  *   <li>{@code order-ids-G}, {@code lost-peers}: for the relay, reserves order ids; reads the
  *       kernel's table of sockets.
+ *   <li>{@code engine-G}, {@code engine-probe-G}, {@code engine-state-G}: starts and stops the
+ *       engine; looks at it; takes, pulls and switches in its state. Within the drivers' timeouts.
  *   <li>{@code drill-G}: the fault of a drill.
  *   <li>{@code watch-N}: probes the node, and asks for the age of its tunnel's handshake.
  *   <li>{@code watch-servers}: looks at the coordination servers every 5 s.

@@ -1,14 +1,20 @@
 package io.understudy.node.wire;
 
+import com.google.common.collect.ImmutableMap;
+import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.KnownTrades;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.v1.Engine;
 import io.understudy.v1.EngineFolders;
 import io.understudy.v1.EngineSnapshot;
+import io.understudy.v1.StoredEngine;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -88,6 +94,55 @@ final class EngineMessages {
         stamp(message.getOffer()),
         message.getFailure(),
         stamp(message.getFailedPull()));
+  }
+
+  static StoredEngine stored(EngineHolder holder) {
+    StoredEngine.Builder message =
+        StoredEngine.newBuilder()
+            .setNode(holder.node().value())
+            .setEpoch(holder.epoch().number())
+            .setStamped(holder.stamped())
+            .setEndedCleanly(holder.endedCleanly());
+    holder.last().map(EngineMessages::message).ifPresent(message::setLast);
+    holder
+        .trades()
+        .orders()
+        .forEach((id, at) -> message.putOpenOrders(id, WireTimes.timestamp(at)));
+    holder
+        .trades()
+        .positions()
+        .ifPresent(known ->
+            message
+                .setPositionsDigest(known.digest())
+                .setPositionsSince(WireTimes.timestamp(known.since())));
+    return message.build();
+  }
+
+  static Optional<EngineHolder> holder(StoredEngine message) {
+    FromStored.expectKnownFormat(message.getFormat());
+    if (message.getNode().isEmpty()) {
+      return Optional.empty();
+    }
+    KnownTrades trades =
+        new KnownTrades(
+            message.getOpenOrdersMap().entrySet().stream()
+                .collect(
+                    ImmutableMap.toImmutableMap(
+                        Map.Entry::getKey, order -> WireTimes.instant(order.getValue()))),
+            message.hasPositionsSince()
+                ? Optional.of(
+                    new KnownTrades.Positions(
+                        message.getPositionsDigest(),
+                        WireTimes.instant(message.getPositionsSince())))
+                : Optional.empty());
+    return Optional.of(
+        new EngineHolder(
+            new NodeId(message.getNode()),
+            new Epoch(message.getEpoch()),
+            message.getStamped(),
+            message.getEndedCleanly(),
+            stamp(message.getLast()),
+            trades));
   }
 
   private static Optional<StateStamp> stamp(EngineSnapshot message) {

@@ -425,7 +425,7 @@ final class FromStored {
     };
   }
 
-  private static void expectKnownFormat(int format) {
+  static void expectKnownFormat(int format) {
     expectKnownFormat(format, FORMAT_MAX);
   }
 

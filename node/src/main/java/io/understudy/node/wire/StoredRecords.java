@@ -6,6 +6,7 @@ import com.google.protobuf.Parser;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.LastDrill;
+import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
@@ -16,6 +17,7 @@ import io.understudy.node.core.login.LoginLedger;
 import io.understudy.v1.StoredClaim;
 import io.understudy.v1.StoredCustody;
 import io.understudy.v1.StoredDirectives;
+import io.understudy.v1.StoredEngine;
 import io.understudy.v1.StoredHistoryEntry;
 import io.understudy.v1.StoredLedger;
 import io.understudy.v1.StoredMarks;
@@ -69,6 +71,14 @@ public final class StoredRecords {
 
   public static byte[] encode(Drill drill) {
     return DrillMessages.stored(drill).toByteArray();
+  }
+
+  public static byte[] encode(EngineHolder holder) {
+    return EngineMessages.stored(holder).toByteArray();
+  }
+
+  public static Optional<EngineHolder> decodeEngine(byte[] bytes) throws MalformedMessageException {
+    return decode(bytes, StoredEngine.parser(), EngineMessages::holder);
   }
 
   public static byte[] encode(HistoryEntry entry) {

@@ -186,6 +186,7 @@ final class CoordinationLanes {
         case GuardedWrite.DirectivesUpdate directives ->
             text.append("directives ").append(directives.directives().switchover());
         case GuardedWrite.MarksUpdate marks -> text.append("marks ").append(marks.marks());
+        case GuardedWrite.EngineUpdate engine -> text.append(engine.holder());
         case GuardedWrite.DrillUpdate drill ->
             text.append("drill ")
                 .append(drill.drill().id())

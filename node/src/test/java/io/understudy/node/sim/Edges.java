@@ -141,6 +141,7 @@ final class Edges {
       }
       case Effect.ReadAccount read ->
           cell(read.gateway()).action.run(done -> readAccount(read, done));
+      case Effect.ForEngine engine -> throw new IllegalStateException("no engine: " + engine);
       case Effect.InjectFault fault -> faults.inject(fault);
       case Effect.OpenRelay open ->
           cell(open.gateway())

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.LastDrill;
+import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.GatewayRecords;
 import io.understudy.node.core.failover.GatewayRecords.Versioned;
@@ -107,6 +108,7 @@ final class Ensemble {
     Versioned<Directives> directives = new Versioned<>(Directives.NONE, 0);
     Versioned<HighWaterMarks> marks = new Versioned<>(HighWaterMarks.NONE, 0);
     Versioned<LastDrill> drill = new Versioned<>(LastDrill.NONE, 0);
+    Versioned<Optional<EngineHolder>> engine = new Versioned<>(Optional.empty(), 0);
     boolean loginOrdered;
 
     void directed(Directives value, int version) {
@@ -359,7 +361,8 @@ final class Ensemble {
                 read.ledger(),
                 read.directives(),
                 read.marks(),
-                read.drill())));
+                read.drill(),
+                read.engine())));
     return new CoordinationSnapshot(records.buildOrThrow(), gateways.buildOrThrow());
   }
 
@@ -427,6 +430,7 @@ final class Ensemble {
       case GuardedWrite.DirectivesUpdate _ -> GuardedWrite.RecordName.DIRECTIVES;
       case GuardedWrite.MarksUpdate _ -> GuardedWrite.RecordName.MARKS;
       case GuardedWrite.DrillUpdate _ -> GuardedWrite.RecordName.DRILL;
+      case GuardedWrite.EngineUpdate _ -> GuardedWrite.RecordName.ENGINE;
     };
   }
 
@@ -438,6 +442,7 @@ final class Ensemble {
       case DIRECTIVES -> store.directives.version();
       case MARKS -> store.marks.version();
       case DRILL -> store.drill.version();
+      case ENGINE -> store.engine.version();
     };
   }
 
@@ -453,6 +458,8 @@ final class Ensemble {
       case GuardedWrite.DirectivesUpdate directives ->
           store.directed(directives.directives(), version);
       case GuardedWrite.MarksUpdate marks -> store.marks = new Versioned<>(marks.marks(), version);
+      case GuardedWrite.EngineUpdate engine ->
+          store.engine = new Versioned<>(Optional.of(engine.holder()), version);
       case GuardedWrite.DrillUpdate drill ->
           store.drill = new Versioned<>(LastDrill.of(drill.drill()), version);
     }
@@ -480,7 +487,8 @@ final class Ensemble {
         store.ledger,
         store.directives,
         store.marks,
-        store.drill);
+        store.drill,
+        store.engine);
   }
 
   /** Whether that node is the first in the election of every gateway. */

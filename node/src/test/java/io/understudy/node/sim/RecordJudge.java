@@ -2,6 +2,7 @@ package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.HighWaterMarks;
+import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.failover.Decision;
 import io.understudy.node.core.failover.GatewayRecords;
 import io.understudy.node.core.failover.GuardedWrite;
@@ -59,8 +60,19 @@ final class RecordJudge {
           directives(write.gateway(), directives.directives().completed());
         }
         case GuardedWrite.MarksUpdate marks -> marks(node, before, marks.marks());
+        case GuardedWrite.EngineUpdate engine -> engine(node, before, engine.holder());
         case GuardedWrite.DrillUpdate drill -> judge.drills().written(node, before, drill);
       }
+    }
+  }
+
+  /** Only the node that has custody names the holder of the engine's state, and only itself. */
+  private void engine(NodeId node, GatewayRecords before, EngineHolder holder) {
+    judge.looks(Promise.NO_STALE_EFFECT);
+    if (!holder.node().equals(node)
+        || before.custody().value().filter(c -> c.node().equals(node)).isEmpty()) {
+      throw new PromiseBroken(
+          Promise.NO_STALE_EFFECT, node + " records " + holder + " without custody");
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.LastDrill;
+import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.failover.GatewayRecords;
 import io.understudy.node.core.failover.GatewayRecords.Versioned;
 import io.understudy.node.core.failover.GuardedWrite;
@@ -50,12 +51,14 @@ final class FakeGatewayRecords {
   private Versioned<Directives> directives = new Versioned<>(Directives.NONE, 0);
   private Versioned<HighWaterMarks> marks = new Versioned<>(HighWaterMarks.NONE, 0);
   private Versioned<LastDrill> drill = new Versioned<>(LastDrill.NONE, 0);
+  private Versioned<Optional<EngineHolder>> engine = new Versioned<>(Optional.empty(), 0);
   private final List<Drill> pastDrills = new ArrayList<>();
 
   private record Entry(ElectionTicket ticket, NodeId node, SessionId session) {}
 
   GatewayRecords records(SessionId reader) {
-    return new GatewayRecords(election(reader), claim, custody, ledger, directives, marks, drill);
+    return new GatewayRecords(
+        election(reader), claim, custody, ledger, directives, marks, drill, engine);
   }
 
   ElectionView election(SessionId reader) {
@@ -156,6 +159,8 @@ final class FakeGatewayRecords {
           directives = new Versioned<>(value, version + 1);
       case MarksUpdate(HighWaterMarks value, int version) ->
           marks = new Versioned<>(value, version + 1);
+      case GuardedWrite.EngineUpdate(var value, int version) ->
+          engine = new Versioned<>(Optional.of(value), version + 1);
       case DrillUpdate(Drill value, var former, int version) -> {
         drill = new Versioned<>(LastDrill.of(value), version + 1);
         former.ifPresent(pastDrills::add);
@@ -182,6 +187,7 @@ final class FakeGatewayRecords {
       case DIRECTIVES -> directives.version();
       case MARKS -> marks.version();
       case DRILL -> drill.version();
+      case ENGINE -> engine.version();
     };
   }
 
@@ -193,6 +199,7 @@ final class FakeGatewayRecords {
       case DirectivesUpdate _ -> RecordName.DIRECTIVES;
       case MarksUpdate _ -> RecordName.MARKS;
       case DrillUpdate _ -> RecordName.DRILL;
+      case GuardedWrite.EngineUpdate _ -> RecordName.ENGINE;
     };
   }
 

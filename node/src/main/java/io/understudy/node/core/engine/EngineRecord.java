@@ -3,6 +3,7 @@ package io.understudy.node.core.engine;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Sentence;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -67,7 +68,9 @@ public record EngineRecord(
 
     /** The snapshot that this node has of the newest state; its beginning is the copy's age. */
     public Optional<StateStamp> newest() {
-      return held.stream().flatMap(StateStatus::stamps).max(StateStamp.OLDEST_FIRST);
+      return held.stream()
+          .flatMap(StateStatus::stamps)
+          .max(Comparator.comparing(StateStamp::begunAt));
     }
   }
 

@@ -39,6 +39,7 @@ final class Awaited {
         || is(effect, cell.drill().write())
         || is(effect, cell.drill().injection())
         || is(effect, cell.command().flatMap(CellState.PendingCommand::write))
+        || cell.engine().awaits(effect)
         || by(cell.gate(), effect)
         || by(cell.stage(), effect);
   }

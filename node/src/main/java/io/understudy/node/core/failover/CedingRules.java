@@ -119,14 +119,17 @@ final class CedingRules {
     if (!able || custodyWriteInFlight(cell)) {
       return false;
     }
-    if (cell.seen.stopRequested()) {
+    if (cell.seen.stopRequested() && EngineHandoverRules.done(cell)) {
       return cede(cell, Stage.CedeCause.STOPPING, "Stopping", "this node is stopping; logging out");
     }
     Optional<NodeId> target =
         cell.switchover()
             .map(Directives.Switchover::target)
             .filter(t -> !t.equals(cell.node.self()));
-    if (target.isPresent() && codeStepAwaited(cell).isEmpty()) {
+    if (target.isPresent()
+        && !cell.seen.stopRequested()
+        && codeStepAwaited(cell).isEmpty()
+        && EngineHandoverRules.done(cell)) {
       return cede(
           cell,
           Stage.CedeCause.SWITCHOVER,
@@ -151,6 +154,7 @@ final class CedingRules {
   static Optional<Instant> codeStepAwaited(CellPass cell) {
     boolean forced = cell.switchover().filter(Directives.Switchover::force).isPresent();
     if (forced
+        || EngineHandoverRules.begun(cell)
         || cell.settings.secondFactor() != SecondFactorKind.TOTP
         || cell.phase() != Phase.SERVING) {
       return Optional.empty();
@@ -309,6 +313,7 @@ final class CedingRules {
       CellPass cell, GatewayRecords records, Stage.Ceding stage) {
     ImmutableList.Builder<GuardedWrite.Update> updates = ImmutableList.builder();
     updates.add(new GuardedWrite.CustodyUpdate(Optional.empty(), records.custody().version()));
+    EngineHandoverRules.release(cell, records).ifPresent(updates::add);
     LoginLedger before = records.ledger().value();
     LoginLedger settled =
         stage

@@ -2,6 +2,7 @@ package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.failover.GatewayRecords.Versioned;
 import io.understudy.node.core.failover.GuardedWrite.Condition;
 import io.understudy.node.core.failover.GuardedWrite.RecordName;
@@ -148,9 +149,10 @@ class CellFacts {
 
   /** The switchover under way, unless it has expired or its target is gone. */
   Optional<Directives.Switchover> switchover() {
+    Duration forEngine = settings.engine().map(EngineSettings::handoverMax).orElse(Duration.ZERO);
     return directives()
         .switchover()
-        .filter(s -> !elapsed(s.at(), SWITCHOVER_MAX))
+        .filter(s -> !elapsed(s.at(), SWITCHOVER_MAX.plus(forEngine)))
         .filter(s -> seen.snapshot().map(c -> c.nodes().containsKey(s.target())).orElse(true));
   }
 

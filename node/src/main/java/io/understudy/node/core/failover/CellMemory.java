@@ -45,6 +45,7 @@ class CellMemory extends CellFacts {
   private String handledReconcile;
   private AccountPoll accountPoll;
   private DrillWork drill;
+  private EngineWork engine;
 
   CellMemory(NodePass nodePass, CellSettings settings, CellState state) {
     super(nodePass, settings);
@@ -70,6 +71,7 @@ class CellMemory extends CellFacts {
     handledReconcile = state.handledReconcile();
     accountPoll = state.accountPoll();
     drill = state.drill();
+    engine = state.engine();
   }
 
   CellState result() {
@@ -94,7 +96,8 @@ class CellMemory extends CellFacts {
         command,
         handledReconcile,
         accountPoll,
-        drill);
+        drill,
+        engine);
   }
 
   // ---- what the cell is and remembers
@@ -277,6 +280,10 @@ class CellMemory extends CellFacts {
     return drill;
   }
 
+  EngineWork engine() {
+    return engine;
+  }
+
   /** Whether the records are too old to hold our own last write. */
   boolean needsNewRecords() {
     return !seen.snapshotStartedAt().isAfter(recordsNeededAfter);
@@ -448,6 +455,10 @@ class CellMemory extends CellFacts {
 
   void drill(DrillWork next) {
     drill = next;
+  }
+
+  void engine(EngineWork next) {
+    engine = next;
   }
 
   // ---- the phase

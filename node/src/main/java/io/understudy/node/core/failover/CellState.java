@@ -54,7 +54,8 @@ record CellState(
     Optional<PendingCommand> command,
     String handledReconcile,
     AccountPoll accountPoll,
-    DrillWork drill) {
+    DrillWork drill,
+    EngineWork engine) {
 
   /**
    * When the phase began.
@@ -215,7 +216,8 @@ record CellState(
         Optional.empty(),
         "",
         AccountPoll.from(begin),
-        DrillWork.NONE);
+        DrillWork.NONE,
+        EngineWork.from(begin));
   }
 
   Epoch epoch() {

@@ -200,8 +200,7 @@ final class CommandRules {
       case Command.MeasureDrill measure -> DrillCommands.refusal(cell, measure);
       case Command.PlanDrill _ -> Optional.empty();
       case Command.Login _ -> loginRefusal(cell);
-      case Command.StartEngine _ ->
-          precondition("NO_ENGINE", "gateway " + cell.gateway() + " has no engine");
+      case Command.StartEngine _ -> EngineRules.startRefusal(cell);
       case Command.Failover failover -> failoverRefusal(cell, failover);
       case Command.Reconcile reconcile -> reconcileRefusal(cell, reconcile);
       case Command.Logout _,
@@ -477,7 +476,7 @@ final class CommandRules {
       case Command.HaltTrading _ -> Prohibition.Kind.HALT.command();
       case Command.ResumeTrading _ -> Prohibition.Kind.HALT.opposite();
       case Command.UnlockLogins _ -> "unlock";
-      case Command.StartEngine _ -> "engine start";
+      case Command.StartEngine _ -> EngineRules.START_COMMAND;
       case Command.PlanDrill plan -> "drill plan " + plan.plan().kind().word();
       case Command.StartDrill start -> "drill run " + start.plan().kind().word();
       case Command.AbortDrill abort -> "drill abort " + abort.drill();

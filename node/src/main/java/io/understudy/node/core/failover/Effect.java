@@ -3,6 +3,7 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillKind;
+import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginPermit;
@@ -14,6 +15,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Leniency;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -174,6 +176,56 @@ public sealed interface Effect {
   /** Let no trading client through. Ends with {@link Observation.EffectFinished}. */
   @Immutable
   record ShutRelay(EffectId id, GatewayId gateway) implements Effect {}
+
+  /** Something that only a cell with an engine asks for. */
+  @Immutable
+  sealed interface ForEngine extends Effect {
+    GatewayId gateway();
+  }
+
+  /** Look at the engine and its folders. Ends with {@link Observation.EngineProbed}. */
+  @Immutable
+  record ProbeEngine(EffectId id, GatewayId gateway) implements ForEngine {}
+
+  /** Start the engine, if this node still leads. Ends with {@link Observation.EffectFinished}. */
+  @Immutable
+  record StartEngine(EffectId id, GatewayId gateway, Epoch epoch, boolean clean)
+      implements ForEngine {}
+
+  /** Stop all of the engine. Ends with {@link Observation.EffectFinished}. */
+  @Immutable
+  record StopEngine(EffectId id, GatewayId gateway) implements ForEngine {}
+
+  /**
+   * Take a snapshot of the engine's folders. Ends with {@link Observation.SnapshotTaken}, or with
+   * {@link Observation.EffectFinished} if it failed.
+   */
+  @Immutable
+  record TakeSnapshot(EffectId id, GatewayId gateway, Epoch epoch, boolean last)
+      implements ForEngine {}
+
+  /** Copy the newest snapshot of that node. Ends with {@link Observation.EffectFinished}. */
+  @Immutable
+  record PullState(EffectId id, GatewayId gateway, NodeId from) implements ForEngine {}
+
+  /** Put the copy in the place of the folders. Ends with {@link Observation.EffectFinished}. */
+  @Immutable
+  record PlaceState(EffectId id, GatewayId gateway, StateStamp copy) implements ForEngine {}
+
+  /**
+   * List the open orders. Ends with {@link Observation.TradesListed}.
+   *
+   * @param executionsSince present for the check of a copy
+   * @param positions whether to read them too; a check reads them if it needs them
+   */
+  @Immutable
+  record ListTrades(
+      EffectId id,
+      GatewayId gateway,
+      Epoch epoch,
+      Optional<Instant> executionsSince,
+      boolean positions)
+      implements ForEngine {}
 
   /** Answer an operator's command. Has no end: nothing waits for it. */
   @Immutable

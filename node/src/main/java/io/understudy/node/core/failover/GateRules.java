@@ -23,7 +23,8 @@ final class GateRules {
             && cell.phase() == Phase.SERVING
             && cell.mayKeepSession()
             && !cell.directives().tradingHalted()
-            && notKnownToBeLost(cell);
+            && notKnownToBeLost(cell)
+            && EngineRules.gateMayOpen(cell);
     switch (cell.gate()) {
       case CellState.Shut shut -> {
         if (wanted && cell.due(shut.openAgainAt())) {
@@ -86,9 +87,11 @@ final class GateRules {
     }
   }
 
-  /** A standby that could take over this moment, and compare positions then. */
+  /** A standby that could take over this moment, and compare positions and run the engine then. */
   static boolean ready(CellPass cell) {
-    return couldLogIn(cell) && !(cell.books() instanceof BooksState.Unusable);
+    return couldLogIn(cell)
+        && !(cell.books() instanceof BooksState.Unusable)
+        && EngineReport.hindrance(cell).isEmpty();
   }
 
   /** A standby that could take the session over this moment, whatever becomes of its gate. */

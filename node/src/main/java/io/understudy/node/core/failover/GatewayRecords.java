@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.LastDrill;
+import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
@@ -25,7 +26,27 @@ public record GatewayRecords(
     Versioned<LoginLedger> ledger,
     Versioned<Directives> directives,
     Versioned<HighWaterMarks> marks,
-    Versioned<LastDrill> drill) {
+    Versioned<LastDrill> drill,
+    Versioned<Optional<EngineHolder>> engine) {
+  /** The records of a gateway whose engine has never run. */
+  public GatewayRecords(
+      ElectionView election,
+      Versioned<Optional<Claim>> claim,
+      Versioned<Optional<Custody>> custody,
+      Versioned<LoginLedger> ledger,
+      Versioned<Directives> directives,
+      Versioned<HighWaterMarks> marks,
+      Versioned<LastDrill> drill) {
+    this(
+        election,
+        claim,
+        custody,
+        ledger,
+        directives,
+        marks,
+        drill,
+        new Versioned<>(Optional.empty(), 0));
+  }
 
   GatewayRecords withStepAtLeast(Optional<TotpStep> step) {
     Optional<TotpStep> last = ledger.value().lastStep();
@@ -40,7 +61,8 @@ public record GatewayRecords(
             new Versioned<>(ledger.value().withStep(step.orElseThrow()), ledger.version()),
             directives,
             marks,
-            drill);
+            drill,
+            engine);
   }
 
   /**
@@ -59,7 +81,8 @@ public record GatewayRecords(
             ledger,
             new Versioned<>(Directives.NONE.withLoggedOut(true), directives.version()),
             marks,
-            drill)
+            drill,
+            engine)
         : this;
   }
 
@@ -72,7 +95,8 @@ public record GatewayRecords(
         ledger,
         new Versioned<>(directives.value().withHeld(held), directives.version()),
         marks,
-        drill);
+        drill,
+        engine);
   }
 
   /** Whether the gateway is logged out because no operator has let it log in yet. */

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.Drill;
+import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
@@ -48,7 +49,8 @@ public record GuardedWrite(
     LEDGER,
     DIRECTIVES,
     MARKS,
-    DRILL
+    DRILL,
+    ENGINE
   }
 
   /** The record still has this version. */
@@ -90,6 +92,9 @@ public record GuardedWrite(
    */
   @Immutable
   public record DrillUpdate(Drill drill, Optional<Drill> former, int version) implements Update {}
+
+  @Immutable
+  public record EngineUpdate(EngineHolder holder, int version) implements Update {}
 
   /** What became of a guarded write. */
   public enum Result {

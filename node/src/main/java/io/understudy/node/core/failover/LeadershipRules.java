@@ -75,6 +75,10 @@ final class LeadershipRules {
       return;
     }
     if (GateRules.couldLogIn(cell)) {
+      EngineReport.hindrance(cell)
+          .ifPresent(why ->
+              cell.explain(
+                  ReasonCode.ENGINE_NOT_READY, "standby, but not ready to run the engine: " + why));
       explainUnusableInput(cell);
     } else if (!standby.startFailure().isEmpty()) {
       cell.explain(

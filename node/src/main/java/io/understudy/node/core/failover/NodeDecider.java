@@ -26,8 +26,8 @@ import java.util.Optional;
  *
  * <p>Prohibitions are taken in before any cell decides. Order within a cell's pass: first what
  * stops (the lease ends, deposed, asked to relinquish), then commands, then giving up cleanly, then
- * the rules of the phase, last the gate, which follows from all of it, and drills, which only watch
- * or ask. {@link PhaseTable} lists the transitions.
+ * the rules of the phase, last the gate, which follows from all of it, the engine, and drills,
+ * which only watch or ask. {@link PhaseTable} lists the transitions.
  */
 public final class NodeDecider {
   private NodeDecider() {}
@@ -89,6 +89,7 @@ public final class NodeDecider {
 
   private static void decideCell(CellPass cell, NodePass pass) {
     AloneRules.review(cell);
+    EnginePass.of(cell).ifPresent(EngineRules::observe);
     boolean fenced = CedingRules.selfFence(cell);
     CommandRules.commands(cell, pass);
     if (!fenced && !CedingRules.cedeIfWanted(cell)) {
@@ -107,6 +108,7 @@ public final class NodeDecider {
     relinquishments(cell, pass);
     GateRules.apply(cell);
     GateRules.probe(cell);
+    EnginePass.of(cell).ifPresent(EngineRules::apply);
     AccountRules.apply(cell);
     DrillRules.apply(cell);
     SecretRules.mark(cell);
@@ -273,6 +275,6 @@ public final class NodeDecider {
             .withOpenWindow(status.openWindow())
             .ifAny(),
         Optional.of(ProhibitionRules.compliance(cell, pass)),
-        Optional.empty());
+        EnginePass.of(cell).map(EngineReport::record));
   }
 }

@@ -3,6 +3,10 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.AccountReading;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.engine.Trades;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.leadership.Prohibition;
@@ -124,6 +128,29 @@ public sealed interface Observation {
   record AccountRead(
       EffectId effect, GatewayId gateway, Optional<AccountReading> reading, String sentence)
       implements Observation {}
+
+  /**
+   * The engine and its folders were looked at.
+   *
+   * @param folders empty if none are declared, or if {@code failure} says why
+   * @param opening the number of the relay's opening; 0 while it is shut
+   */
+  @Immutable
+  record EngineProbed(
+      EffectId effect,
+      EngineStatus status,
+      Optional<StateStatus> folders,
+      String failure,
+      long opening)
+      implements Observation {}
+
+  /** A snapshot of the engine's state is whole. */
+  @Immutable
+  record SnapshotTaken(EffectId effect, StateStamp stamp) implements Observation {}
+
+  /** IBKR was asked for orders and executions; empty if that gave way to other work. */
+  @Immutable
+  record TradesListed(EffectId effect, Optional<Trades> trades) implements Observation {}
 
   /** The number of connections that a relay has lately refused has changed. */
   @Immutable

@@ -13,6 +13,10 @@ import com.google.errorprone.annotations.Immutable;
 @Immutable
 public record Orders(
     ImmutableList<WorkingOrder> open, ImmutableMap<String, Ending> ended, String doubt) {
+  /** The doubt of a list that has no row at all. */
+  public static final String BLANK =
+      "IBKR lists no order, but its Web API is known to do so while orders are open";
+
   /** How an order ended. */
   public enum Ending {
     FILLED,

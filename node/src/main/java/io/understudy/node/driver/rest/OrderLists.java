@@ -106,7 +106,7 @@ final class OrderLists {
       }
     }
     if (!anyRow) {
-      doubt = "IBKR lists no order, but its Web API is known to do so while orders are open";
+      doubt = Orders.BLANK;
     }
     return new Orders(ImmutableList.copyOf(open.values()), ImmutableMap.copyOf(ended), doubt);
   }

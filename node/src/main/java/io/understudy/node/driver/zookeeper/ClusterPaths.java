@@ -57,6 +57,7 @@ record ClusterPaths(String clusterName) {
           case DIRECTIVES -> "/directives";
           case MARKS -> "/marks";
           case DRILL -> "/drill";
+          case ENGINE -> "/engine";
         };
   }
 

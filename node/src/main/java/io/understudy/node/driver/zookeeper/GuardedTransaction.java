@@ -100,6 +100,8 @@ final class GuardedTransaction {
           set(write, RecordName.DIRECTIVES, StoredRecords.encode(directives), version);
       case MarksUpdate(var marks, int version) ->
           set(write, RecordName.MARKS, StoredRecords.encode(marks), version);
+      case GuardedWrite.EngineUpdate(var holder, int version) ->
+          set(write, RecordName.ENGINE, StoredRecords.encode(holder), version);
       case DrillUpdate(var drill, _, int version) ->
           set(write, RecordName.DRILL, StoredRecords.encode(drill), version);
     };

@@ -104,7 +104,8 @@ final class SnapshotReader {
         reply.record(pending, RecordName.LEDGER, StoredRecords::decodeLedger),
         reply.record(pending, RecordName.DIRECTIVES, StoredRecords::decodeDirectives),
         marks(reply, gateway, pending),
-        reply.record(pending, RecordName.DRILL, StoredRecords::decodeDrill));
+        reply.record(pending, RecordName.DRILL, StoredRecords::decodeDrill),
+        reply.record(pending, RecordName.ENGINE, StoredRecords::decodeEngine));
   }
 
   private Versioned<HighWaterMarks> marks(Reply reply, GatewayId gateway, PendingGateway pending)

@@ -581,6 +581,7 @@ final class OneNode implements CoordinationDriver.Listener {
           Effect.ComparePositions _,
           Effect.ReadAccount _,
           Effect.InjectFault _,
+          Effect.ForEngine _,
           Effect.AnswerCommand _,
           Effect.AnswerRelinquish _,
           Effect.Exit _ ->

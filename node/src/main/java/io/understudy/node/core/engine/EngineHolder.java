@@ -1,0 +1,44 @@
+package io.understudy.node.core.engine;
+
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.NodeId;
+import java.util.Optional;
+
+/**
+ * "The engine ran last on this node, under this epoch": in coordination before it starts there. By
+ * it a node knows that its own state is old, even when the holder is dead.
+ *
+ * @param stamped the holder's folders have a stamp, so folders without one have been replaced
+ * @param endedCleanly it was stopped as planned, and the holder has given up that epoch
+ * @param last the snapshot taken after its end, once the holder has given up that epoch
+ */
+@Immutable
+public record EngineHolder(
+    NodeId node,
+    Epoch epoch,
+    boolean stamped,
+    boolean endedCleanly,
+    Optional<StateStamp> last,
+    KnownTrades trades) {
+  public static EngineHolder running(NodeId node, Epoch epoch, boolean stamped, KnownTrades seen) {
+    return new EngineHolder(node, epoch, stamped, false, Optional.empty(), seen);
+  }
+
+  public EngineHolder ended(boolean cleanly, Optional<StateStamp> snapshot) {
+    return new EngineHolder(
+        node,
+        epoch,
+        stamped || snapshot.isPresent(),
+        endedCleanly || cleanly,
+        last.or(() -> snapshot),
+        trades);
+  }
+
+  /** Whether the record proves that the snapshot has all that the engine wrote. */
+  public boolean isWholeIn(StateStamp stamp) {
+    return last.filter(end -> end.epoch().equals(stamp.epoch()))
+        .filter(end -> end.sequence() <= stamp.sequence())
+        .isPresent();
+  }
+}

@@ -1,0 +1,218 @@
+package io.understudy.node.core.failover;
+
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Sentence;
+import java.time.Duration;
+import java.util.Optional;
+
+/** One pass over the engine of a cell: what its rules share. */
+final class EnginePass {
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+
+  /** The time of the next look while one is in flight that no call has overtaken. */
+  private static final MonotonicTime NEVER = new MonotonicTime(Long.MAX_VALUE);
+
+  final CellPass cell;
+  final EngineSettings settings;
+
+  private EnginePass(CellPass cell, EngineSettings settings) {
+    this.cell = cell;
+    this.settings = settings;
+  }
+
+  /** Empty if the cell has no engine. */
+  static Optional<EnginePass> of(CellPass cell) {
+    return cell.settings.engine().map(settings -> new EnginePass(cell, settings));
+  }
+
+  // ---- what is remembered
+
+  EngineWork.Run run() {
+    return cell.engine().run();
+  }
+
+  void keep(EngineWork.Run next) {
+    cell.engine(cell.engine().with(next));
+  }
+
+  EngineWork.Copying copying() {
+    return cell.engine().copying();
+  }
+
+  void keep(EngineWork.Copying next) {
+    cell.engine(cell.engine().with(next));
+  }
+
+  EngineWork.Term term() {
+    return cell.engine().term();
+  }
+
+  void keep(EngineWork.Term next) {
+    cell.engine(cell.engine().with(next));
+  }
+
+  EngineWork.Handover handover() {
+    return cell.engine().handover();
+  }
+
+  void keep(EngineWork.Handover next) {
+    cell.engine(cell.engine().with(next));
+  }
+
+  MonotonicTime now() {
+    return cell.now.monotonic();
+  }
+
+  void tell(String kind, String sentence) {
+    cell.effect(id ->
+        new Effect.RecordHistory(id, cell.gateway(), cell.history(kind, Sentence.cut(sentence))));
+  }
+
+  // ---- looks
+
+  /** Takes in the end of a look. One that a call has overtaken is only shown. */
+  void looked() {
+    EngineWork.Looks looks = cell.engine().looks();
+    if (looks.inFlight().flatMap(cell::outcome).orElse(null)
+        instanceof Observation.EngineProbed look) {
+      boolean overtaken = !looks.nextAt().equals(NEVER);
+      MonotonicTime next = overtaken ? now() : now().plus(LOOK_EVERY);
+      keep(new EngineWork.Looks(Optional.empty(), next, Optional.of(look), overtaken));
+    }
+  }
+
+  void lookIfDue() {
+    EngineWork.Looks looks = cell.engine().looks();
+    if (looks.inFlight().isEmpty() && cell.due(looks.nextAt())) {
+      EffectId look = cell.effect(id -> new Effect.ProbeEngine(id, cell.gateway()));
+      keep(new EngineWork.Looks(Optional.of(look), NEVER, looks.last(), looks.outdated()));
+    }
+  }
+
+  /** A call has ended: what was seen before no longer counts. */
+  void lookAgain() {
+    EngineWork.Looks looks = cell.engine().looks();
+    keep(new EngineWork.Looks(looks.inFlight(), now(), looks.last(), true));
+  }
+
+  private void keep(EngineWork.Looks next) {
+    cell.engine(cell.engine().with(next));
+  }
+
+  /** The last look, however old. */
+  Optional<Observation.EngineProbed> shown() {
+    return cell.engine().looks().last();
+  }
+
+  /** The last look, if it began after the last call ended. */
+  Optional<Observation.EngineProbed> look() {
+    return shown().filter(_ -> !cell.engine().looks().outdated());
+  }
+
+  EngineStatus status() {
+    return shown().map(Observation.EngineProbed::status).orElse(EngineStatus.UNSEEN);
+  }
+
+  /** The folders, however old the look. */
+  Optional<StateStatus> folders() {
+    return shown().flatMap(Observation.EngineProbed::folders);
+  }
+
+  /** It is not meant to run, and was seen stopped after the last start or stop. */
+  boolean ended() {
+    return letGo()
+        && look()
+            .filter(seen -> seen.status().activity() == EngineStatus.Activity.STOPPED)
+            .isPresent();
+  }
+
+  /** Nothing that this node has started can still run. */
+  boolean letGo() {
+    return run().instance().isEmpty() && run().call().isEmpty() && !run().held();
+  }
+
+  // ---- who runs it
+
+  /** The cell has custody and keeps it, whatever becomes of its session and its gate. */
+  boolean leads() {
+    return cell.phase().mayAct() || cell.phase() == Phase.NEEDS_OPERATOR;
+  }
+
+  Optional<EngineHolder> holder() {
+    return cell.records().flatMap(records -> records.engine().value());
+  }
+
+  /** The record, if it names this node. */
+  Optional<EngineHolder> ownRecord() {
+    return holder().filter(holder -> holder.node().equals(cell.node.self()));
+  }
+
+  /** The record names this node under its present epoch. */
+  boolean admitted() {
+    return ownRecord().filter(own -> own.epoch().equals(cell.epoch())).isPresent();
+  }
+
+  /** The live folders are the newest state. A new disk under the holder's name is not. */
+  boolean holds() {
+    boolean stamped = folders().flatMap(StateStatus::live).isPresent();
+    return admitted() || ownRecord().filter(own -> stamped || !own.stamped()).isPresent();
+  }
+
+  /** What this node offers to the others. */
+  Optional<StateStamp> offer() {
+    return copying()
+        .offer()
+        .filter(stamp -> holds() && stamp.epoch().equals(holder().orElseThrow().epoch()));
+  }
+
+  /** What another node says of its folders. */
+  Optional<EngineRecord.State> stateAt(NodeId node) {
+    return cell.cellAt(node)
+        .filter(_ -> !node.equals(cell.node.self()))
+        .flatMap(NodeRecord.CellRecord::engine)
+        .flatMap(EngineRecord::state);
+  }
+
+  /** What the holder says of its folders, if it is another node and has them. */
+  Optional<EngineRecord.State> holderState() {
+    return holder().flatMap(holder -> stateAt(holder.node())).filter(EngineRecord.State::holder);
+  }
+
+  /** What the holder offers, if it is another node. */
+  Optional<StateStamp> offered() {
+    return holderState()
+        .flatMap(EngineRecord.State::offer)
+        .filter(stamp -> stamp.epoch().equals(holder().orElseThrow().epoch()));
+  }
+
+  /**
+   * Whether the snapshot has all that the engine wrote. Its mark alone does not prove that: the
+   * engine goes on after an aborted switchover. A standby runs it again only under a new record.
+   */
+  boolean isWhole(StateStamp stamp) {
+    if (holder().filter(holder -> holder.isWholeIn(stamp)).isPresent()) {
+      return true;
+    }
+    return stamp.last()
+        && offered().equals(Optional.of(stamp))
+        && cell.cellAt(holder().orElseThrow().node()).orElseThrow().phase() == Phase.STANDBY;
+  }
+
+  /** The id of the newest "engine start" under this epoch. */
+  Optional<String> startRequest() {
+    return cell.directives().completed().reverse().stream()
+        .filter(request -> request.command().equals(EngineRules.START_COMMAND))
+        .filter(request -> request.epoch().equals(cell.epoch()))
+        .map(Directives.CompletedRequest::requestId)
+        .findFirst();
+  }
+}

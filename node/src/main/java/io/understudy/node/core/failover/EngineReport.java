@@ -1,0 +1,156 @@
+package io.understudy.node.core.failover;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineRecord.Condition;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.model.Sentence;
+import java.time.Duration;
+import java.util.Optional;
+
+/** What a node says of its engine. No sentence changes with time alone: each change is written. */
+final class EngineReport {
+  private record Standing(Condition condition, String sentence) {}
+
+  private EngineReport() {}
+
+  static EngineRecord record(EnginePass engine) {
+    Standing standing = standing(engine);
+    Optional<EngineWork.Failure> failure = engine.copying().failure();
+    return new EngineRecord(
+        standing.condition(),
+        standing.sentence(),
+        engine.status(),
+        engine.run().instance().map(EngineWork.Instance::startedAt),
+        engine.run().restarts(),
+        engine
+            .settings
+            .state()
+            .map(_ ->
+                new EngineRecord.State(
+                    engine.folders(),
+                    engine.holds(),
+                    engine.offer(),
+                    stateFailure(engine),
+                    failure.flatMap(EngineWork.Failure::offer))),
+        engine.handover().aborted());
+  }
+
+  static String sentence(EnginePass engine) {
+    return standing(engine).sentence();
+  }
+
+  private static String stateFailure(EnginePass engine) {
+    return engine
+        .shown()
+        .map(Observation.EngineProbed::failure)
+        .filter(failure -> !failure.isEmpty())
+        .or(() -> engine.copying().failure().map(EngineWork.Failure::sentence))
+        .orElse("");
+  }
+
+  private static Standing standing(EnginePass engine) {
+    EngineStatus status = engine.status();
+    String detail = status.detail().isEmpty() ? "" : ": " + status.detail();
+    if (status.activity() == Activity.UNKNOWN) {
+      return new Standing(Condition.UNKNOWN, "it is not known whether it runs" + detail);
+    }
+    if (engine.run().instance().isPresent()) {
+      return status.activity() == Activity.RUNNING
+          ? new Standing(Condition.RUNNING, "it runs" + detail)
+          : new Standing(Condition.STARTING, "it is starting" + detail);
+    }
+    if (!engine.letGo() || status.activity() != Activity.STOPPED) {
+      String failure = engine.run().failure();
+      return new Standing(Condition.STOPPING, failure.isEmpty() ? "it is being stopped" : failure);
+    }
+    if (!engine.leads()) {
+      return new Standing(Condition.IDLE, "it is stopped, because this node does not lead");
+    }
+    return EngineRules.wanted(engine)
+        ? beforeStart(engine)
+        : new Standing(Condition.WAITING, "it is stopped, and is being handed over");
+  }
+
+  private static Standing beforeStart(EnginePass engine) {
+    return switch (StateChoice.of(engine)) {
+      case StateChoice.Start _ -> beforeRestart(engine);
+      case StateChoice.Place _ ->
+          engine
+              .copying()
+              .failed(EngineWork.Step.SWITCH)
+              .map(failure -> new Standing(Condition.FAILED, failure.sentence()))
+              .orElse(new Standing(Condition.WAITING, "putting the copy of its state in place"));
+      case StateChoice.Check _ ->
+          new Standing(
+              Condition.WAITING, "checking that no order is newer than the copy of its state");
+      case StateChoice.Wait wait -> new Standing(Condition.WAITING, wait.sentence());
+      case StateChoice.Broken broken -> new Standing(Condition.FAILED, broken.sentence());
+      case StateChoice.Refuse refuse ->
+          new Standing(
+              Condition.NEEDS_OPERATOR,
+              Sentence.cut(refuse.sentence(), 400)
+                  + "; `understudy engine start` starts it with the state on this node");
+    };
+  }
+
+  private static Standing beforeRestart(EnginePass engine) {
+    EngineWork.Restarts restarts = engine.term().restarts();
+    if (engine.cell.due(restarts.startAt())) {
+      return new Standing(Condition.WAITING, "it starts when the gate is open");
+    }
+    String failure = Sentence.cut(restarts.failure(), 350);
+    return restarts.recent().size() > engine.settings.restartsPerHourMax()
+        ? new Standing(
+            Condition.FAILED,
+            failure
+                + "; it was restarted too often, and waits up to an hour or for `understudy engine start`")
+        : new Standing(Condition.WAITING, failure + "; it starts again after a pause");
+  }
+
+  /** Why a standby could not be relied on to run the engine. It still takes the login over. */
+  static Optional<String> hindrance(CellPass cell) {
+    return EnginePass.of(cell).flatMap(EngineReport::hindrance);
+  }
+
+  private static Optional<String> hindrance(EnginePass engine) {
+    Standing standing = standing(engine);
+    if (standing.condition() != Condition.IDLE) {
+      return Optional.of(standing.sentence());
+    }
+    if (engine.settings.state().isEmpty() || engine.holds()) {
+      return Optional.empty();
+    }
+    if (!stateFailure(engine).isEmpty()) {
+      return Optional.of(stateFailure(engine));
+    }
+    if (engine.holder().isEmpty()) {
+      return Optional.empty();
+    }
+    EngineHolder holder = engine.holder().orElseThrow();
+    ImmutableList<StateStamp> stamps =
+        engine.folders().stream()
+            .flatMap(StateStatus::stamps)
+            .collect(ImmutableList.toImmutableList());
+    if (stamps.stream().anyMatch(engine::isWhole)) {
+      return Optional.empty();
+    }
+    Optional<String> there =
+        engine.holderState().map(EngineRecord.State::failure).filter(failure -> !failure.isEmpty());
+    if (there.isPresent()) {
+      return Optional.of("node " + holder.node() + " " + there.orElseThrow());
+    }
+    Duration ageMax = engine.settings.state().orElseThrow().ageMax();
+    if (stamps.stream().allMatch(stamp -> engine.cell.elapsed(stamp.begunAt(), ageMax))) {
+      return Optional.of(
+          stamps.isEmpty()
+              ? "it has no copy of the state yet"
+              : "its copy of the state is older than " + ageMax.toSeconds() + " s");
+    }
+    return Optional.empty();
+  }
+}

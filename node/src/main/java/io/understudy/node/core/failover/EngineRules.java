@@ -1,0 +1,308 @@
+package io.understudy.node.core.failover;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.KnownTrades;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.MonotonicTime;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * SingleEngine: the engine runs only on the leader, and a gate opens under a new epoch only after
+ * every earlier instance on that node has ended. {@link RouteRules} keeps an instance on another
+ * node away from it. The engine follows the leadership, not the gate, and nothing that it does
+ * changes a phase: so it costs no login.
+ */
+final class EngineRules {
+  static final String START_COMMAND = "engine start";
+
+  private static final Duration STOP_AGAIN = Duration.ofSeconds(2);
+
+  /** Grows with each restart of the last hour. */
+  private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
+
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  /** How long a gate waits for the choice of the state. */
+  private static final Duration CHOICE_MAX = Duration.ofSeconds(30);
+
+  private EngineRules() {}
+
+  /** Takes in what has ended, before any rule of the cell decides. */
+  static void observe(EnginePass engine) {
+    CellPass cell = engine.cell;
+    newTerm(engine);
+    callEnded(engine);
+    EngineCopyRules.observe(engine);
+    engine.looked();
+    EngineCopyRules.forgetLastIfItRuns(engine);
+    EngineListingRules.observe(engine);
+    EngineHandoverRules.observe(engine);
+    if (engine.term().write().isPresent() && cell.settled(engine.term().write())) {
+      engine.keep(engine.term().writing(Optional.empty()));
+    }
+    engine.keep(engine.term().reaching(engine.ended(), false));
+  }
+
+  /** After the gate, which a start waits for. */
+  static void apply(EnginePass engine) {
+    CellPass cell = engine.cell;
+    newTerm(engine);
+    engine.keep(engine.term().reaching(engine.ended(), cell.gateOpen()));
+    obeyOperator(engine);
+    engine.run().instance().ifPresent(instance -> watch(engine, instance));
+    if (engine.run().instance().isEmpty()) {
+      stop(engine);
+    }
+    if (wanted(engine) && engine.ended()) {
+      takeOver(engine);
+    }
+    EngineCopyRules.apply(engine);
+    EngineListingRules.apply(engine);
+    EngineHandoverRules.withdrawAborted(engine);
+    keepRecord(engine);
+    engine.lookIfDue();
+    if (cell.phase() == Phase.SERVING && !gateMayOpen(cell)) {
+      cell.explain(
+          "EngineAwaited", "the gate waits for the engine: " + EngineReport.sentence(engine));
+    }
+  }
+
+  private static void newTerm(EnginePass engine) {
+    if (!engine.term().epoch().equals(engine.cell.epoch())) {
+      engine.keep(EngineWork.Term.of(engine.cell.epoch(), engine.now()));
+    }
+  }
+
+  static boolean wanted(EnginePass engine) {
+    return engine.leads() && engine.handover().begun().isEmpty();
+  }
+
+  /**
+   * It also waits a little for the choice of the state: an order of another program would count
+   * against the copy.
+   */
+  static boolean gateMayOpen(CellPass cell) {
+    return EnginePass.of(cell).map(EngineRules::gateMayOpen).orElse(true);
+  }
+
+  private static boolean gateMayOpen(EnginePass engine) {
+    CellPass cell = engine.cell;
+    EngineWork.Term term = engine.term();
+    if (!term.epoch().equals(cell.epoch()) || !term.cleared()) {
+      return false;
+    }
+    return term.served()
+        || !cell.gateShut()
+        || !StateChoice.of(engine).pending()
+        || cell.due(cell.since().plus(CHOICE_MAX));
+  }
+
+  // ---- starting
+
+  private static void takeOver(EnginePass engine) {
+    switch (StateChoice.of(engine)) {
+      case StateChoice.Start start -> start(engine, start.clean());
+      case StateChoice.Place place -> EngineCopyRules.place(engine, place.copy());
+      case StateChoice.Check check -> EngineListingRules.check(engine, check.copy());
+      case StateChoice.Wait _, StateChoice.Broken _ -> {}
+      case StateChoice.Refuse refuse -> {
+        refuse.again().ifPresent(copy -> EngineListingRules.check(engine, copy));
+        if (engine.term().told().isEmpty() && engine.cell.gateOpen()) {
+          engine.tell("EngineNeedsOperator", EngineReport.sentence(engine));
+          engine.keep(engine.term().telling(refuse.sentence()));
+        }
+      }
+    }
+  }
+
+  /** The record comes first: from then on, every other node knows that its state is old. */
+  private static void start(EnginePass engine, boolean clean) {
+    CellPass cell = engine.cell;
+    if (!cell.gateOpen() || !cell.due(engine.term().restarts().startAt())) {
+      return;
+    }
+    if (!engine.admitted()) {
+      engine.keep(engine.run().telling(clean));
+      record(engine, engine.holder().map(EngineHolder::trades).orElse(KnownTrades.NONE));
+      return;
+    }
+    Epoch epoch = cell.epoch();
+    EffectId start = cell.effect(id -> new Effect.StartEngine(id, cell.gateway(), epoch, clean));
+    engine.keep(
+        engine.run().started(new EngineWork.Instance(epoch, cell.now.wall(), 0, false), start));
+    EngineCopyRules.started(engine);
+    engine.tell(
+        "EngineStarted", "started the engine after " + (clean ? "a clean" : "an unclean") + " end");
+  }
+
+  private static void keepRecord(EnginePass engine) {
+    if (engine.leads() && engine.admitted()) {
+      KnownTrades recorded = engine.holder().orElseThrow().trades();
+      record(engine, engine.term().listings().known().orElse(recorded));
+    }
+  }
+
+  private static void record(EnginePass engine, KnownTrades trades) {
+    CellPass cell = engine.cell;
+    boolean stamped =
+        engine.folders().flatMap(StateStatus::live).isPresent()
+            || (engine.admitted() && engine.holder().orElseThrow().stamped());
+    EngineHolder own = EngineHolder.running(cell.node.self(), cell.epoch(), stamped, trades);
+    Optional<GatewayRecords> fresh = cell.freshRecords().filter(cell::claimIsOurs);
+    if (fresh.isEmpty()
+        || engine.term().write().isPresent()
+        || engine.holder().equals(Optional.of(own))) {
+      return;
+    }
+    GatewayRecords records = fresh.orElseThrow();
+    Optional<EffectId> write =
+        cell.write(
+            records,
+            cell.stillEntitled(records),
+            ImmutableList.of(new GuardedWrite.EngineUpdate(own, records.engine().version())),
+            Optional.empty());
+    engine.keep(engine.term().writing(write));
+  }
+
+  // ---- while it runs
+
+  private static void watch(EnginePass engine, EngineWork.Instance instance) {
+    CellPass cell = engine.cell;
+    if (!wanted(engine) || !instance.epoch().equals(cell.epoch())) {
+      boolean planned = engine.leads() || cell.phase() == Phase.CEDING;
+      engine.keep(engine.run().dismissed(planned));
+      return;
+    }
+    Optional<Observation.EngineProbed> look =
+        engine.look().filter(_ -> engine.run().call().isEmpty());
+    Activity activity = look.map(seen -> seen.status().activity()).orElse(Activity.UNKNOWN);
+    if (activity == Activity.STOPPED || activity == Activity.FAILED) {
+      String detail = engine.status().detail();
+      failed(engine, "the engine has ended by itself" + (detail.isEmpty() ? "" : ": " + detail));
+      return;
+    }
+    long opening = look.map(Observation.EngineProbed::opening).orElse(instance.opening());
+    boolean reset =
+        instance.reset()
+            || !cell.gateOpen()
+            || (instance.opening() != 0 && opening != instance.opening());
+    engine.keep(
+        engine
+            .run()
+            .with(new EngineWork.Instance(instance.epoch(), instance.startedAt(), opening, reset)));
+    if (reset && cell.gateOpen() && engine.settings.restartAfterReset()) {
+      restartAfterReset(engine);
+    }
+  }
+
+  /** Over the limit it stays as it is, and may still reconnect by itself. */
+  private static void restartAfterReset(EnginePass engine) {
+    EngineWork.Restarts restarts = engine.term().restarts();
+    ImmutableList<MonotonicTime> recent = recentAndNow(engine);
+    if (recent.size() > engine.settings.restartsPerHourMax()) {
+      return;
+    }
+    engine.keep(engine.run().dismissed(true).restarting());
+    engine.keep(
+        engine.term().with(new EngineWork.Restarts(recent, engine.now(), "", restarts.request())));
+    engine.tell("EngineReset", "restarting the engine, because its connections were reset");
+  }
+
+  private static void failed(EnginePass engine, String sentence) {
+    ImmutableList<MonotonicTime> recent = recentAndNow(engine);
+    MonotonicTime startAt =
+        recent.size() > engine.settings.restartsPerHourMax()
+            ? recent.getFirst().plus(HOUR)
+            : engine.now().plus(RESTART_PAUSE.multipliedBy(recent.size()));
+    String request = engine.term().restarts().request();
+    engine.keep(engine.run().dismissed(false).restarting());
+    engine.keep(engine.term().with(new EngineWork.Restarts(recent, startAt, sentence, request)));
+    engine.tell("EngineFailed", sentence);
+  }
+
+  private static ImmutableList<MonotonicTime> recentAndNow(EnginePass engine) {
+    return Stream.concat(
+            engine.term().restarts().recent().stream()
+                .filter(at -> !engine.cell.due(at.plus(HOUR))),
+            Stream.of(engine.now()))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static void obeyOperator(EnginePass engine) {
+    engine
+        .startRequest()
+        .filter(request -> !request.equals(engine.term().restarts().request()))
+        .map(request -> new EngineWork.Restarts(ImmutableList.of(), engine.now(), "", request))
+        .ifPresent(fresh -> engine.keep(engine.term().with(fresh)));
+  }
+
+  // ---- stopping
+
+  /** Also what this node has not started. No phase but a handover waits for it. */
+  private static void stop(EnginePass engine) {
+    CellPass cell = engine.cell;
+    boolean seen =
+        engine
+            .look()
+            .map(look -> look.status().activity())
+            .filter(activity -> activity != Activity.STOPPED && activity != Activity.UNKNOWN)
+            .isPresent();
+    EngineWork.Run run = engine.run();
+    if (run.call().isEmpty() && (run.held() || seen) && cell.due(run.stopAt())) {
+      EffectId stop = cell.effect(id -> new Effect.StopEngine(id, cell.gateway()));
+      engine.keep(run.calling(Optional.of(new EngineWork.Call(stop, true))));
+    }
+  }
+
+  private static void callEnded(EnginePass engine) {
+    CellPass cell = engine.cell;
+    EngineWork.Run run = engine.run();
+    if (run.call().filter(call -> cell.finished(call.effect())).isEmpty()) {
+      return;
+    }
+    EngineWork.Call call = run.call().orElseThrow();
+    boolean succeeded = cell.succeeded(call.effect());
+    engine.lookAgain();
+    if (call.stops()) {
+      String failure = succeeded ? "" : "could not stop the engine: " + cell.failure(call.effect());
+      engine.keep(run.stopEnded(failure, engine.now().plus(STOP_AGAIN)));
+      if (succeeded && run.held()) {
+        engine.tell("EngineStopped", "the engine has stopped");
+      }
+      return;
+    }
+    engine.keep(run.calling(Optional.empty()));
+    if (!succeeded && run.instance().isPresent()) {
+      failed(engine, "could not start the engine: " + cell.failure(call.effect()));
+    }
+  }
+
+  // ---- the operator's command
+
+  /** It overrules only what the operator can have seen. */
+  static Optional<Rejection> startRefusal(CellPass cell) {
+    Optional<EnginePass> engine = EnginePass.of(cell);
+    if (engine.isEmpty()) {
+      return refusal("NO_ENGINE", "gateway " + cell.gateway() + " declares no engine");
+    }
+    EngineRecord record = EngineReport.record(engine.orElseThrow());
+    return switch (record.condition()) {
+      case NEEDS_OPERATOR, FAILED -> Optional.empty();
+      case IDLE, WAITING, STARTING, RUNNING, STOPPING, UNKNOWN ->
+          refusal(
+              "ENGINE_NOT_WAITING",
+              "the engine does not wait for an operator: " + record.sentence());
+    };
+  }
+
+  private static Optional<Rejection> refusal(String code, String sentence) {
+    return Optional.of(new Rejection.Precondition(code, sentence, Optional.empty()));
+  }
+}

@@ -1,0 +1,284 @@
+package io.understudy.node.core.failover;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.KnownTrades;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.MonotonicTime;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a cell remembers of its engine. Each part belongs to one class of rules. */
+@Immutable
+record EngineWork(Looks looks, Run run, Copying copying, Term term, Handover handover) {
+  static EngineWork from(MonotonicTime now) {
+    return new EngineWork(
+        new Looks(Optional.empty(), now, Optional.empty(), false),
+        new Run(Optional.empty(), Optional.empty(), false, false, now, "", 0),
+        new Copying(Optional.empty(), Optional.empty(), now, Optional.empty(), Optional.empty()),
+        Term.of(Epoch.NONE, now),
+        new Handover(Optional.empty(), Optional.empty(), Optional.empty()));
+  }
+
+  /**
+   * Looks at the engine and its folders.
+   *
+   * @param outdated a call has ended since the last look began, or the one in flight
+   */
+  @Immutable
+  record Looks(
+      Optional<EffectId> inFlight,
+      MonotonicTime nextAt,
+      Optional<Observation.EngineProbed> last,
+      boolean outdated) {}
+
+  /**
+   * Starts and stops.
+   *
+   * @param instance present while it is meant to run
+   * @param call a start or stop in flight
+   * @param held it was started, and no stop has succeeded since
+   * @param clean what the next instance is told
+   * @param failure why the last stop failed; empty if it did not
+   */
+  @Immutable
+  record Run(
+      Optional<Instance> instance,
+      Optional<Call> call,
+      boolean held,
+      boolean clean,
+      MonotonicTime stopAt,
+      String failure,
+      int restarts) {
+    Run started(Instance next, EffectId start) {
+      Optional<Call> starting = Optional.of(new Call(start, false));
+      return new Run(Optional.of(next), starting, true, false, stopAt, "", restarts);
+    }
+
+    Run with(Instance next) {
+      return new Run(Optional.of(next), call, held, clean, stopAt, failure, restarts);
+    }
+
+    Run dismissed(boolean cleanly) {
+      return new Run(Optional.empty(), call, held, cleanly, stopAt, failure, restarts);
+    }
+
+    Run restarting() {
+      return new Run(instance, call, held, clean, stopAt, failure, restarts + 1);
+    }
+
+    Run calling(Optional<Call> next) {
+      return new Run(instance, next, held, clean, stopAt, failure, restarts);
+    }
+
+    Run stopEnded(String why, MonotonicTime again) {
+      boolean failed = !why.isEmpty();
+      return new Run(
+          instance, Optional.empty(), held && failed, clean && !failed, again, why, restarts);
+    }
+
+    Run telling(boolean cleanly) {
+      return new Run(instance, call, held, cleanly, stopAt, failure, restarts);
+    }
+  }
+
+  @Immutable
+  record Call(EffectId effect, boolean stops) {}
+
+  /**
+   * One start of the engine.
+   *
+   * @param opening of the relay that it was connected to; 0 while that is not known
+   * @param reset its connections have been reset
+   */
+  @Immutable
+  record Instance(Epoch epoch, Instant startedAt, long opening, boolean reset) {}
+
+  /**
+   * Snapshots, pulls and switches.
+   *
+   * @param task a snapshot or a switch in flight
+   * @param nextAt of the next snapshot, or the next try after a failure
+   * @param offer the last snapshot; one that is marked last only while the engine has not run since
+   */
+  @Immutable
+  record Copying(
+      Optional<Task> task,
+      Optional<Pull> pull,
+      MonotonicTime nextAt,
+      Optional<StateStamp> offer,
+      Optional<Failure> failure) {
+    Copying doing(Optional<Task> next, MonotonicTime at) {
+      return new Copying(next, pull, at, offer, failure);
+    }
+
+    Copying pulling(Optional<Pull> next, MonotonicTime at) {
+      return new Copying(task, next, at, offer, failure);
+    }
+
+    Copying offering(Optional<StateStamp> next) {
+      return new Copying(task, pull, nextAt, next, failure);
+    }
+
+    Copying failing(Optional<Failure> next) {
+      return new Copying(task, pull, nextAt, offer, next);
+    }
+
+    boolean doing(Step step) {
+      return task.filter(running -> running.step() == step).isPresent();
+    }
+
+    Optional<Failure> failed(Step step) {
+      return failure.filter(last -> last.step() == step);
+    }
+  }
+
+  enum Step {
+    SNAPSHOT,
+    LAST_SNAPSHOT,
+    PULL,
+    SWITCH
+  }
+
+  @Immutable
+  record Task(EffectId effect, Step step) {}
+
+  @Immutable
+  record Pull(EffectId effect, StateStamp offer) {}
+
+  /** {@code offer}: what a pull was for. */
+  @Immutable
+  record Failure(Step step, String sentence, Optional<StateStamp> offer) {}
+
+  /**
+   * What holds for one epoch only.
+   *
+   * @param cleared no earlier instance runs on this node
+   * @param served the gate has been open
+   * @param write of the holder's record
+   * @param told the last sentence that went into the history
+   */
+  @Immutable
+  record Term(
+      Epoch epoch,
+      MonotonicTime since,
+      boolean cleared,
+      boolean served,
+      Optional<EffectId> write,
+      String told,
+      Listings listings,
+      Restarts restarts) {
+    static Term of(Epoch epoch, MonotonicTime now) {
+      return new Term(
+          epoch,
+          now,
+          false,
+          false,
+          Optional.empty(),
+          "",
+          new Listings(Optional.empty(), now, now, Optional.empty(), Optional.empty()),
+          new Restarts(ImmutableList.of(), now, "", ""));
+    }
+
+    Term reaching(boolean clear, boolean open) {
+      return new Term(
+          epoch, since, cleared || clear, served || open, write, told, listings, restarts);
+    }
+
+    Term writing(Optional<EffectId> next) {
+      return new Term(epoch, since, cleared, served, next, told, listings, restarts);
+    }
+
+    Term telling(String sentence) {
+      return new Term(epoch, since, cleared, served, write, sentence, listings, restarts);
+    }
+
+    Term with(Listings next) {
+      return new Term(epoch, since, cleared, served, write, told, next, restarts);
+    }
+
+    Term with(Restarts next) {
+      return new Term(epoch, since, cleared, served, write, told, listings, next);
+    }
+  }
+
+  /**
+   * Listings of orders and executions.
+   *
+   * @param known what is to be on record, once there has been a listing
+   */
+  @Immutable
+  record Listings(
+      Optional<Listing> inFlight,
+      MonotonicTime nextAt,
+      MonotonicTime positionsAt,
+      Optional<Checked> checked,
+      Optional<KnownTrades> known) {}
+
+  /** {@code copy}: the one that it is to check. */
+  @Immutable
+  record Listing(EffectId effect, Optional<StateStamp> copy) {}
+
+  @Immutable
+  record Checked(StateStamp copy, Optional<KnownTrades.Objection> objection) {}
+
+  /**
+   * The limit on restarts.
+   *
+   * @param recent failures and resets within the last hour
+   * @param failure why the last instance ended
+   * @param request the id of the last "engine start" that was obeyed
+   */
+  @Immutable
+  record Restarts(
+      ImmutableList<MonotonicTime> recent, MonotonicTime startAt, String failure, String request) {}
+
+  /**
+   * Handing the engine over.
+   *
+   * @param write that withdraws the aborted switchover
+   */
+  @Immutable
+  record Handover(
+      Optional<Begun> begun, Optional<EngineRecord.Aborted> aborted, Optional<EffectId> write) {}
+
+  /** {@code request}: the id of the switchover; empty for a stop of the daemon. */
+  @Immutable
+  record Begun(String request, MonotonicTime at) {}
+
+  EngineWork with(Looks next) {
+    return new EngineWork(next, run, copying, term, handover);
+  }
+
+  EngineWork with(Run next) {
+    return new EngineWork(looks, next, copying, term, handover);
+  }
+
+  EngineWork with(Copying next) {
+    return new EngineWork(looks, run, next, term, handover);
+  }
+
+  EngineWork with(Term next) {
+    return new EngineWork(looks, run, copying, next, handover);
+  }
+
+  EngineWork with(Handover next) {
+    return new EngineWork(looks, run, copying, term, next);
+  }
+
+  boolean awaits(EffectId effect) {
+    return Stream.of(
+            looks.inFlight(),
+            run.call().map(Call::effect),
+            copying.task().map(Task::effect),
+            copying.pull().map(Pull::effect),
+            term.write(),
+            term.listings().inFlight().map(Listing::effect),
+            handover.write())
+        .anyMatch(Optional.of(effect)::equals);
+  }
+}

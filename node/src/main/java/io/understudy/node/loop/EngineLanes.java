@@ -1,0 +1,179 @@
+package io.understudy.node.loop;
+
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.engine.Trades;
+import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.EngineState;
+import io.understudy.node.spi.LeaseGuard;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The lanes of a cell's engine. Starts and stops, looks, and copies each have their own, and no
+ * lane of the gateway waits for one of them.
+ */
+final class EngineLanes implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(EngineLanes.class);
+
+  /** The Web API may take half a minute for each list. */
+  private static final Duration LISTING_MAX = Duration.ofSeconds(90);
+
+  private final CellDrivers cell;
+  private final EngineDrivers drivers;
+  private final LeaseGuard guard;
+  private final Clocks clocks;
+  private final Mailbox mailbox;
+  private final Lane gateway;
+  private final Lane run;
+  private final Lane probe;
+  private final Lane state;
+  private final Map<String, String> told = new ConcurrentHashMap<>();
+
+  /**
+   * @param gateway the cell's lane for calls to IBKR
+   */
+  EngineLanes(
+      CellDrivers cell,
+      EngineDrivers drivers,
+      Lane gateway,
+      LeaseGuard guard,
+      Clocks clocks,
+      Mailbox mailbox) {
+    this.cell = cell;
+    this.drivers = drivers;
+    this.gateway = gateway;
+    this.guard = guard;
+    this.clocks = clocks;
+    this.mailbox = mailbox;
+    run = new Lane("engine-" + cell.id(), mailbox);
+    probe = new Lane("engine-probe-" + cell.id(), mailbox);
+    state = new Lane("engine-state-" + cell.id(), mailbox);
+  }
+
+  void about(LogSubject subject) {
+    List.of(run, probe, state).forEach(lane -> lane.about(subject));
+  }
+
+  void run(Effect.ForEngine effect) {
+    switch (effect) {
+      case Effect.ProbeEngine _ -> probe.run(() -> mailbox.post(look(effect.id())));
+      case Effect.StartEngine start -> finish(run, start, "start the engine", () -> start(start));
+      case Effect.StopEngine stop -> finish(run, stop, "stop the engine", this::stop);
+      case Effect.TakeSnapshot take -> state.run(() -> mailbox.post(snapshot(take)));
+      case Effect.PullState pull ->
+          finish(
+              state,
+              pull,
+              "copy the engine's state",
+              () -> folders().pull(pull.from(), () -> !state.hasWaiting()));
+      case Effect.PlaceState place ->
+          finish(
+              state,
+              place,
+              "put the engine's state in place",
+              () -> folders().putInPlace(place.copy()));
+      case Effect.ListTrades list -> gateway.run(() -> mailbox.post(listed(list)));
+    }
+  }
+
+  private EngineState folders() {
+    return drivers.state().orElseThrow();
+  }
+
+  private Observation look(EffectId id) {
+    EngineStatus status = drivers.engine().observe();
+    Optional<StateStatus> folders = Optional.empty();
+    String failure = "";
+    try {
+      if (drivers.state().isPresent()) {
+        folders = Optional.of(folders().observe());
+      }
+    } catch (DriverException e) {
+      failure = "could not look at the engine's state: " + e.getMessage();
+    }
+    return new Observation.EngineProbed(
+        id, status, folders, failure, cell.relay().servingOpening());
+  }
+
+  private void start(Effect.StartEngine start) throws DriverException {
+    if (!guard.permits(cell.id(), start.epoch())) {
+      throw DriverException.transientError("this node no longer leads");
+    }
+    drivers.engine().start(start.epoch(), start.clean());
+    log.info("Started the engine gateway={} clean={}", cell.id(), start.clean());
+  }
+
+  private void stop() throws DriverException {
+    drivers.engine().stop();
+    log.info("Stopped the engine gateway={}", cell.id());
+  }
+
+  private Observation snapshot(Effect.TakeSnapshot take) {
+    String what = "take a snapshot of the engine's state";
+    try {
+      StateStamp stamp = folders().snapshot(take.epoch(), take.last());
+      told.remove(what);
+      return new Observation.SnapshotTaken(take.id(), stamp);
+    } catch (DriverException e) {
+      tellOnce(what, e.getMessage());
+      return new Observation.EffectFinished(take.id(), false, e.getMessage());
+    }
+  }
+
+  /** Gives way to any other call of the gateway. */
+  private Observation listed(Effect.ListTrades list) {
+    MonotonicTime end = clocks.monotonic().plus(LISTING_MAX);
+    BooleanSupplier wanted = () -> !gateway.hasWaiting() && guard.permits(cell.id(), list.epoch());
+    Optional<Trades> trades =
+        Optional.of(list)
+            .filter(_ -> wanted.getAsBoolean())
+            .map(_ ->
+                TradesReader.read(
+                    cell.gateway(),
+                    list,
+                    () -> wanted.getAsBoolean() && clocks.monotonic().isBefore(end)))
+            .filter(read -> read.doubt().isEmpty() || wanted.getAsBoolean());
+    return new Observation.TradesListed(list.id(), trades);
+  }
+
+  private void finish(Lane lane, Effect effect, String what, EffectRunner.Action action) {
+    lane.run(() ->
+        EffectRunner.finish(
+            mailbox,
+            effect.id(),
+            () -> {
+              try {
+                action.run();
+                told.remove(what);
+              } catch (DriverException e) {
+                tellOnce(what, e.getMessage());
+                throw e;
+              }
+            }));
+  }
+
+  /** Logs a lasting failure when it begins and when it changes. */
+  private void tellOnce(String what, String reason) {
+    if (!reason.equals(told.put(what, reason))) {
+      log.warn("Could not {} gateway={} reason=\"{}\"", what, cell.id(), reason);
+    }
+  }
+
+  @Override
+  public void close() {
+    List.of(run, probe, state).forEach(Lane::close);
+    drivers.engine().close();
+  }
+}
