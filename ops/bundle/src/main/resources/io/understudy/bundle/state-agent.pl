@@ -307,14 +307,18 @@ sub names_in {
   return @names;
 }
 
-# Makes work/copy the newest copy. One that another node is reading is locked, and is removed by a later call.
+# Makes work/copy the newest copy.
 sub publish {
   my (%copy) = @_;
-  remove("$store/copies/$copy{name}");
   commit("$store/work/copy", "$store/copies/$copy{name}");
-  write_record("$store/copies/newest", %copy);
-  $watching = 0;
-  for my $name (grep { $_ ne $copy{name} && $_ ne $copy{previous} } names_in("$store/copies")) {
+  return write_record("$store/copies/newest", %copy);
+}
+
+# Removes what is unfinished or outdated. A copy that another node is reading is locked, and is left to a later call.
+sub tidy {
+  my $copy = newest();
+  remove("$store/work");
+  for my $name (grep { $_ ne one($copy, 'name') && $_ ne one($copy, 'previous') } names_in("$store/copies")) {
     sysopen my $lock, "$store/copies/$name", O_RDONLY or next;
     remove("$store/copies/$name") if flock $lock, LOCK_EX | LOCK_NB;
   }
@@ -407,6 +411,8 @@ sub copy_folder {
     last if !@open && $round > 1;
     # rsync would change the mode of a file that earlier copies share.
     unlink map { "$target/$_" } @open;
+    # A journal that was copied while its database was still empty would undo the backup.
+    unlink map { ("$target/$_-wal", "$target/$_-shm", "$target/$_-journal") } keys %databases;
     copy_files($folder, [ grep { !$databases{$_} } @open ], $round == 1 ? (linked_to($snapshot->{base}, $folder), @{ $snapshot->{options} }) : ());
     copy_database($snapshot, $folder, $entries, $_) for grep { $databases{$_} } @open;
     my $after = listing($root);
@@ -499,6 +505,7 @@ sub pull {
       "$url/" . one($copy, 'name') . '/', "$store/work/copy/");
     die "$what: a part of the copy is missing there\n" if !is_complete($copy, flush_tree("$store/work/copy"));
     write_record("$store/live", %{$base}) if one($base, 'own');
+    remove("$store/copies/" . one($copy, 'name'));
     publish(%{$copy}, name => one($copy, 'name'), own => 0, previous => '', quiet => []);
   }
   # What would fail at a takeover is reported now.
@@ -701,14 +708,14 @@ sub change {
   $store = getcwd();
   bind_here($store);
   my $done = eval {
-    remove("$store/work");
+    tidy();
     make_path("$store/work");
     $action->();
     1;
   };
   my $failure = $@;
   $watching = 0;
-  remove("$store/work");
+  tidy();
   return $done || die $failure;
 }
 

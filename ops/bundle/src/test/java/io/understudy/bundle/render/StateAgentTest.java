@@ -131,6 +131,31 @@ class StateAgentTest {
 
   @Test
   @LongTier
+  void eachSnapshotOfABusyDatabaseIsConsistent() throws IOException {
+    assertThat(
+            run(
+                """
+                for mode in wal delete; do
+                  sqlite3 $A/$mode.db "PRAGMA journal_mode=$mode; CREATE TABLE t(n, fill);
+                    INSERT INTO t SELECT 0, randomblob(3000) FROM generate_series(1, 300)" >/dev/null
+                  while sleep 0.02; do
+                    echo 'BEGIN IMMEDIATE; UPDATE t SET n = n + 1 WHERE rowid = 1; UPDATE t SET n = n - 1 WHERE rowid = 300; COMMIT;'
+                  done | sqlite3 -cmd '.timeout 60000' $A/$mode.db &
+                  moved() { [ "$(sqlite3 -cmd '.timeout 60000' $A/$mode.db 'SELECT max(n) > 0 FROM t')" = 1 ]; }
+                  until_true moved
+                done
+                for time in 1 2 3; do
+                  must alpha snapshot 1 $time
+                  for copy in alpha/$STORE/copies/1-$time-$time/mnt/engine/state/*; do
+                    sqlite3 "file:$copy?immutable=1" 'PRAGMA integrity_check; SELECT sum(n), max(n) > 0 FROM t' | xargs
+                  done
+                done
+                """))
+        .isEqualTo("ok 0|1\n".repeat(6));
+  }
+
+  @Test
+  @LongTier
   void aClosedDatabaseInAPrivateVolumeGetsNoFilesOfRoot() throws IOException {
     assertThat(
             run(
