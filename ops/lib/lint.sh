@@ -29,7 +29,7 @@ check_shell() {
 
 check_perl() {
   local files file said
-  mapfile -t files < <(scripts_with '^#!.*[/ ]perl( |$)')
+  mapfile -t files < <(scripts_with '^(#!.*[/ ]perl( |$)|package [A-Z][A-Za-z]*;$)')
   for file in "${files[@]}"; do
     said=$(perl -wc "$file" 2>&1)
     # A warning does not change the exit status.

@@ -31,6 +31,9 @@ final class StateUnits {
     ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
     files.add(
         new RenderedFile(StateCopies.AGENT, Resource.text("state-agent.pl"), "0755", "root:root"));
+    for (String part : ImmutableList.of("StateStore.pm", "StateSnapshot.pm", "StatePlacing.pm")) {
+      files.add(RenderedFile.open("/etc/understudy/" + part, Resource.text(part)));
+    }
     for (TradingEngine engine : engines) {
       String unit = "understudy-state-" + engine.gateway();
       files.add(
