@@ -60,6 +60,18 @@ variables() { # EPOCH HANDOVER
 # ${kind}_parts prints a line for each unit or container: up, rising, falling, done (ended as it should) or down, and then a detail.
 alive() { grep -qE '^(up|rising|falling)' <<<"$1"; } # PARTS
 first() { sed -n "s/^$1 \(..*\)/\1/p" <<<"$2" | head -n 1; } # STATE PARTS
+look_unwanted() { # PARTS
+  if [ ! -e "$run/started.conf" ]; then
+    if alive "$1"; then answer running it was not started by Understudy; else answer stopped; fi
+  # It may end after a stop has given up.
+  elif ! alive "$1" && lock 0 && [ ! -e "$run/wanted" ] && ended; then
+    rm -f "$run/started.conf"
+    answer stopped
+  else
+    answer stopping
+  fi
+  unlock
+}
 look() {
   local parts wanted=false
   read_started
@@ -71,11 +83,13 @@ look() {
   if ! parts=$("${kind}_parts" 2>&1); then
     answer "unknown $(last_line <<<"$parts")"
   elif ! $wanted || [ ! -e "$run/wanted" ]; then
-    if ! alive "$parts"; then answer stopped; elif [ -e "$run/started.conf" ]; then answer stopping; else answer running it was not started by Understudy; fi
+    look_unwanted "$parts"
   elif grep -q '^down' <<<"$parts"; then
     answer "failed $(first down "$parts")"
   elif grep -qE '^(rising|falling)' <<<"$parts"; then
     answer "starting $(first '[rf][a-z]*ing' "$parts")"
+  elif ! alive "$parts"; then
+    answer "running all of its jobs are done"
   else
     answer "running $(first '[ud][a-z]*' "$parts")"
   fi
@@ -118,13 +132,13 @@ begin() {
   rm -f "$run/starting"
 }
 start() { # EPOCH HANDOVER
-  if ! lock "$LOCK_SECONDS" || [ -e "$run/wanted" ] || { [ -e "$run/started.conf" ] && ! { read_started && ended; }; }; then
+  if ! lock "$LOCK_SECONDS" || [ -e "$run/started.conf" ]; then
     answer "error: its previous run has not ended yet"
   elif [ -e "$placing" ]; then
     answer "error: its state is only partly in place"
   elif ! { read_declared && variables "$1" "$2" >"$run/environment" && cp "$HERE/engine-$GATEWAY.conf" "$run/next.conf" &&
     mv "$run/next.conf" "$run/started.conf" && touch "$run/starting" && echo "$CONNECTION" >"$run/wanted"; }; then
-    rm -f "$run/wanted"
+    rm -f "$run"/{wanted,starting,started.conf}
     answer "error: $run cannot be written (free some space in /run)"
   else
     echo "Starting the engine of $GATEWAY: epoch=$1 handover=$2" >&2

@@ -19,7 +19,7 @@ find_compose() {
     COMPOSE=(docker compose) NO_PULL=(--pull never)
   elif has docker && has docker-compose; then
     COMPOSE=(docker-compose)
-  elif has podman-compose; then
+  elif has podman-compose && [[ $(containers 4 --version 2>/dev/null) == podman* ]]; then
     COMPOSE=(podman-compose)
   else
     echo "neither docker compose nor podman-compose is installed"
@@ -45,7 +45,7 @@ inventory() {
   for label in service oneoff project.config_files; do format+="|{{index .Config.Labels \"$LABEL.$label\"}}"; done
   # Twice, because a container may be removed between the two calls.
   for _ in 1 2; do
-    ids=$(containers 4 ps --all --quiet --filter "label=$LABEL.project.working_dir=$(dirname "$compose")") || { echo "the container engine does not answer" >&2; return 1; }
+    ids=$(containers 4 ps --all --quiet --filter "label=$LABEL.project.working_dir=$(dirname "$compose")") || { echo "Docker or Podman does not answer (run understudy cluster doctor on this node)" >&2; return 1; }
     [ -n "$ids" ] || return 0
     # shellcheck disable=SC2086 # One word for each.
     shown=$(containers 4 inspect --format "$format" $ids 2>/dev/null) || continue
@@ -53,7 +53,7 @@ inventory() {
     awk -F'|' -v file="${compose##*/}" 'index("/" $7 ",", "/" file ",") { sub(/^\//, "", $1); print $1, $2, $3, ($4 ? $4 : "no"), $5, tolower($6) }' <<<"$shown"
     return
   done
-  echo "the container engine cannot inspect its containers" >&2
+  echo "its containers cannot be inspected" >&2
   return 1
 }
 living() { inventory | awk -v one_off="${1:-.}" '$2 !~ /^(exited|stopped|created|configured|dead)$/ && $6 " " ~ one_off { print $1 }'; } # [true]: only one-off ones
@@ -156,7 +156,7 @@ compose_check() {
   find_compose >/dev/null || { finding EngineMissing "Neither docker compose nor podman-compose is installed." "sudo apt-get install docker.io docker-compose"; return; }
   [ -f "$compose" ] || { finding EngineMissing "$compose is missing, so the engine cannot start here." "copy it to this host, or correct engine.compose"; return; }
   config=$(resolved 2>/dev/null) || { finding EngineMissing "Compose refuses $compose, so the engine cannot start here." "${COMPOSE[*]} config"; return; }
-  found=$(inventory 2>/dev/null) || { finding EngineMissing "The container engine does not answer." "systemctl status docker"; return; }
+  found=$(inventory 2>/dev/null) || { finding EngineMissing "Docker or Podman does not answer, so the engine cannot start here." "docker ps, or podman ps, shows why"; return; }
   while read -r name _ _ policy _; do
     [[ -z $name || $policy == no ]] ||
       finding EngineUnguarded "The container $name has the restart policy $policy, so it could start at a boot." "${COMPOSE[*]} down"

@@ -107,10 +107,9 @@ final class EngineUnits {
         [Unit]
         Description=Agent for the engine of gateway %1$s
         CollectMode=inactive-or-failed
-        # At a shutdown, the daemon still needs this agent, and the agent needs Docker.
+        # At a shutdown, the daemon still needs this agent.
         Before=%4$s
-        After=docker.service
-
+        %5$s
         [Service]
         Type=exec
         ExecStart=%2$s %1$s serve
@@ -130,7 +129,8 @@ final class EngineUnits {
                 engine.gateway(),
                 HostManifest.ENGINE_AGENT,
                 engine.stopTimeout().plusSeconds(15).multipliedBy(2).toSeconds(),
-                NodeUnit.NAME);
+                NodeUnit.NAME,
+                engine.compose().isPresent() ? "After=docker.service\n" : "");
   }
 
   private static String guard(Place place, TradingEngine engine, String unit) {

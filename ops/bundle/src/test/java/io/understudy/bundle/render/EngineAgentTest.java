@@ -97,6 +97,18 @@ class EngineAgentTest {
   }
 
   @Test
+  void anEndAfterTheStopHasGivenUpIsStillConfirmed() throws IOException {
+    assertThat(
+            run(
+                UNITS,
+                """
+                start a 1 clean; rm $RUN/wanted; ask a look; ask a start 2 clean
+                rm bin/trader.service bin/job.timer; ask a look; start a 2 clean
+                """))
+        .isEqualTo("ok\nstopping\nerror: its previous run has not ended yet\nstopped\nok\n");
+  }
+
+  @Test
   void nothingStartsOnHalfAStateOrWithOtherValues() throws IOException {
     assertThat(
             run(
