@@ -78,7 +78,7 @@ sub owner_maps {
   return @options;
 }
 
-# The engine's agent holds this lock during a start or stop.
+# The engine's agent holds this lock during a start or stop, and keeps started.conf until the engine has ended.
 sub keep_engine_stopped {
   my $run = one($config, 'engine');
   sysopen my $lock, "$run/lock", O_RDONLY or return;
@@ -86,7 +86,7 @@ sub keep_engine_stopped {
   alarm 3;
   flock $lock, LOCK_EX or die "cannot lock $run/lock: $!\n";
   alarm 0;
-  die "the engine still runs, so its folders are not replaced\n" if -e "$run/wanted";
+  die "the engine still runs, so its folders are not replaced\n" if -e "$run/started.conf";
   return $lock;
 }
 

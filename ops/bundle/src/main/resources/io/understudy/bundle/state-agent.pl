@@ -36,7 +36,7 @@ sub pull {
   my (undef, $url, $password) = map { split / / } grep { /^\Q$node\E / } every($config, 'node');
   die "$node is no other node in this host's bundle; install the newest bundle\n" if !$url;
   my @fetch = (@RSYNC, qw(--contimeout=5 --timeout=20), "--password-file=$password");
-  my $what  = "cannot copy the engine's state from $node";
+  my $what  = "rsync from $node failed";
   run($what, @fetch, '--ignore-missing-args', "--max-size=$MIB", "$url/newest", "$SCRATCH/");
   my ($copy, $base) = (read_copy("$SCRATCH/newest"), newest());
   die "$what: it has no snapshot\n" if !$copy;

@@ -232,11 +232,11 @@ class StateAgentTest {
                 """))
         .isEqualTo(
             """
-            error: cannot copy the engine's state from alpha: failed to connect to 10.77.0.1 (10.77.0.1)
+            error: rsync from alpha failed: failed to connect to 10.77.0.1 (10.77.0.1)
             error: the disk of /mnt/var/lib/understudy-state/live is full: 0 MiB are free, and the engine's state needs 66 MiB; free some space
-            error: cannot copy the engine's state from alpha: the disk is full; free some space
-            error: cannot copy the engine's state from alpha: a part of the copy is missing there
-            error: cannot copy the engine's state from alpha: auth failed on module state-live
+            error: rsync from alpha failed: the disk is full; free some space
+            error: rsync from alpha failed: a part of the copy is missing there
+            error: rsync from alpha failed: auth failed on module state-live
             seen|empty|copy 1 1 1 running|end
             1
             copies
@@ -288,8 +288,8 @@ class StateAgentTest {
                 mkdir beta/engine/more/lost+found
                 for folder in state more; do echo new >alpha/engine/$folder/file; echo old >beta/engine/$folder/file; done
                 must alpha snapshot 2 1 && offer alpha && must beta pull alpha
-                mkdir -p beta/run/understudy-engine/live && touch beta/run/understudy-engine/live/{lock,wanted}
-                last beta place 2 1 1 && rm beta/run/understudy-engine/live/wanted
+                mkdir -p beta/run/understudy-engine/live && touch beta/run/understudy-engine/live/{lock,started.conf}
+                last beta place 2 1 1 && rm beta/run/understudy-engine/live/started.conf
                 cat /dev/zero >beta/engine/more/lost+found/full 2>/dev/null || true
                 last beta place 2 1 1 && cat beta/engine/*/file | xargs && rm beta/engine/more/lost+found/full
                 around_rsync '$RSYNC "$@"; [[ $* != *--delete* ]] || kill -9 $PPID'
