@@ -50,7 +50,7 @@ final class EngineGoals {
             done.sentence() + "; the engine " + standing(view),
             done.epoch(),
             done.reconciliation());
-    return view.engine().healthy() || view.stuck()
+    return view.engine().healthy() || view.engine().stuck()
         ? new Reached(ending)
         : new Settling(ending, START_GRACE);
   }
@@ -69,7 +69,7 @@ final class EngineGoals {
     if (view.engine().healthy()) {
       return new Reached(ending(Outcome.OUTCOME_DONE, located, sentence));
     }
-    return view.stuck()
+    return view.engine().stuck()
         ? new Settling(ending(Outcome.OUTCOME_FAILED, located, sentence), Goals.REACTION_GRACE)
         : new Settling(ending(Outcome.OUTCOME_DEGRADED, located, sentence), START_GRACE);
   }

@@ -82,6 +82,11 @@ public record EngineRecord(
     }
   }
 
+  /** Whether it stays stopped until an operator acts, or for a long time. */
+  public boolean stuck() {
+    return condition == Condition.NEEDS_OPERATOR || condition == Condition.FAILED;
+  }
+
   /** Whether it runs, and its health URL, if any, agrees. */
   public boolean healthy() {
     return condition == Condition.RUNNING

@@ -74,9 +74,11 @@ final class DrillRules {
       return;
     }
     DrillMark last = Iterables.getLast(cell.drill().trail(), null);
-    if (last == null || !last.says(DrillMark.GATE_OPEN)) {
+    if (last == null || !(last.says(DrillMark.GATE_OPEN) || DrillEngine.marked(last))) {
       cell.drill(cell.drill().passed(mark(cell, DrillMark.GATE_OPEN)));
     }
+    DrillEngine.reached(cell, cell.drill().trail().getLast())
+        .ifPresent(what -> cell.drill(cell.drill().passed(mark(cell, what))));
   }
 
   static DrillMark mark(CellPass cell, String what) {
@@ -117,8 +119,11 @@ final class DrillRules {
 
   private static Optional<Move> next(CellPass cell, GatewayRecords records, Drill drill) {
     if (cell.reached(drill.deadline())) {
-      return withoutVerdict(
-          cell, records, drill, "it did not finish by its deadline, " + missing(drill));
+      String missing =
+          cell.gateOpen() && DrillEngine.unhealthy(cell)
+              ? "and the engine on node " + cell.node.self() + " is not healthy"
+              : missing(drill);
+      return withoutVerdict(cell, records, drill, "it did not finish by its deadline, " + missing);
     }
     if (cell.phase() == Phase.NEEDS_OPERATOR) {
       return withoutVerdict(
@@ -126,6 +131,10 @@ final class DrillRules {
           records,
           drill,
           "node " + cell.node.self() + " needs an operator: " + cell.reason().sentence());
+    }
+    Optional<String> obstacle = DrillEngine.obstacle(cell, drill);
+    if (obstacle.isPresent()) {
+      return withoutVerdict(cell, records, drill, obstacle.orElseThrow());
     }
     return switch (drill.stage()) {
       case ACCEPTED -> accepted(cell, records, drill);
@@ -163,6 +172,10 @@ final class DrillRules {
     boolean early = !cell.elapsed(drill.startedAt(), LEAD);
     if (early || !cell.gateOpen() || !cell.mayAct()) {
       return Optional.empty();
+    }
+    if (DrillEngine.unhealthy(cell)) {
+      return withoutVerdict(
+          cell, records, drill, "the engine is not healthy, so no fault was injected");
     }
     if (cell.readyElsewhere().isEmpty()) {
       return withoutVerdict(
@@ -348,7 +361,7 @@ final class DrillRules {
     boolean sameEpoch = drill.plan().kind() == DrillKind.GATEWAY_CRASH;
     boolean opened =
         trail(cell, drill, since).stream()
-            .filter(mark -> mark.says(DrillMark.GATE_OPEN))
+            .filter(mark -> mark.says(DrillEngine.servingMark(cell)))
             .anyMatch(mark -> sameEpoch || mark.epoch().isAfter(begin));
     if (!serves || !opened) {
       return false;

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * What a cell does for the gateway's drill, and the trail that it could report.
  *
- * @param trail the phases that this cell entered lately and when its gate opened, oldest first, at
+ * @param trail the phases that this cell entered lately, and what its gate and engine reached, oldest first, at
  *     most {@link #TRAIL_MAX}
  * @param write of the drill's record, in flight
  * @param injected the drill whose fault was asked for in this run; empty if there was none

@@ -30,12 +30,6 @@ public record EngineView(CellRecord cell, EngineRecord engine) {
     };
   }
 
-  /** Whether it stays stopped until an operator acts, or for a long time. */
-  public boolean stuck() {
-    return engine.condition() == EngineRecord.Condition.NEEDS_OPERATOR
-        || engine.condition() == EngineRecord.Condition.FAILED;
-  }
-
   /** When the snapshot began of which this node has a copy; empty where the engine ran last. */
   public Optional<Instant> copiedAt() {
     return engine

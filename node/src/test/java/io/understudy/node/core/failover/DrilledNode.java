@@ -48,11 +48,15 @@ abstract class DrilledNode {
 
   @BeforeEach
   void startPair() throws DriverException {
-    node = OneNode.begun(ensemble, SecondFactorKind.NONE, MEANS);
+    node = begunNode();
     serves();
     b.start(recordOfB(true), new Deaf(), Duration.ofSeconds(1));
     b.join(OneNode.LIVE);
     node.waits(Duration.ofMillis(500));
+  }
+
+  OneNode begunNode() throws DriverException {
+    return OneNode.begun(ensemble, SecondFactorKind.NONE, MEANS);
   }
 
   void serves() {

@@ -1,5 +1,7 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -84,6 +86,8 @@ final class OneNode implements CoordinationDriver.Listener {
   private Observations seen = Observations.none(monotonic);
   private NodeState state;
   private Reach ibkr = Reach.UNKNOWN;
+  private EngineStatus engine =
+ new EngineStatus(EngineStatus.Activity.STOPPED, EngineStatus.Health.UNKNOWN, "");
   private boolean relaySlow;
   private boolean relayOpensSlowly;
   private GatewayStatus gateway =
@@ -142,6 +146,14 @@ final class OneNode implements CoordinationDriver.Listener {
     return begun(
         new OneNode(
             ensemble, cell.withComparisons(new ComparisonSettings(false, Duration.ZERO)), false));
+  }
+
+  /** Its engine has no state, and is stopped. */
+  static OneNode begunWithEngine(FakeEnsemble ensemble, DrillSettings drill) throws DriverException {
+    ensemble.useBefore();
+    EngineSettings engine = new EngineSettings(Duration.ofSeconds(10), false, 0, Optional.empty());
+    CellSettings cell = cell(SecondFactorKind.NONE, drill, ImmutableList.of());
+    return begun(new OneNode(ensemble, cell.withEngine(Optional.of(engine)), false));
   }
 
   /** The only node of its cluster. */
@@ -421,6 +433,10 @@ final class OneNode implements CoordinationDriver.Listener {
     gateway = GatewayStatus.of(process, session, "looked at");
   }
 
+  void engineIs(EngineStatus.Activity activity, EngineStatus.Health health) {
+    engine = new EngineStatus(activity, health, "");
+  }
+
   void settingsAre(SettingsCheck check) {
     gateway = gateway.with(check);
   }
@@ -564,6 +580,8 @@ final class OneNode implements CoordinationDriver.Listener {
           mailbox.add(
               new Observation.GatewayProbed(
                   probe.id(), LIVE, gateway.with(probe.probeIbkr() ? ibkr : Reach.UNKNOWN)));
+      case Effect.ProbeEngine probe ->
+          mailbox.add(new Observation.EngineProbed(probe.id(), engine, Optional.empty(), "", 0));
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,
