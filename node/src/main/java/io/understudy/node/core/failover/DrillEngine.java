@@ -14,7 +14,9 @@ final class DrillEngine {
     return cell.settings.engine().isPresent() ? DrillMark.ENGINE_HEALTHY : DrillMark.GATE_OPEN;
   }
 
-  /** Whether the mark is one that follows {@link DrillMark#GATE_OPEN} while that gate stays open. */
+  /**
+   * Whether the mark is one that follows {@link DrillMark#GATE_OPEN} while that gate stays open.
+   */
   static boolean marked(DrillMark mark) {
     return mark.says(DrillMark.ENGINE_HEALTHY) || mark.says(DrillMark.ENGINE_STOPPING);
   }

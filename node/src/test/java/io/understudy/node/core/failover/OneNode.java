@@ -1,7 +1,5 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.engine.EngineSettings;
-import io.understudy.node.core.engine.EngineStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -11,6 +9,8 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.DrillSettings;
+import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -87,7 +87,7 @@ final class OneNode implements CoordinationDriver.Listener {
   private NodeState state;
   private Reach ibkr = Reach.UNKNOWN;
   private EngineStatus engine =
- new EngineStatus(EngineStatus.Activity.STOPPED, EngineStatus.Health.UNKNOWN, "");
+      new EngineStatus(EngineStatus.Activity.STOPPED, EngineStatus.Health.UNKNOWN, "");
   private boolean relaySlow;
   private boolean relayOpensSlowly;
   private GatewayStatus gateway =
@@ -149,7 +149,8 @@ final class OneNode implements CoordinationDriver.Listener {
   }
 
   /** Its engine has no state, and is stopped. */
-  static OneNode begunWithEngine(FakeEnsemble ensemble, DrillSettings drill) throws DriverException {
+  static OneNode begunWithEngine(FakeEnsemble ensemble, DrillSettings drill)
+      throws DriverException {
     ensemble.useBefore();
     EngineSettings engine = new EngineSettings(Duration.ofSeconds(10), false, 0, Optional.empty());
     CellSettings cell = cell(SecondFactorKind.NONE, drill, ImmutableList.of());
