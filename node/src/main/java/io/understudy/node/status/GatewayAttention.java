@@ -210,7 +210,7 @@ final class GatewayAttention {
   private static Attention settings(Gateway gateway, Cell cell) {
     return warning(
             gateway,
-            "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or look with `understudy gateway view %s`"
+            "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or look with `understudy gateway view %s --reason TEXT`"
                 .formatted(cell.getNode(), cell.getSettingsDifferences(), gateway.getId()))
         .named("SettingsDiffer");
   }

@@ -253,9 +253,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
           Level.CRITICAL,
           STOPPED,
           "on " + leading.node() + ", " + leading.cell().reason().sentence(),
-          "the node keeps trying; set \"Read-Only API\" by hand in %s, or move on with %s"
+          "the node keeps trying; set \"Read-Only API\" by hand in %s, or hand over with %s"
               .formatted(
-                  "`understudy gateway view " + leading.cell().gateway() + "`",
+                  "`understudy gateway view " + leading.cell().gateway() + " --reason TEXT`",
                   commands.command("failover")));
     }
     if (leading.cell().reason().is(ReasonCode.RELAY_FAILED)) {

@@ -80,7 +80,7 @@ class AttentionTest {
         .singleElement()
         .asString()
         .startsWith("CRITICAL")
-        .contains("set \"Read-Only API\" by hand in `understudy gateway view live`");
+        .contains("set \"Read-Only API\" by hand in `understudy gateway view live --reason");
   }
 
   @Test
