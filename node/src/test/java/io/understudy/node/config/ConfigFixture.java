@@ -76,7 +76,7 @@ public record ConfigFixture(Path directory) {
   }
 
   /** Writes the text as configuration file and reads it. */
-  NodeConfig load(String yaml) throws ConfigException, IOException {
+  public NodeConfig load(String yaml) throws ConfigException, IOException {
     Path file = directory.resolve("understudyd.yaml");
     Files.writeString(file, yaml, StandardCharsets.UTF_8);
     return NodeConfig.load(file, TotpVerify::remark);

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Bytes;
 import io.netty.buffer.ByteBufUtil;
+import io.understudy.node.config.ConfigFixture;
+import io.understudy.node.config.NodeConfig;
 import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -21,12 +24,14 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -135,6 +140,18 @@ final class EngineFenceTest {
     var _ = send(address, address, leaderPort, ORDER);
 
     assertThat(gateway.nextConnection().getInputStream().readNBytes(5)).isEqualTo(ORDER);
+  }
+
+  @Test
+  void onlyAGatewayThatDeclaresAnEngineIsFenced(@TempDir Path folder) throws Exception {
+    ConfigFixture files = ConfigFixture.create(folder);
+    assertThat(fenced(files.load(ConfigFixture.MINIMAL))).isFalse();
+    assertThat(fenced(files.load(ConfigFixture.MINIMAL + "    engine: {socket: engine.socket}\n")))
+        .isTrue();
+  }
+
+  private static boolean fenced(NodeConfig config) {
+    return RelaySettings.of(Iterables.getOnlyElement(config.gateways().values()), 5000).fenced();
   }
 
   private NettyRelay leader(String own, String other, boolean rest) throws Exception {
