@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -91,11 +92,25 @@ final class EngineCluster {
     HostsWorld world = scene.world();
     DebianHost leader = leader(world);
     render(world, lines);
-    world.nodes().parallelStream().forEach(node -> HostsInstall.install(world, node));
-    var _ = world.other(leader).says("systemctl", "stop", "understudyd");
-    var _ = leader.says("systemctl", "restart", "understudyd");
-    await("a leader that serves", () -> answers(leader, "/leader"));
-    var _ = world.other(leader).says("systemctl", "start", "understudyd");
+    for (DebianHost node : List.of(world.other(leader), leader)) {
+      HostsInstall.carry(world, node);
+      var _ = HostsInstall.script(node, "install.sh", "--restart");
+    }
+    awaitWhole(world);
+    if (!leader(world).equals(leader)) {
+      var _ =
+          scene
+              .operator()
+              .types(
+                  0,
+                  HostsScene.SERVICE_LIMIT,
+                  "failover",
+                  "--to",
+                  leader.id(),
+                  "--reason",
+                  "its state is there",
+                  "--yes");
+    }
   }
 
   /** The node that serves. This costs less than the command line. */

@@ -5,7 +5,7 @@ import java.util.Locale;
 /** The two ways to declare the engine. Shell lines run in its folder. */
 enum EngineKind {
   UNITS(
-      "    engine:\n      units: [engine.service, job.timer, job.service]\n",
+      "    engine:\n      units: [engine.service, job.timer]\n",
       "systemctl start engine.service job.timer",
       "printf '[Unit]\\nConditionPathExists=\\n' >/etc/systemd/system/engine.service.d/z.conf; systemctl daemon-reload",
       "rm /etc/systemd/system/engine.service.d/z.conf; systemctl daemon-reload",

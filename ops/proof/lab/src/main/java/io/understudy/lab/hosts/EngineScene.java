@@ -20,8 +20,8 @@ record EngineScene(EngineKind kind, HostsScene hosts, HostEngine engine) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Duration STATUS_PAUSE = Duration.ofSeconds(2);
 
-  /** By so much a copy must be newer than the last order, since clocks differ. */
-  private static final Duration COPY_MARGIN = Duration.ofSeconds(5);
+  /** A copy counts as newer than an order once the leader has listed it, as it does every 15 s. */
+  private static final Duration COPY_MARGIN = Duration.ofSeconds(25);
 
   /** Declares the engine unless an earlier step has, and waits until it runs and is idle. */
   static EngineScene with(EngineKind kind, HostsScene hosts) {

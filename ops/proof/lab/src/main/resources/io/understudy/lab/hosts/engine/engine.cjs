@@ -26,9 +26,9 @@ function sql(statement) {
   return execFileSync('sqlite3', ['-cmd', '.timeout 10000', DATABASE, statement], { encoding: 'utf8' }).trim();
 }
 
-function ask(address, page, body) {
+function ask(address, method, page, body) {
   return new Promise((resolve, reject) => {
-    const options = { method: body ? 'POST' : 'GET', headers: { 'Content-Type': 'application/json' }, ca, signal: AbortSignal.timeout(address === relay ? 15000 : 3000) };
+    const options = { method, headers: { 'Content-Type': 'application/json' }, ca, signal: AbortSignal.timeout(address === relay ? 15000 : 3000) };
     https.request(`https://${address}/v1/api/iserver${page}`, options, async answer => {
       const text = Buffer.concat(await answer.toArray().catch(() => [])).toString();
       if (answer.statusCode === 200) resolve(text);
@@ -37,20 +37,20 @@ function ask(address, page, body) {
   });
 }
 
-/** Whether IBKR has confirmed it. */
+/** Returns its number at IBKR, or nothing. */
 async function place(kind, address = relay) {
   const reference = `${kind}-${Date.now()}-${Math.floor(Math.random() * 1000)}@${instance}`;
   const order = { conid: 265598, side: 'BUY', quantity: 1, price: 1, orderType: 'LMT', tif: 'GTC', cOID: reference };
   try {
     if (kind !== 'stray') sql(`INSERT INTO orders VALUES ('${reference}')`);
-    await ask(address, '/accounts');
-    const answer = await ask(address, `/account/${read('account')}/orders`, { orders: [order] });
+    await ask(address, 'GET', '/accounts');
+    const answer = await ask(address, 'POST', `/account/${read('account')}/orders`, { orders: [order] });
     if (!answer.includes('order_id')) throw new Error(answer);
     say('placed', { reference, address });
-    return true;
+    return JSON.parse(answer)[0].order_id;
   } catch (problem) {
     say('refused', { reference, address, why: problem.message });
-    return false;
+    return undefined;
   }
 }
 
@@ -66,11 +66,13 @@ async function trade() {
   process.on('SIGTERM', () => fs.existsSync(lab('stubborn')) ? ignoreSigterm() : process.exit());
   // With a connection that stays open, the newest rows are only in the write-ahead log.
   spawn('sqlite3', [DATABASE], { stdio: ['pipe', 'ignore', 'ignore'] }).stdin.write('.timeout 10000\nSELECT count(*) FROM orders;\n');
-  let greeted = false;
-  http.createServer((_, answer) => answer.writeHead(greeted ? 200 : 503, { 'Content-Type': 'text/plain; version=0.0.4' }).end(`engine_epoch ${epoch}\n`)).listen(8080);
+  let resting;
+  http.createServer((_, answer) => answer.writeHead(resting ? 200 : 503, { 'Content-Type': 'text/plain; version=0.0.4' }).end(`engine_epoch ${epoch}\n`)).listen(8080);
   for (;; await sleep(500)) {
-    if (!greeted) greeted = await place('first');
-    else if (fs.existsSync(lab('trade'))) await place('order');
+    if (resting && !fs.existsSync(lab('trade'))) continue;
+    const next = await place('order');
+    if (next && resting) await ask(relay, 'DELETE', `/account/${read('account')}/order/${resting}`).catch(() => say('uncancelled'));
+    resting = next ?? resting;
   }
 }
 
