@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.simulator.InstallIbGateway;
 import io.understudy.simulator.ports.FreePorts;
-import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -260,7 +259,6 @@ final class DesktopProgramTest {
 
   /** Other tools press the button right after the toggle. */
   @Test
-  @LongTier
   void theButtonNamesTheModeAtOnce() throws Exception {
     try (DesktopWorld world = new DesktopWorld(TOTP)) {
       var _ =
