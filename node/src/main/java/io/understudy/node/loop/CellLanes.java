@@ -404,6 +404,7 @@ final class CellLanes implements AutoCloseable {
             () -> {
               cell.relay().open(epoch);
               openedUnder = Optional.of(epoch);
+              log.info("Opened the gate gateway={} epoch={}", cell.id(), epoch);
             }));
   }
 

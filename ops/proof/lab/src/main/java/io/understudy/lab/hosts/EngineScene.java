@@ -136,12 +136,24 @@ record EngineScene(EngineKind kind, HostsScene hosts, HostEngine engine) {
     }
     Duration delay =
         Duration.between(
-            Instant.parse(cell.path("since").asText()),
+            gateOpened(node, cell.path("epoch").asLong()),
             Instant.ofEpochMilli(start.path("began").asLong()));
     if (delay.isNegative()) {
       throw new LabException("The engine began %s before the gate opened".formatted(delay.abs()));
     }
     return Narrator.seconds(delay);
+  }
+
+  /** After a crash this is later than the phase SERVING, since IBKR is asked about the copy. */
+  private static Instant gateOpened(DebianHost node, long epoch) {
+    String seconds =
+        node.shell(
+            "journalctl -u understudyd -o short-unix | grep -m 1 'Opened the gate .* epoch=%d$' | cut -d' ' -f1"
+                .formatted(epoch));
+    if (seconds.isEmpty()) {
+      throw new LabException("The journal of " + node.id() + " knows of no gate that opened");
+    }
+    return Instant.ofEpochMilli((long) (Double.parseDouble(seconds) * 1_000));
   }
 
   private JsonNode cell(DebianHost node) {
