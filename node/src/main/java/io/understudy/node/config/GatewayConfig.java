@@ -47,6 +47,11 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
     return values.find(key);
   }
 
+  /** The value if the file sets it, and never the default. */
+  public <T> Optional<T> chosen(Key<T> key) {
+    return values.chosen(key);
+  }
+
   public Path path(Key<String> key) {
     return Path.of(get(key));
   }

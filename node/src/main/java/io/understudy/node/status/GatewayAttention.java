@@ -56,6 +56,9 @@ final class GatewayAttention {
             gateway.getCellsList().stream()
                 .filter(cell -> !cell.getSettingsDifferences().isEmpty())
                 .map(cell -> settings(gateway, cell)),
+            gateway.getCellsList().stream()
+                .filter(cell -> !cell.getSettingsRemarks().isEmpty())
+                .map(cell -> undeclared(gateway, cell)),
             standby(gateway, cluster, view, OrderFlow.madeForOneNode(view, status)),
             gateway.getCellsList().stream()
                 .filter(Cell::getUntried)
@@ -213,6 +216,14 @@ final class GatewayAttention {
             "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or look with `understudy gateway view %s --reason TEXT`"
                 .formatted(cell.getNode(), cell.getSettingsDifferences(), gateway.getId()))
         .named("SettingsDiffer");
+  }
+
+  private static Attention undeclared(Gateway gateway, Cell cell) {
+    return Attention.ofGateway(
+        Level.INFO,
+        gateway.getId(),
+        "IB Gateway on %s may have other settings than on another node: %s"
+            .formatted(cell.getNode(), cell.getSettingsRemarks()));
   }
 
   private static Attention openWindow(Gateway gateway, Cell cell) {

@@ -128,6 +128,7 @@ final class FromStored {
                 new TermResults.Failure(WireTimes.instant(failure.getAt()), failure.getSentence()))
             : Optional.empty(),
         message.getSettingsDifferences(),
+        message.getSettingsRemarks(),
         message.hasOpenWindow() ? Optional.of(message.getOpenWindow()) : Optional.empty());
   }
 

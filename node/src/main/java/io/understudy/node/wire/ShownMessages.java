@@ -65,7 +65,9 @@ public final class ShownMessages {
   }
 
   private static void add(Cell.Builder cell, TermResults results) {
-    cell.setSwitchoverRequest(results.switchover()).setSettingsDifferences(results.settings());
+    cell.setSwitchoverRequest(results.switchover())
+        .setSettingsDifferences(results.settings())
+        .setSettingsRemarks(results.remarks());
     results.openWindow().ifPresent(cell::setOpenWindow);
     for (TermResults.Compared compared : results.comparisons()) {
       ComparisonResult.Builder message =

@@ -199,7 +199,7 @@ final class GatewayProgram {
     SessionState session = session();
     return new GatewayStatus(
             seen, session, "simulated", Optional.of(clockOffset), machine.shutOutUntil())
-        .with(wronglySet() ? new SettingsCheck("", "it is read-only") : SettingsCheck.AGREES);
+        .with(wronglySet() ? new SettingsCheck("", "", "it is read-only") : SettingsCheck.AGREES);
   }
 
   private SessionState session() {

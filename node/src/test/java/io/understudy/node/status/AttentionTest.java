@@ -65,12 +65,18 @@ class AttentionTest {
 
   @Test
   void aSettingThatDiffersIsAWarning() {
-    cluster.results(A, TermResults.NONE.withSettings("api-log stays false instead of true"));
+    cluster.results(A, TermResults.NONE.withSettings("api-log stays false instead of true", ""));
     assertThat(said())
         .singleElement()
         .asString()
         .startsWith("WARNING")
         .contains("on a are not as declared: api-log stays false instead of true; correct");
+  }
+
+  @Test
+  void aSettingThatIsNotDeclaredIsNoWarning() {
+    cluster.results(A, TermResults.NONE.withSettings("", "api-log was set to true by hand"));
+    assertThat(said()).singleElement().asString().startsWith("INFO").endsWith("by hand");
   }
 
   @Test

@@ -271,7 +271,7 @@ public final class NodeDecider {
         AddressRules.access(cell),
         RouteRules.announcement(cell),
         cell.results()
-            .withSettings(status.settings().differences())
+            .withSettings(status.settings().differences(), status.settings().remarks())
             .withOpenWindow(status.openWindow())
             .ifAny(),
         Optional.of(ProhibitionRules.compliance(cell, pass)),

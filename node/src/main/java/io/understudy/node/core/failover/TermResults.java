@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param comparisons how the last requests to compare positions ended, oldest first
  * @param failure present if the last comparison, requested or not, could not be made
  * @param settings how the gateway program's settings differ from the declared ones; may be empty
+ * @param remarks on settings that are not declared; may be empty
  * @param openWindow the title of a window of that program that can hold up orders
  */
 @Immutable
@@ -23,6 +24,7 @@ public record TermResults(
     ImmutableList<Compared> comparisons,
     Optional<Failure> failure,
     String settings,
+    String remarks,
     Optional<String> openWindow) {
   public static final TermResults NONE = claimedFor("");
 
@@ -50,15 +52,16 @@ public record TermResults(
   }
 
   public static TermResults claimedFor(String switchover) {
-    return new TermResults(switchover, ImmutableList.of(), Optional.empty(), "", Optional.empty());
+    return new TermResults(
+        switchover, ImmutableList.of(), Optional.empty(), "", "", Optional.empty());
   }
 
-  public TermResults withSettings(String differences) {
-    return new TermResults(switchover, comparisons, failure, differences, openWindow);
+  public TermResults withSettings(String differences, String undeclared) {
+    return new TermResults(switchover, comparisons, failure, differences, undeclared, openWindow);
   }
 
   public TermResults withOpenWindow(Optional<String> title) {
-    return new TermResults(switchover, comparisons, failure, settings, title);
+    return new TermResults(switchover, comparisons, failure, settings, remarks, title);
   }
 
   public Optional<Compared> comparison(String requestId) {
@@ -68,12 +71,14 @@ public record TermResults(
   /** After a comparison; the request id is empty if no operator has ever asked for one. */
   public TermResults compared(String requestId, ReconciliationReport report) {
     Compared result = new Compared(requestId, report.differing(), Optional.empty());
-    return new TermResults(switchover, with(result), Optional.empty(), settings, openWindow);
+    return new TermResults(
+        switchover, with(result), Optional.empty(), settings, remarks, openWindow);
   }
 
   public TermResults notCompared(String requestId, Failure why) {
     Compared result = new Compared(requestId, 0, Optional.of(why.sentence()));
-    return new TermResults(switchover, with(result), Optional.of(why), settings, openWindow);
+    return new TermResults(
+        switchover, with(result), Optional.of(why), settings, remarks, openWindow);
   }
 
   /** A request keeps its first result, so every reader gets the same answer. */

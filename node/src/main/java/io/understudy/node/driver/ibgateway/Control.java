@@ -13,6 +13,7 @@ import java.util.Locale;
  * @param caption of the box, or the beginning of the field's label; a bar separates several
  * @param enforced false where a value that an operator has set by hand stays
  * @param usual whether a fresh program has the wanted value, so that the control may be missing
+ * @param required whether a version without the control has a fault
  */
 record Control(
     String name,
@@ -21,7 +22,8 @@ record Control(
     String caption,
     String wanted,
     boolean enforced,
-    boolean usual) {
+    boolean usual,
+    boolean required) {
   private static final String EXIT = "Lock and Exit";
   private static final DateTimeFormatter HALF_DAY =
       DateTimeFormatter.ofPattern("hh:mm", Locale.ROOT);
@@ -30,11 +32,12 @@ record Control(
    * @param fresh its state in a fresh program
    */
   static Control box(String name, String page, String caption, boolean wanted, boolean fresh) {
-    return new Control(name, page, true, caption, Boolean.toString(wanted), true, wanted == fresh);
+    return new Control(
+        name, page, true, caption, Boolean.toString(wanted), true, wanted == fresh, true);
   }
 
   static Control field(String name, String page, String label, String wanted) {
-    return new Control(name, page, false, label, wanted, true, false);
+    return new Control(name, page, false, label, wanted, true, false, true);
   }
 
   /** The daily restart. The field's label follows what is chosen. */
@@ -48,7 +51,11 @@ record Control(
 
   /** A box is then only read, and a field is only set while it is empty. */
   Control enforcedIf(boolean condition) {
-    return new Control(name, page, box, caption, wanted, condition, usual);
+    return new Control(name, page, box, caption, wanted, condition, usual, required);
+  }
+
+  Control requiredIf(boolean condition) {
+    return new Control(name, page, box, caption, wanted, enforced, usual, condition);
   }
 
   /** As the agent takes it. */

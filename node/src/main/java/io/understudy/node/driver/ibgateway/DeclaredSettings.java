@@ -14,16 +14,17 @@ import java.util.Set;
  *
  * @param bypassed the precautions that are lifted; empty if the file lacks the key
  * @param masterClient empty for the daemon's own
- * @param queuesOrders whether orders wait in the program while IBKR is away
+ * @param apiLog empty if the file lacks the key
+ * @param queuesOrders whether orders wait in the program while IBKR is away; empty for no
  */
 public record DeclaredSettings(
     Optional<ImmutableList<Precaution>> bypassed,
     Optional<Integer> masterClient,
-    boolean apiLog,
-    boolean queuesOrders) {
+    Optional<Boolean> apiLog,
+    Optional<Boolean> queuesOrders) {
   /** From a file without any of these keys. */
   static final DeclaredSettings USUAL =
-      new DeclaredSettings(Optional.empty(), Optional.empty(), false, false);
+      new DeclaredSettings(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   static final String READ_ONLY = "read-only";
   static final String PORT = "the port";
@@ -31,27 +32,30 @@ public record DeclaredSettings(
   private static final String API = "API/Settings";
   private static final String PRECAUTIONS = GatewayKeys.IB_BYPASS_PRECAUTIONS.name();
   private static final String MASTER = GatewayKeys.IB_MASTER_CLIENT_ID.name();
+  private static final String LOG = GatewayKeys.IB_API_LOG.name();
   private static final String QUEUE = "Maintain and resubmit orders when connection is restored";
 
   static DeclaredSettings of(GatewayConfig gateway) {
     return new DeclaredSettings(
         gateway.find(GatewayKeys.IB_BYPASS_PRECAUTIONS),
         gateway.find(GatewayKeys.IB_MASTER_CLIENT_ID),
-        gateway.get(GatewayKeys.IB_API_LOG),
-        gateway.get(GatewayKeys.IB_QUEUE_ORDERS));
+        gateway.chosen(GatewayKeys.IB_API_LOG),
+        gateway.chosen(GatewayKeys.IB_QUEUE_ORDERS));
   }
 
-  /** Those of the keys without a default that the file has. */
+  /** The keys of the file that override a value that was set by hand. */
   ImmutableSet<String> keys() {
     ImmutableSet.Builder<String> keys = ImmutableSet.builder();
     bypassed.ifPresent(_ -> keys.add(PRECAUTIONS));
     masterClient.ifPresent(_ -> keys.add(MASTER));
+    apiLog.ifPresent(_ -> keys.add(LOG));
     return keys.build();
   }
 
   /**
-   * Every control, page by page. Trading programs may rely on a precaution or master client that
-   * was set by hand, so that stays until the file has its key.
+   * Every control, page by page. Users may rely on a precaution, master client or log that was set
+   * by hand, so that stays until the file has its key. The API itself shows its port and whether it
+   * is read-only, so those controls are not required.
    *
    * @param everDeclared the keys that the file has or once had: a removed value is undone
    */
@@ -60,12 +64,16 @@ public record DeclaredSettings(
     ImmutableList.Builder<Control> all = ImmutableList.builder();
     String master = masterClient.orElse(ApiSession.MASTER_CLIENT_ID).toString();
     all.add(
-        Control.box(READ_ONLY, API, "Read-Only API", readOnly, /* fresh= */ true),
-        Control.field(PORT, API, "Socket port", Integer.toString(port)),
+        Control.box(READ_ONLY, API, "Read-Only API", readOnly, /* fresh= */ true).requiredIf(false),
+        Control.field(PORT, API, "Socket port", Integer.toString(port)).requiredIf(false),
         Control.field(MASTER, API, "Master API client ID", master)
-            .enforcedIf(everDeclared.contains(MASTER)),
-        Control.box("api-log", API, "Create API message log file", apiLog, /* fresh= */ false),
-        Control.box("queue-orders", API, QUEUE, queuesOrders, /* fresh= */ true));
+            .enforcedIf(everDeclared.contains(MASTER))
+            .requiredIf(masterClient.isPresent()),
+        Control.box(
+                LOG, API, "Create API message log file", apiLog.orElse(false), /* fresh= */ false)
+            .enforcedIf(everDeclared.contains(LOG)),
+        Control.box("queue-orders", API, QUEUE, queuesOrders.orElse(false), /* fresh= */ true)
+            .requiredIf(queuesOrders.isPresent()));
     for (Precaution each : Precaution.values()) {
       String name = PRECAUTIONS + " " + each.word();
       boolean named = bypassed.filter(list -> list.contains(each)).isPresent();

@@ -37,7 +37,7 @@ final class SettingsKeeper {
   private final AtomicBoolean retrying = new AtomicBoolean();
   private volatile SettingsReading reading;
   private volatile SettingsCheck check =
-      new SettingsCheck("", "IB Gateway's settings have not been read yet");
+      new SettingsCheck("", "", "IB Gateway's settings have not been read yet");
   private volatile Duration pause = PAUSE_MIN;
   private volatile Countdown next = Countdown.of(Duration.ZERO);
 
@@ -92,7 +92,7 @@ final class SettingsKeeper {
       return;
     }
     check = now;
-    if (now.equals(SettingsCheck.AGREES)) {
+    if (now.differences().isEmpty() && !now.objects()) {
       LOG.info("Verified IB Gateway's settings gateway={}", gateway);
     } else {
       LOG.warn(

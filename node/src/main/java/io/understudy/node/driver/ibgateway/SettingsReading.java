@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import io.understudy.node.core.gateway.SettingsCheck;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What is known of the settings of one run of the program, and what follows from it. Pure.
@@ -50,7 +51,9 @@ record SettingsReading(
   }
 
   SettingsCheck check() {
-    return new SettingsCheck(differences(), objection());
+    return failure.isEmpty()
+        ? new SettingsCheck(named(this::isFault), named(it -> !isFault(it)), objection())
+        : new SettingsCheck("they could not be verified (" + failure + ")", "", objection());
   }
 
   /** Whether another try may help. It does not with a missing control or a value set by hand. */
@@ -98,11 +101,15 @@ record SettingsReading(
             wantsReadOnly());
   }
 
-  private String differences() {
-    if (!failure.isEmpty()) {
-      return "they could not be verified (" + failure + ")";
-    }
-    List<String> all = controls.stream().flatMap(control -> difference(control).stream()).toList();
+  /** Whether a difference there goes against the file. */
+  private boolean isFault(Control control) {
+    String value = found.get(control);
+    return value == null ? control.required() : control.changes(value);
+  }
+
+  private String named(Predicate<Control> which) {
+    List<String> all =
+        controls.stream().filter(which).flatMap(control -> difference(control).stream()).toList();
     return all.size() <= NAMED_MAX
         ? String.join("; ", all)
         : String.join("; ", all.subList(0, NAMED_MAX))

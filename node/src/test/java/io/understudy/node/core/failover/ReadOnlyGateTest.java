@@ -25,7 +25,7 @@ class ReadOnlyGateTest {
 
   @Test
   void theGateStaysShutAndTheSessionIsKeptUntilTheObjectionEnds() throws DriverException {
-    OneNode node = compared(new SettingsCheck("", "it takes orders"));
+    OneNode node = compared(new SettingsCheck("", "", "it takes orders"));
     node.waits(Duration.ofSeconds(3));
     assertThat(node.phase()).isEqualTo(Phase.SERVING);
     assertThat(node.record().gateOpen()).isFalse();
@@ -39,8 +39,9 @@ class ReadOnlyGateTest {
 
   @Test
   void anotherDifferenceIsPublishedAndOrdersPass() throws DriverException {
-    OneNode node = compared(new SettingsCheck("api-log stays false", ""));
+    OneNode node = compared(new SettingsCheck("api-log stays false", "a remark", ""));
     assertThat(node.record().gateOpen()).isTrue();
     assertThat(node.record().recorded().settings()).isEqualTo("api-log stays false");
+    assertThat(node.record().recorded().remarks()).isEqualTo("a remark");
   }
 }

@@ -128,8 +128,8 @@ class ProgramSettingsTest implements LeaseGuard, LoginConversation {
             new DeclaredSettings(
                 Optional.of(ImmutableList.of(Precaution.ORDER_PRECAUTIONS, Precaution.BOND)),
                 Optional.of(0),
-                /* apiLog= */ true,
-                /* queuesOrders= */ true));
+                /* apiLog= */ Optional.of(true),
+                /* queuesOrders= */ Optional.of(true)));
     assertThat(logIn()).isEqualTo(SettingsCheck.AGREES);
     assertThat(ibkr().configuration().lines())
         .contains("read-only=false", "master-client=0", "api-log=true", "queue-orders=true")
@@ -160,7 +160,7 @@ class ProgramSettingsTest implements LeaseGuard, LoginConversation {
     played =
         PlayedDesktop.install(directory, "set renamed-control read-only", "set read-only-api no");
     assertThat(logIn())
-        .isEqualTo(new SettingsCheck("this version has no known control for read-only", ""));
+        .isEqualTo(new SettingsCheck("", "this version has no known control for read-only", ""));
 
     ibkr().declares(/* wantsReadOnly= */ true, DeclaredSettings.USUAL);
     assertThat(logIn().objection())

@@ -27,8 +27,8 @@ class SettingsReadingTest {
       new DeclaredSettings(
           Optional.of(ImmutableList.of(Precaution.ORDER_PRECAUTIONS)),
           Optional.of(0),
-          false,
-          false);
+          Optional.of(false),
+          Optional.of(false));
 
   private final Program program = new Program();
 
@@ -80,7 +80,7 @@ class SettingsReadingTest {
       throws DriverException {
     program.saved.put(LARGE, "false");
     program.savesLost = lost;
-    assertThat(check(LARGE_ORDERS)).isEqualTo(new SettingsCheck(differences, ""));
+    assertThat(check(LARGE_ORDERS)).isEqualTo(new SettingsCheck(differences, "", ""));
     assertThat(program.visits).isEqualTo(visits);
   }
 
@@ -93,11 +93,15 @@ class SettingsReadingTest {
   }
 
   @Test
-  void valuesThatWereSetByHandStayAndAreReported() throws DriverException {
-    program.saved.putAll(Map.of(LARGE, "true", "master-client-id", "0"));
-    assertThat(check(DeclaredSettings.USUAL).differences())
+  void valuesThatWereSetByHandStayAndAreNoFault() throws DriverException {
+    program.saved.putAll(Map.of(LARGE, "true", "master-client-id", "0", "api-log", "true"));
+    SettingsCheck check = check(DeclaredSettings.USUAL);
+    assertThat(program.saved).containsEntry("api-log", "true").containsEntry(LARGE, "true");
+    assertThat(check.differences()).isEmpty();
+    assertThat(check.remarks())
         .isEqualTo(
             "master-client-id was set to 0 by hand and is not declared; "
+                + "api-log was set to true by hand and is not declared; "
                 + LARGE
                 + " was set to true by hand and is not declared");
   }
@@ -121,7 +125,15 @@ class SettingsReadingTest {
   void aMissingControlMattersOnlyIfItWasToBeChanged() throws DriverException {
     program.missing = Set.of(LARGE, "bypass-precautions bond", "api-log");
     assertThat(check(LARGE_ORDERS))
-        .isEqualTo(new SettingsCheck("this version has no known control for " + LARGE, ""));
+        .isEqualTo(new SettingsCheck("this version has no known control for " + LARGE, "", ""));
+  }
+
+  @Test
+  void aVersionWithoutTheQueueIsAFaultOnlyIfTheFileNamesIt() throws DriverException {
+    program.missing = Set.of("queue-orders");
+    String lacking = "this version has no known control for queue-orders";
+    assertThat(check(DeclaredSettings.USUAL)).isEqualTo(new SettingsCheck("", lacking, ""));
+    assertThat(check(LARGE_ORDERS)).isEqualTo(new SettingsCheck(lacking, "", ""));
   }
 
   @ParameterizedTest
@@ -171,6 +183,6 @@ class SettingsReadingTest {
   void aLaterVisitThatFailsDoesNotShutTheGate() throws DriverException {
     SettingsReading verified = set(controls(DeclaredSettings.USUAL, true, Set.of()));
     assertThat(verified.failed("no dialog").check())
-        .isEqualTo(new SettingsCheck("they could not be verified (no dialog)", ""));
+        .isEqualTo(new SettingsCheck("they could not be verified (no dialog)", "", ""));
   }
 }
