@@ -13,8 +13,8 @@ final class Control {
 
   final String page;
   final String caption;
+  final String wanted;
   private final String kind;
-  private final String wanted;
 
   Control(Words words, int first) {
     page = words.text(first);

@@ -122,10 +122,13 @@ final class ProgramSettings implements Task {
     }
     for (Control control : page) {
       Component component = control.find(dialog);
-      if (component != null && control.caption.equals("Socket port")) {
+      String value = component == null ? MISSING : control.set(component);
+      if (component != null
+          && control.caption.equals("Socket port")
+          && !value.equals(control.wanted)) {
         screen.changesPort();
       }
-      found.add(component == null ? MISSING : control.set(component));
+      found.add(value);
     }
     waited = 0;
     partlyShown = 0;
