@@ -1,5 +1,8 @@
 package io.understudy.node.sim;
 
+import java.util.Map;
+import java.util.TreeMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -69,6 +72,7 @@ final class Cluster {
   private final ImmutableList<Machine> hosts;
   private ImmutableList<Machine> machines;
   private final ImmutableMap<NodeId, Machine> machineById;
+  private final Map<GatewayId, Engines> engines = new TreeMap<>();
   private int lives;
   private long transitions;
   private BiConsumer<Machine, Long> transitioned = (_, _) -> {};
@@ -95,7 +99,7 @@ final class Cluster {
     drilling = plan.cells().isEmpty() && world.chance("drilling", 0).of(DRILLING);
     int nodes = chance.of(0.6) ? 2 : 3 + chance.below(3);
     int gateways = chance.of(0.65) ? 1 : 2 + chance.below(2);
-    cells =
+    ImmutableList<CellSettings> plain =
         plan.cells().isPresent()
             ? IntStream.rangeClosed(1, plan.cells().getAsInt())
                 .mapToObj(i -> usual(new GatewayId("g%04d".formatted(i))))
@@ -103,6 +107,10 @@ final class Cluster {
             : IntStream.range(0, gateways)
                 .mapToObj(i -> cellSettings(chance, new GatewayId(GATEWAYS.get(i))))
                 .collect(ImmutableList.toImmutableList());
+    beganAlone = plan.nodes().isEmpty() && Math.floorMod(plan.seed() + 2, ALONE_EVERY) == 0;
+    ImmutableSet<NodeId> first =
+        IntStream.range(0, beganAlone ? 1 : plan.nodes().orElse(nodes)).mapToObj(Cluster::nodeId).collect(ImmutableSet.toImmutableSet());
+    cells = plain.stream().map(cell -> plan.engines() ? Engines.declared(world, cell, first) : cell).collect(ImmutableList.toImmutableList());
     cellById = Maps.uniqueIndex(cells, CellSettings::gateway);
     usernames =
         cells.stream()
@@ -114,15 +122,29 @@ final class Cluster {
     if (plan.cells().isPresent() || !world.chance("new cluster", 0).of(NEW)) {
       ensemble.useBefore();
     }
-    beganAlone = plan.nodes().isEmpty() && Math.floorMod(plan.seed() + 2, ALONE_EVERY) == 0;
     growth = world.chance("growth", 0);
     int grown = growth.of(GROWING) ? 2 : 1;
     hosts =
         IntStream.range(0, beganAlone ? grown : plan.nodes().orElse(nodes))
-            .mapToObj(i -> newMachine(new NodeId("node-" + (char) ('a' + i)), i))
+            .mapToObj(i -> newMachine(nodeId(i), i))
             .collect(ImmutableList.toImmutableList());
     machines = beganAlone ? hosts.subList(0, 1) : hosts;
     machineById = Maps.uniqueIndex(hosts, Machine::id);
+    if (plan.engines()) {
+      cells.forEach(cell -> engines.put(cell.gateway(), new Engines(world, this, cell.gateway())));
+    }
+  }
+
+  private static NodeId nodeId(int number) {
+    return new NodeId("node-" + (char) ('a' + number));
+  }
+
+  Optional<Engines> engines(GatewayId gateway) {
+    return Optional.ofNullable(engines.get(gateway));
+  }
+
+  Iterable<Engines> engines() {
+    return engines.values();
   }
 
   /** A second node joins a single one, which is often cut off from the servers just then. */

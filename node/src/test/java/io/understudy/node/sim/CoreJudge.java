@@ -109,6 +109,7 @@ final class CoreJudge {
           Effect.ReopenSession _,
           Effect.OpenRelay _,
           Effect.RenewLease _,
+          Effect.StartEngine _,
           Effect.StartGateway _ ->
           true;
       default -> false;
@@ -126,6 +127,7 @@ final class CoreJudge {
       case Effect.ReopenSession reopen -> "ReopenSession " + reopen.gateway();
       case Effect.OpenRelay open -> "OpenRelay " + open.gateway();
       case Effect.StartGateway start -> "StartGateway " + start.gateway();
+      case Effect.StartEngine start -> "StartEngine " + start.gateway();
       default -> effect.getClass().getSimpleName();
     };
   }

@@ -1,5 +1,7 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.failover.Route;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableList;
@@ -69,6 +71,7 @@ final class Daemon {
   private Observations seen;
   private NodeState state;
   private NodeRecord self;
+  private ImmutableMap<GatewayId, Route> routes = ImmutableMap.of();
   private long lastPassAt;
   private long deciding;
   private long passes;
@@ -140,6 +143,16 @@ final class Daemon {
 
   NodeRecord.CellRecord cell(GatewayId gateway) {
     return self.cell(gateway).orElseThrow();
+  }
+
+  /** Where its relay leads as a standby. */
+  Optional<Route> route(GatewayId gateway) {
+    return Optional.ofNullable(routes.get(gateway));
+  }
+
+  /** The switchover that it has last read. */
+  Optional<Directives.Switchover> switchover(GatewayId gateway) {
+    return seen.snapshot().map(all -> all.gateways().get(gateway)).flatMap(records -> records.directives().value().switchover());
   }
 
   /** The last request to reconcile for which it began a comparison. */
@@ -239,6 +252,7 @@ final class Daemon {
     state = decision.next();
     seen = seen.after(decision);
     self = decision.self();
+    routes = decision.routes();
     publish(decision);
     for (Decision.Transition transition : decision.transitions()) {
       world.note(() ->
@@ -391,6 +405,7 @@ final class Daemon {
     client.close();
     machine.programs().values().forEach(GatewayProgram::end);
     machine.daemon(Optional.empty());
+    cluster.engines().forEach(engines -> engines.daemonEnded(machine));
   }
 
   /** Killed: the gateway programs go on. */
@@ -400,6 +415,7 @@ final class Daemon {
     alive = false;
     client.die();
     machine.daemon(Optional.empty());
+    cluster.engines().forEach(engines -> engines.daemonEnded(machine));
   }
 
   ImmutableSortedMap<GatewayId, Phase> phases() {

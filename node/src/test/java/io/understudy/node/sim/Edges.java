@@ -1,5 +1,7 @@
 package io.understudy.node.sim;
 
+import java.util.HashMap;
+import java.util.Map;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -58,6 +60,7 @@ final class Edges {
   private final Probes probes;
   private final DrillFaults faults;
   private final CoordinationLanes coordination;
+  private final Map<GatewayId, EngineEdges> engines = new HashMap<>();
   private final Lane disk = new Lane();
   private final ImmutableList<Cell> cells;
   private final ImmutableMap<GatewayId, Cell> cellById;
@@ -141,7 +144,7 @@ final class Edges {
       }
       case Effect.ReadAccount read ->
           cell(read.gateway()).action.run(done -> readAccount(read, done));
-      case Effect.ForEngine engine -> throw new IllegalStateException("no engine: " + engine);
+      case Effect.ForEngine engine -> engines.computeIfAbsent(engine.gateway(), id -> new EngineEdges(world, cluster, daemon, cell(id))).carryOut(engine);
       case Effect.InjectFault fault -> faults.inject(fault);
       case Effect.OpenRelay open ->
           cell(open.gateway())

@@ -547,6 +547,10 @@ final class Ensemble {
     stores.values().forEach(store -> store.directed(Directives.NONE.withCompleted(login), 0));
   }
 
+  Optional<EngineHolder> engine(GatewayId gateway) {
+ return store(gateway).engine.value();
+ }
+
   LastDrill drill(GatewayId gateway) {
     return store(gateway).drill.value();
   }

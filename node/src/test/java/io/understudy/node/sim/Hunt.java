@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import java.util.function.UnaryOperator;
 /** Runs seeds until one breaks a promise; called by name on whatever core it was loaded with. */
 public final class Hunt {
   private static final long TROUBLED = 600 * World.SECOND;
@@ -12,19 +13,23 @@ public final class Hunt {
    * @param likely the seed to begin with; the others follow from 1 on
    */
   public static String hunt(long likely, long seedsMax) {
-    String found = run(likely);
+    return hunt(likely, seedsMax, plan -> plan);
+  }
+
+  static String hunt(long likely, long seedsMax, UnaryOperator<Plan> kind) {
+    String found = run(kind.apply(Plan.of(likely)));
     for (long seed = 1; seed <= seedsMax && found.isEmpty(); seed++) {
-      found = run(seed);
+      found = run(kind.apply(Plan.of(seed)));
     }
     return found;
   }
 
-  private static String run(long seed) {
+  private static String run(Plan plan) {
     try {
-      var _ = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage()).run();
+      var _ = new Simulation(plan.withTroubled(TROUBLED), new Coverage()).run();
       return "";
     } catch (Simulation.Failure failure) {
-      return "seed " + seed + ", " + failure.sentence();
+      return "seed " + plan.seed() + ", " + failure.sentence();
     }
   }
 }

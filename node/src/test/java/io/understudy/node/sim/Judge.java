@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.failover.Signal;
 import io.understudy.node.core.failover.Decision;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.Claim;
@@ -113,6 +114,9 @@ final class Judge {
       succession.decided(daemon, transition);
       alone.decided(daemon, transition);
       records.decided(daemon.id(), transition);
+      if (transition.signal() == Signal.CEDE_ORDERED && transition.reason().code().equals("Switchover")) {
+        cluster.engines(transition.gateway()).ifPresent(engines -> engines.switchesOver(daemon));
+      }
       switch (transition.signal()) {
         case FENCED -> mustBeFenced(daemon, transition.gateway());
         case CEDED -> mustBeStopped(daemon.id(), transition.gateway(), "CEDED was decided");
@@ -312,6 +316,7 @@ final class Judge {
   // ---- after every event
 
   void check() {
+    cluster.engines().forEach(Engines::check);
     for (Machine machine : cluster.machines()) {
       if (machine.daemon().isPresent()) {
         check(machine, machine.daemon().orElseThrow());

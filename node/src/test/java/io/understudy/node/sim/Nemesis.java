@@ -471,6 +471,7 @@ final class Nemesis {
       username.succeeded();
       username.humanLeaves();
     }
+    cluster.engines().forEach(Engines::mend);
     cluster.machines().forEach(this::mend);
   }
 

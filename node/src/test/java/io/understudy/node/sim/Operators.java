@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.engine.EngineRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
@@ -49,6 +50,31 @@ final class Operators {
     pauseMax = schedule.between(8 * World.SECOND, 120 * World.SECOND);
     next(1);
     handInCodes();
+    cluster.cells().stream().filter(cell -> cell.engine().isPresent()).forEach(cell -> watchEngine(cell.gateway(), world.chance("engine operator " + cell.gateway(), 0)));
+  }
+
+  static boolean awaited(EngineRecord engine) {
+    return engine.condition() == EngineRecord.Condition.NEEDS_OPERATOR || engine.condition() == EngineRecord.Condition.FAILED;
+  }
+
+  /** Now and then an operator starts an engine that waits for one. */
+  private void watchEngine(GatewayId gateway, Chance chance) {
+    world.after(
+        chance.millis(1_000, 60_000),
+        () -> {
+          for (Machine machine : cluster.machines()) {
+            machine.daemon().filter(_ -> !away).ifPresent(daemon -> startEngine(daemon.cell(gateway)).ifPresent(start -> ask(daemon, start)));
+          }
+          watchEngine(gateway, chance);
+        });
+  }
+
+  private Optional<Command> startEngine(NodeRecord.CellRecord cell) {
+    if (cell.engine().filter(Operators::awaited).isEmpty()) {
+      return Optional.empty();
+    }
+    cluster.engines(cell.gateway()).orElseThrow().overrule(cell.epoch());
+    return Optional.of(new Command.StartEngine(meta(cell.gateway(), cell.epoch(), false)));
   }
 
   private void next(long number) {
@@ -292,6 +318,6 @@ final class Operators {
     }
     return cell.phase() == Phase.NEEDS_OPERATOR
         ? Optional.of(new Command.Login(meta))
-        : Optional.empty();
+        : startEngine(cell);
   }
 }

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param troubled nanoseconds during which anything may fail; drawn by chance when empty
  * @param without actions that are left out
  * @param traced whether the lines of the trace are made
+ * @param engines whether each gateway has an engine
  */
 record Plan(
     long seed,
@@ -19,7 +20,7 @@ record Plan(
     OptionalInt cells,
     OptionalLong troubled,
     ImmutableSet<Action> without,
-    boolean traced) {
+    boolean traced, boolean engines) {
   static Plan of(long seed) {
     return new Plan(
         seed,
@@ -27,27 +28,31 @@ record Plan(
         OptionalInt.empty(),
         OptionalLong.empty(),
         ImmutableSet.of(),
-        false);
+false, false);
   }
 
   Plan without(ImmutableSet<Action> actions) {
-    return new Plan(seed, nodes, cells, troubled, actions, traced);
+    return new Plan(seed, nodes, cells, troubled, actions, traced, engines);
   }
 
+  Plan withEngines() {
+ return new Plan(seed, nodes, cells, troubled, without, traced, true);
+ }
+
   Plan withTrace() {
-    return new Plan(seed, nodes, cells, troubled, without, true);
+    return new Plan(seed, nodes, cells, troubled, without, true, engines);
   }
 
   Plan withNodes(int number) {
-    return new Plan(seed, OptionalInt.of(number), cells, troubled, without, traced);
+    return new Plan(seed, OptionalInt.of(number), cells, troubled, without, traced, engines);
   }
 
   /** The load case. */
   Plan withCells(int number) {
-    return new Plan(seed, OptionalInt.of(2), OptionalInt.of(number), troubled, without, traced);
+    return new Plan(seed, OptionalInt.of(2), OptionalInt.of(number), troubled, without, traced, engines);
   }
 
   Plan withTroubled(long nanos) {
-    return new Plan(seed, nodes, cells, OptionalLong.of(nanos), without, traced);
+    return new Plan(seed, nodes, cells, OptionalLong.of(nanos), without, traced, engines);
   }
 }

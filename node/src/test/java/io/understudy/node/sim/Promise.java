@@ -19,6 +19,10 @@ enum Promise {
   FIRST_LOGIN_ON_REQUEST,
   /** The right to serve without a lease is on record while it is used, and keeps others out. */
   ALONE_ON_RECORD,
+  /** Orders of at most one instance of the engine reach IBKR: the one of the open gate's epoch. */
+  SINGLE_ENGINE,
+  /** No engine starts by itself on state that lacks an order, and a switchover loses nothing. */
+  NEWEST_STATE,
   LIVENESS,
   /**
    * IBKR is asked no more often than it allows, nor again for what it has refused until an operator

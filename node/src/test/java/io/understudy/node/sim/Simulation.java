@@ -244,7 +244,11 @@ final class Simulation {
           boolean open = daemon.edges().forwards(gateway);
           boolean serves =
               cell.phase() == Phase.SERVING && (open || (directives.tradingHalted() && !mustServe));
-          return serves || (!mustServe && cell.phase() == Phase.NEEDS_OPERATOR);
+          boolean trades =
+              cell.engine()
+                  .map(engine -> engine.healthy() || (!mustServe && (!open || Operators.awaited(engine))))
+                  .orElse(true);
+          return (serves && trades) || (!mustServe && cell.phase() == Phase.NEEDS_OPERATOR);
         });
   }
 
@@ -274,7 +278,7 @@ final class Simulation {
                           .append(' ')
                           .append(c.phase())
                           .append(" (")
-                          .append(c.reason())
+                          .append(c.reason()).append(c.engine().map(engine -> "; " + engine).orElse(""))
                           .append(") ")));
     }
     return Objects.toString(text);
