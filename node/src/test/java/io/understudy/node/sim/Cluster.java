@@ -1,10 +1,8 @@
 package io.understudy.node.sim;
 
-import java.util.Map;
-import java.util.TreeMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
@@ -17,7 +15,9 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
@@ -39,6 +39,9 @@ final class Cluster {
    * may configure: the safety margin then hides fewer mistakes, and a run takes fewer passes.
    */
   private static final double RENEWING_BY_DEFAULT = 1.0 / 3;
+
+  /** The share of the runs with engines that have only {@link EngineFaults}. */
+  private static final double ABOUT_ENGINE = 0.7;
 
   /** One seed in so many begins with a single node. */
   private static final int ALONE_EVERY = 8;
@@ -64,6 +67,7 @@ final class Cluster {
   private final LeaseTimings lease;
   private final boolean watching;
   private final boolean drilling;
+  private final boolean aboutEngine;
   private final ImmutableList<CellSettings> cells;
   private final ImmutableMap<GatewayId, CellSettings> cellById;
   private final ImmutableMap<GatewayId, Username> usernames;
@@ -87,8 +91,9 @@ final class Cluster {
     judge = new Judge(world, this);
     passwords = new Passwords(world, this);
     Chance chance = world.chance("cluster", 0);
+    aboutEngine = plan.engines() && world.chance("about the engine", 0).of(ABOUT_ENGINE);
     Duration sessionTimeout =
-        plan.cells().isPresent()
+        plan.cells().isPresent() || aboutEngine
             ? Duration.ofSeconds(6)
             : Duration.ofSeconds(SESSION_TIMEOUTS[chance.below(SESSION_TIMEOUTS.length)]);
     lease =
@@ -98,7 +103,7 @@ final class Cluster {
     watching = world.chance("watching", 0).of(WATCHING);
     drilling = plan.cells().isEmpty() && world.chance("drilling", 0).of(DRILLING);
     int nodes = chance.of(0.6) ? 2 : 3 + chance.below(3);
-    int gateways = chance.of(0.65) ? 1 : 2 + chance.below(2);
+    int gateways = chance.of(0.65) || aboutEngine ? 1 : 2 + chance.below(2);
     ImmutableList<CellSettings> plain =
         plan.cells().isPresent()
             ? IntStream.rangeClosed(1, plan.cells().getAsInt())
@@ -109,8 +114,13 @@ final class Cluster {
                 .collect(ImmutableList.toImmutableList());
     beganAlone = plan.nodes().isEmpty() && Math.floorMod(plan.seed() + 2, ALONE_EVERY) == 0;
     ImmutableSet<NodeId> first =
-        IntStream.range(0, beganAlone ? 1 : plan.nodes().orElse(nodes)).mapToObj(Cluster::nodeId).collect(ImmutableSet.toImmutableSet());
-    cells = plain.stream().map(cell -> plan.engines() ? Engines.declared(world, cell, first) : cell).collect(ImmutableList.toImmutableList());
+        IntStream.range(0, beganAlone ? 1 : plan.nodes().orElse(nodes))
+            .mapToObj(Cluster::nodeId)
+            .collect(ImmutableSet.toImmutableSet());
+    cells =
+        plain.stream()
+            .map(cell -> plan.engines() ? Engines.declared(world, cell, first) : cell)
+            .collect(ImmutableList.toImmutableList());
     cellById = Maps.uniqueIndex(cells, CellSettings::gateway);
     usernames =
         cells.stream()
@@ -162,6 +172,10 @@ final class Cluster {
             nemesis.link(hosts.getFirst(), Link.CUT, growth);
           }
         });
+  }
+
+  boolean aboutEngine() {
+    return aboutEngine;
   }
 
   boolean beganAlone() {

@@ -1,7 +1,5 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.leadership.Directives;
-import io.understudy.node.core.failover.Route;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableList;
@@ -22,7 +20,9 @@ import io.understudy.node.core.failover.NodeState;
 import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.failover.Observations;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Lease;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.EffectId;
@@ -152,7 +152,9 @@ final class Daemon {
 
   /** The switchover that it has last read. */
   Optional<Directives.Switchover> switchover(GatewayId gateway) {
-    return seen.snapshot().map(all -> all.gateways().get(gateway)).flatMap(records -> records.directives().value().switchover());
+    return seen.snapshot()
+        .map(all -> all.gateways().get(gateway))
+        .flatMap(records -> records.directives().value().switchover());
   }
 
   /** The last request to reconcile for which it began a comparison. */

@@ -1,7 +1,5 @@
 package io.understudy.node.sim;
 
-import java.util.HashMap;
-import java.util.Map;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -19,6 +17,8 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.Assessment;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The lanes of one run, and what happens on them. */
@@ -144,7 +144,11 @@ final class Edges {
       }
       case Effect.ReadAccount read ->
           cell(read.gateway()).action.run(done -> readAccount(read, done));
-      case Effect.ForEngine engine -> engines.computeIfAbsent(engine.gateway(), id -> new EngineEdges(world, cluster, daemon, cell(id))).carryOut(engine);
+      case Effect.ForEngine engine ->
+          engines
+              .computeIfAbsent(
+                  engine.gateway(), id -> new EngineEdges(world, cluster, daemon, cell(id)))
+              .carryOut(engine);
       case Effect.InjectFault fault -> faults.inject(fault);
       case Effect.OpenRelay open ->
           cell(open.gateway())

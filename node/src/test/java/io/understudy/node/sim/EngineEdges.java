@@ -1,17 +1,17 @@
 package io.understudy.node.sim;
 
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.engine.EngineStatus;
-import io.understudy.node.core.failover.Observation;
-import java.util.Optional;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.engine.Trades;
+import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.model.EffectId;
 import io.understudy.node.sim.Engines.Host;
 import io.understudy.node.sim.Engines.Snapshot;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The lanes of one engine in one run of a daemon. */
 final class EngineEdges {
@@ -66,7 +66,8 @@ final class EngineEdges {
   }
 
   private void finish(long after, EffectId id, boolean works, Runnable done) {
-    finish(after, new Observation.EffectFinished(id, works, works ? "" : "simulated failure"), done);
+    finish(
+        after, new Observation.EffectFinished(id, works, works ? "" : "simulated failure"), done);
   }
 
   /** Looks at once, and answers late. */
@@ -122,7 +123,8 @@ final class EngineEdges {
     engines.noteClock(daemon.machine());
     Snapshot taken =
         new Snapshot(
-            new StateStamp(take.epoch(), world.events(), daemon.machine().now().wall(), take.last()),
+            new StateStamp(
+                take.epoch(), world.events(), daemon.machine().now().wall(), take.last()),
             host.live);
     daemon.later(
         chance.delay(Duration.ofMillis(300), Duration.ofSeconds(20)),
@@ -147,7 +149,9 @@ final class EngineEdges {
       finish(chance.millis(10, 300), pull.id(), false, done);
     });
     daemon.later(
-        reaches ? chance.delay(Duration.ofMillis(400), Duration.ofSeconds(20)) : chance.millis(10, 30_000),
+        reaches
+            ? chance.delay(Duration.ofMillis(400), Duration.ofSeconds(20))
+            : chance.millis(10, 30_000),
         () -> {
           if (!over[0]) {
             host().copy = offered.or(() -> host().copy);
@@ -161,7 +165,8 @@ final class EngineEdges {
   private void place(Effect.PlaceState place, Runnable done) {
     Host host = host();
     if (engines.runs(host)) {
-      throw new PromiseBroken(Promise.NEWEST_STATE, daemon.id() + " switches the state of a running engine");
+      throw new PromiseBroken(
+          Promise.NEWEST_STATE, daemon.id() + " switches the state of a running engine");
     }
     Optional<Snapshot> copy = host.copy.filter(own -> own.stamp().equals(place.copy()));
     boolean works = copy.isPresent() && !engines.fails();

@@ -1,23 +1,23 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.CellSettings;
 import com.google.common.collect.Comparators;
-import java.time.Duration;
-import io.understudy.node.core.failover.Effect;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.Trades;
+import io.understudy.node.core.failover.CellSettings;
+import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
-import com.google.common.collect.ImmutableSet;
-import java.time.Instant;
-import java.util.Map;
 import io.understudy.node.core.model.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import io.understudy.node.core.engine.StateStamp;
-import io.understudy.node.core.engine.Trades;
 import java.util.TreeMap;
-import java.util.LinkedHashSet;
 
 /**
  * The engine of one gateway on all machines, its orders at IBKR, and its judge. Everything here
@@ -90,7 +90,7 @@ final class Engines {
     this.cluster = cluster;
     this.gateway = gateway;
     chance = world.chance("engine " + gateway, 0);
-    trouble = chance.of(0.3) ? 0 : 0.002 * chance.below(100);
+    trouble = chance.of(0.2) ? 0 : 0.002 * chance.below(100);
     cluster.hosts().forEach(machine -> hosts.put(machine.id(), new Host(machine)));
     if (chance.of(0.3)) {
       newestWrite = ++writes;
@@ -113,7 +113,8 @@ final class Engines {
     return cell.withRelay(Optional.of("relay:1"))
         .withEngine(
             Optional.of(
-                new EngineSettings(STOP_TIMEOUT, chance.of(0.5), 5, Optional.of(state).filter(_ -> stateful))));
+                new EngineSettings(
+                    STOP_TIMEOUT, chance.of(0.5), 5, Optional.of(state).filter(_ -> stateful))));
   }
 
   Host host(Machine machine) {
@@ -151,7 +152,10 @@ final class Engines {
 
   /** Some take their time, and a few outlast the killing. */
   void stop(Host host) {
-    long takes = fails() ? chance.millis(10_000, 60_000) : chance.millis(10, chance.of(0.3) ? 9_000 : 500);
+    long takes =
+        !mended && chance.of(2 * trouble)
+            ? chance.millis(10_000, 60_000)
+            : chance.millis(10, chance.of(0.3) ? 9_000 : 500);
     host.instance
         .filter(instance -> instance.endsAt == Long.MAX_VALUE)
         .ifPresent(instance -> instance.endsAt = world.now() + takes);
@@ -162,7 +166,11 @@ final class Engines {
     Host host = host(machine);
     stop(host);
     boolean holder =
-        cluster.ensemble().engine(gateway).filter(one -> one.stamped() && one.node().equals(machine.id())).isPresent();
+        cluster
+            .ensemble()
+            .engine(gateway)
+            .filter(one -> one.stamped() && one.node().equals(machine.id()))
+            .isPresent();
     if (holder && fails()) {
       world.note(() -> machine.id() + " loses the engine's disk");
       diskWasLost = true;
@@ -174,9 +182,13 @@ final class Engines {
     world.after(
         chance.between(0, pauseMax),
         () -> {
-          hosts.values().stream().filter(host -> runs(host) && !host.machine.asleep()).forEach(this::act);
+          actNow();
           work(pauseMax);
         });
+  }
+
+  void actNow() {
+    hosts.values().stream().filter(host -> runs(host) && !host.machine.asleep()).forEach(this::act);
   }
 
   private void act(Host host) {
@@ -217,7 +229,10 @@ final class Engines {
   private Optional<Daemon> reaches(Host host) {
     return host.machine
         .daemon()
-        .flatMap(own -> own.route(gateway).map(route -> cluster.machine(route.node()).daemon()).orElse(Optional.of(own)))
+        .flatMap(own ->
+            own.route(gateway)
+                .map(route -> cluster.machine(route.node()).daemon())
+                .orElse(Optional.of(own)))
         .filter(daemon -> daemon.edges().forwards(gateway) && !daemon.machine().frozen())
         .filter(daemon -> daemon.leaseRunsInTrueTime() || daemon.alone(gateway));
   }
@@ -256,11 +271,16 @@ final class Engines {
 
   private void mustBeTheOne(Instance instance, Daemon through) {
     cluster.judge().looks(Promise.SINGLE_ENGINE);
-    if (instance.starter != through || !through.edges().relayOpen(gateway).equals(Optional.of(instance.epoch))) {
+    if (instance.starter != through
+        || !through.edges().relayOpen(gateway).equals(Optional.of(instance.epoch))) {
       throw new PromiseBroken(
           Promise.SINGLE_ENGINE,
           "the engine of epoch %s on %s reaches IBKR through the gate of epoch %s on %s"
-              .formatted(instance.epoch, instance.starter.id(), through.cell(gateway).epoch(), through.id()));
+              .formatted(
+                  instance.epoch,
+                  instance.starter.id(),
+                  through.cell(gateway).epoch(),
+                  through.id()));
     }
   }
 
@@ -281,7 +301,8 @@ final class Engines {
     write(host, orders);
   }
 
-  private void mustBeCurrent(Daemon daemon, Content live, Effect.StartEngine start, EngineSettings.State state) {
+  private void mustBeCurrent(
+      Daemon daemon, Content live, Effect.StartEngine start, EngineSettings.State state) {
     cluster.judge().looks(Promise.NEWEST_STATE);
     // An operator's choice may be carried out under a later epoch.
     Epoch last = newest.map(instance -> instance.epoch).orElse(Epoch.NONE);
@@ -302,18 +323,28 @@ final class Engines {
   void switchesOver(Daemon daemon) {
     Host own = host(daemon.machine());
     Optional<Host> target =
-        daemon.switchover(gateway).filter(order -> !order.force()).map(order -> host(cluster.machine(order.target())));
-    boolean ranHere = newest.filter(instance -> instance.starter == daemon && instance.epoch.equals(daemon.cell(gateway).epoch())).isPresent();
+        daemon
+            .switchover(gateway)
+            .filter(order -> !order.force())
+            .map(order -> host(cluster.machine(order.target())));
+    boolean ranHere =
+        newest
+            .filter(instance ->
+                instance.starter == daemon && instance.epoch.equals(daemon.cell(gateway).epoch()))
+            .isPresent();
     if (target.isEmpty() || !ranHere || diskWasLost) {
       return;
     }
     cluster.judge().looks(Promise.NEWEST_STATE);
     if (runs(own)) {
-      throw new PromiseBroken(Promise.NEWEST_STATE, daemon.id() + " hands over while its engine runs");
+      throw new PromiseBroken(
+          Promise.NEWEST_STATE, daemon.id() + " hands over while its engine runs");
     }
-    boolean there = target.orElseThrow().copy.filter(copy -> copy.content().equals(own.live)).isPresent();
+    boolean there =
+        target.orElseThrow().copy.filter(copy -> copy.content().equals(own.live)).isPresent();
     if (state().isPresent() && !there) {
-      throw new PromiseBroken(Promise.NEWEST_STATE, daemon.id() + " hands over before its state has arrived");
+      throw new PromiseBroken(
+          Promise.NEWEST_STATE, daemon.id() + " hands over before its state has arrived");
     }
   }
 }

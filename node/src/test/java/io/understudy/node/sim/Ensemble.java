@@ -548,8 +548,8 @@ final class Ensemble {
   }
 
   Optional<EngineHolder> engine(GatewayId gateway) {
- return store(gateway).engine.value();
- }
+    return store(gateway).engine.value();
+  }
 
   LastDrill drill(GatewayId gateway) {
     return store(gateway).drill.value();

@@ -1,6 +1,7 @@
 package io.understudy.node.sim;
 
 import java.util.function.UnaryOperator;
+
 /** Runs seeds until one breaks a promise; called by name on whatever core it was loaded with. */
 public final class Hunt {
   private static final long TROUBLED = 600 * World.SECOND;

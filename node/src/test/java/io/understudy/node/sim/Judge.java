@@ -1,8 +1,8 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Signal;
 import io.understudy.node.core.failover.Decision;
 import io.understudy.node.core.failover.NodeRecord;
+import io.understudy.node.core.failover.Signal;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
@@ -114,7 +114,8 @@ final class Judge {
       succession.decided(daemon, transition);
       alone.decided(daemon, transition);
       records.decided(daemon.id(), transition);
-      if (transition.signal() == Signal.CEDE_ORDERED && transition.reason().code().equals("Switchover")) {
+      if (transition.signal() == Signal.CEDE_ORDERED
+          && transition.reason().code().equals("Switchover")) {
         cluster.engines(transition.gateway()).ifPresent(engines -> engines.switchesOver(daemon));
       }
       switch (transition.signal()) {

@@ -368,6 +368,13 @@ final class Nemesis {
         });
   }
 
+  /** The same, for at least so many nanoseconds. */
+  void host(Machine machine, Chance chance, long away) {
+    machine.daemon().ifPresent(Daemon::die);
+    machine.programs().values().forEach(GatewayProgram::end);
+    world.after(away, () -> startLater(machine, chance));
+  }
+
   private void startLater(Machine machine, Chance chance) {
     world.after(
         chance.millis(200, 20_000),

@@ -1,9 +1,9 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.engine.EngineRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.NodeRecord;
@@ -49,12 +49,26 @@ final class Operators {
   void begin() {
     pauseMax = schedule.between(8 * World.SECOND, 120 * World.SECOND);
     next(1);
+    standBy();
+  }
+
+  /** Instead of {@link #begin}: they give only the commands that the status asks for. */
+  void beginToHelp() {
+    standBy();
+    help();
+  }
+
+  private void standBy() {
     handInCodes();
-    cluster.cells().stream().filter(cell -> cell.engine().isPresent()).forEach(cell -> watchEngine(cell.gateway(), world.chance("engine operator " + cell.gateway(), 0)));
+    cluster.cells().stream()
+        .filter(cell -> cell.engine().isPresent())
+        .forEach(cell ->
+            watchEngine(cell.gateway(), world.chance("engine operator " + cell.gateway(), 0)));
   }
 
   static boolean awaited(EngineRecord engine) {
-    return engine.condition() == EngineRecord.Condition.NEEDS_OPERATOR || engine.condition() == EngineRecord.Condition.FAILED;
+    return engine.condition() == EngineRecord.Condition.NEEDS_OPERATOR
+        || engine.condition() == EngineRecord.Condition.FAILED;
   }
 
   /** Now and then an operator starts an engine that waits for one. */
@@ -63,7 +77,11 @@ final class Operators {
         chance.millis(1_000, 60_000),
         () -> {
           for (Machine machine : cluster.machines()) {
-            machine.daemon().filter(_ -> !away).ifPresent(daemon -> startEngine(daemon.cell(gateway)).ifPresent(start -> ask(daemon, start)));
+            machine
+                .daemon()
+                .filter(_ -> !away)
+                .ifPresent(daemon ->
+                    startEngine(daemon.cell(gateway)).ifPresent(start -> ask(daemon, start)));
           }
           watchEngine(gateway, chance);
         });
@@ -318,6 +336,6 @@ final class Operators {
     }
     return cell.phase() == Phase.NEEDS_OPERATOR
         ? Optional.of(new Command.Login(meta))
-        : startEngine(cell);
+        : away ? startEngine(cell) : Optional.empty();
   }
 }

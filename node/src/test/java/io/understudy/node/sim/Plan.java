@@ -20,7 +20,11 @@ record Plan(
     OptionalInt cells,
     OptionalLong troubled,
     ImmutableSet<Action> without,
-    boolean traced, boolean engines) {
+    boolean traced,
+    boolean engines) {
+  /** In ordinary runs, one seed in so many has engines. */
+  static final int ENGINES_EVERY = 5;
+
   static Plan of(long seed) {
     return new Plan(
         seed,
@@ -28,7 +32,8 @@ record Plan(
         OptionalInt.empty(),
         OptionalLong.empty(),
         ImmutableSet.of(),
-false, false);
+        false,
+        false);
   }
 
   Plan without(ImmutableSet<Action> actions) {
@@ -36,8 +41,8 @@ false, false);
   }
 
   Plan withEngines() {
- return new Plan(seed, nodes, cells, troubled, without, traced, true);
- }
+    return new Plan(seed, nodes, cells, troubled, without, traced, true);
+  }
 
   Plan withTrace() {
     return new Plan(seed, nodes, cells, troubled, without, true, engines);
@@ -49,7 +54,8 @@ false, false);
 
   /** The load case. */
   Plan withCells(int number) {
-    return new Plan(seed, OptionalInt.of(2), OptionalInt.of(number), troubled, without, traced, engines);
+    return new Plan(
+        seed, OptionalInt.of(2), OptionalInt.of(number), troubled, without, traced, engines);
   }
 
   Plan withTroubled(long nanos) {

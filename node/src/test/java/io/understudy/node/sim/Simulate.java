@@ -14,9 +14,6 @@ final class Simulate {
   private static final Duration SHRINK_MAX = Duration.ofSeconds(60);
   private static final int LINES_SHOWN = 150;
 
-  /** One seed in so many has engines. */
-  private static final int ENGINES_EVERY = 5;
-
   private Simulate() {}
 
   /** Exits with 0 when every promise held, 1 when one was broken, 2 when called wrongly. */
@@ -191,7 +188,8 @@ final class Simulate {
     }
 
     Plan plan(long number) {
-      Plan plan = number % ENGINES_EVERY == 0 ? Plan.of(number).withEngines() : Plan.of(number);
+      Plan plan =
+          number % Plan.ENGINES_EVERY == 0 ? Plan.of(number).withEngines() : Plan.of(number);
       plan = nodes.isPresent() ? plan.withNodes(nodes.getAsInt()) : plan;
       return troubled.isPresent() ? plan.withTroubled(troubled.getAsLong()) : plan;
     }

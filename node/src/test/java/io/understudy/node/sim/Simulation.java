@@ -121,9 +121,14 @@ final class Simulation {
           .forEach(
               machine -> world.after(begin.millis(0, 3_000), () -> startUnlessStarted(machine)));
       cluster.passwords().begin();
-      nemesis.begin();
-      cluster.growWithin(troubled(), nemesis);
-      operators.begin();
+      if (cluster.aboutEngine()) {
+        cluster.growWithin(troubled(), nemesis);
+        new EngineFaults(world, cluster, nemesis, operators).begin();
+      } else {
+        nemesis.begin();
+        cluster.growWithin(troubled(), nemesis);
+        operators.begin();
+      }
       drills.begin();
       new Outage(world, cluster, nemesis, operators).begin(troubled());
       Weekend weekend = new Weekend(world, cluster, operators, nanos -> until(world.now() + nanos));
@@ -246,7 +251,8 @@ final class Simulation {
               cell.phase() == Phase.SERVING && (open || (directives.tradingHalted() && !mustServe));
           boolean trades =
               cell.engine()
-                  .map(engine -> engine.healthy() || (!mustServe && (!open || Operators.awaited(engine))))
+                  .map(engine ->
+                      engine.healthy() || (!mustServe && (!open || Operators.awaited(engine))))
                   .orElse(true);
           return (serves && trades) || (!mustServe && cell.phase() == Phase.NEEDS_OPERATOR);
         });
@@ -278,7 +284,8 @@ final class Simulation {
                           .append(' ')
                           .append(c.phase())
                           .append(" (")
-                          .append(c.reason()).append(c.engine().map(engine -> "; " + engine).orElse(""))
+                          .append(c.reason())
+                          .append(c.engine().map(engine -> "; " + engine).orElse(""))
                           .append(") ")));
     }
     return Objects.toString(text);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.Drill;
@@ -14,6 +15,9 @@ import io.understudy.node.core.drill.DrillPlan;
 import io.understudy.node.core.drill.DrillSight;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.LastDrill;
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.engine.KnownTrades;
+import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.GatewayRecords;
 import io.understudy.node.core.failover.GatewayRecords.Versioned;
@@ -272,6 +276,11 @@ public abstract class CoordinationContract {
         new HighWaterMarks(
             ImmutableList.of(new HighWaterMarks.Mark("U1", "USD", new BigDecimal("100.50"), AT)));
     HistoryEntry entry = entry("Claimed", 1);
+    KnownTrades trades =
+        new KnownTrades(ImmutableMap.of("17", AT), Optional.of(new KnownTrades.Positions(-3, AT)));
+    EngineHolder holder =
+        EngineHolder.running(claim.node(), claim.epoch(), true, trades)
+            .ended(true, Optional.of(new StateStamp(claim.epoch(), 9, AT, true)));
 
     Result result =
         a.driver()
@@ -281,6 +290,7 @@ public abstract class CoordinationContract {
                     a.ticket(),
                     ImmutableList.of(),
                     ImmutableList.of(
+                        new GuardedWrite.EngineUpdate(holder, before.engine().version()),
                         new ClaimUpdate(claim, before.claim().version()),
                         new CustodyUpdate(Optional.of(custody), before.custody().version()),
                         new LedgerUpdate(ledger, before.ledger().version()),
@@ -297,6 +307,7 @@ public abstract class CoordinationContract {
     assertThat(after.ledger()).isEqualTo(next(before.ledger(), ledger));
     assertThat(after.directives()).isEqualTo(next(before.directives(), directives));
     assertThat(after.marks()).isEqualTo(next(before.marks(), marks));
+    assertThat(after.engine()).isEqualTo(next(before.engine(), Optional.of(holder)));
     assertThat(after.drill()).isEqualTo(next(before.drill(), LastDrill.of(drill("drill-1"))));
     assertThat(b.driver().history(LIVE, 10)).containsExactly(entry);
     assertThat(b.driver().history(PAPER, 10)).isEmpty();

@@ -11,6 +11,7 @@ import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -88,6 +89,7 @@ final class OneNode implements CoordinationDriver.Listener {
   private Reach ibkr = Reach.UNKNOWN;
   private EngineStatus engine =
       new EngineStatus(EngineStatus.Activity.STOPPED, EngineStatus.Health.UNKNOWN, "");
+  private StateStatus folders = StateStatus.NOTHING;
   private boolean relaySlow;
   private boolean relayOpensSlowly;
   private GatewayStatus gateway =
@@ -154,6 +156,14 @@ final class OneNode implements CoordinationDriver.Listener {
     ensemble.useBefore();
     EngineSettings engine = new EngineSettings(Duration.ofSeconds(10), false, 0, Optional.empty());
     CellSettings cell = cell(SecondFactorKind.NONE, drill, ImmutableList.of());
+    return begun(new OneNode(ensemble, cell.withEngine(Optional.of(engine)), false));
+  }
+
+  static OneNode begunWith(FakeEnsemble ensemble, EngineSettings engine) throws DriverException {
+    ensemble.useBefore();
+    CellSettings cell =
+        cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of())
+            .withComparisons(new ComparisonSettings(false, Duration.ZERO));
     return begun(new OneNode(ensemble, cell.withEngine(Optional.of(engine)), false));
   }
 
@@ -442,6 +452,21 @@ final class OneNode implements CoordinationDriver.Listener {
     gateway = gateway.with(check);
   }
 
+  void engineIs(EngineStatus.Activity activity) {
+    engine = new EngineStatus(activity, EngineStatus.Health.UNCHECKED, "");
+  }
+
+  void foldersAre(StateStatus status) {
+    folders = status;
+  }
+
+  /** The newest effect of that kind ends so. */
+  void ends(Class<? extends Effect> kind, Function<EffectId, Observation> end) {
+    Effect effect = asked(kind);
+    waiting.remove(effect);
+    sees(end.apply(effect.id()));
+  }
+
   /** What probes find from now on. */
   void ibkrIs(Reach reach) {
     ibkr = reach;
@@ -484,7 +509,7 @@ final class OneNode implements CoordinationDriver.Listener {
         new GuardedWrite.DrillUpdate(drill, Optional.empty(), records.drill().version()));
   }
 
-  private void finds(Function<GatewayRecords, GuardedWrite.Update> update) throws DriverException {
+  void finds(Function<GatewayRecords, GuardedWrite.Update> update) throws DriverException {
     GatewayRecords records = records();
     GuardedWrite write =
         new GuardedWrite(
@@ -582,7 +607,8 @@ final class OneNode implements CoordinationDriver.Listener {
               new Observation.GatewayProbed(
                   probe.id(), LIVE, gateway.with(probe.probeIbkr() ? ibkr : Reach.UNKNOWN)));
       case Effect.ProbeEngine probe ->
-          mailbox.add(new Observation.EngineProbed(probe.id(), engine, Optional.empty(), "", 0));
+          mailbox.add(
+              new Observation.EngineProbed(probe.id(), engine, Optional.of(folders), "", 1));
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,

@@ -1,0 +1,313 @@
+package io.understudy.node.core.failover;
+
+import static io.understudy.node.core.failover.OneNode.LIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineRecord.Condition;
+import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.KnownTrades;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.engine.Trades;
+import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.FakeCoordination;
+import io.understudy.node.spi.FakeEnsemble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+final class EngineRulesTest {
+  private static final NodeId B = new NodeId("b");
+  private static final Duration MOMENT = Duration.ofMillis(1_200);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+  private final FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(LIVE));
+  private int calls;
+
+  private OneNode node(boolean restartAfterReset, Optional<EngineSettings.State> state)
+      throws DriverException {
+    return OneNode.begunWith(
+        ensemble, new EngineSettings(STOP_TIMEOUT, restartAfterReset, 1, state));
+  }
+
+  private OneNode withState(NodeId... peers) throws DriverException {
+    Duration minute = Duration.ofMinutes(1);
+    return node(
+        false,
+        Optional.of(
+            new EngineSettings.State(minute, minute, minute, false, ImmutableSet.copyOf(peers))));
+  }
+
+  private OneNode running(boolean restartAfterReset) throws DriverException {
+    OneNode a = node(restartAfterReset, Optional.empty());
+    a.serves();
+    starts(a);
+    return a;
+  }
+
+  private static void starts(OneNode a) {
+    a.engineIs(Activity.RUNNING);
+    a.ends(Effect.StartEngine.class);
+    assertThat(engine(a).condition()).isEqualTo(Condition.RUNNING);
+  }
+
+  private static void stops(OneNode a) {
+    a.engineIs(Activity.STOPPED);
+    a.ends(Effect.StopEngine.class);
+  }
+
+  private static EngineRecord engine(OneNode a) {
+    return a.record().engine().orElseThrow();
+  }
+
+  private CommandAnswer asks(OneNode a, Function<Command.Meta, Command> command) {
+    calls++;
+    a.sees(
+        new Observation.CommandReceived(
+            calls,
+            command.apply(
+                new Command.Meta(LIVE, "request-" + calls, Epoch.NONE, "test", "olga", false))));
+    return a.asked(Effect.AnswerCommand.class).answer();
+  }
+
+  private FakeCoordination standby(OneNode a) throws DriverException {
+    FakeCoordination b = ensemble.driver();
+    b.start(a.standbyRecord(B, true, Optional.empty()), a, Duration.ofSeconds(1));
+    a.waits(MOMENT);
+    return b;
+  }
+
+  @Test
+  void itStartsAsSoonAsTheGateIsOpenAndTheRecordNamesThisNode() throws Exception {
+    OneNode a = node(false, Optional.empty());
+    a.reconciles();
+    assertThat(a.asks(Effect.StartEngine.class)).isFalse();
+
+    a.compares();
+
+    assertThat(a.asked(Effect.StartEngine.class).epoch()).isEqualTo(new Epoch(1));
+    assertThat(a.records().engine().value().map(EngineHolder::node)).contains(OneNode.A);
+  }
+
+  @Test
+  void theGateWaitsForTheEndOfAnOldInstance() throws Exception {
+    OneNode a = node(false, Optional.empty());
+    a.engineIs(Activity.RUNNING);
+    a.waits(MOMENT);
+    a.serves();
+    assertThat(a.record().gateOpen()).isFalse();
+
+    stops(a);
+
+    assertThat(a.record().gateOpen()).isTrue();
+  }
+
+  @Test
+  void aHaltLeavesItRunning() throws Exception {
+    OneNode a = running(false);
+
+    a.isOrdered(Directives.NONE.withTradingHalted(true));
+    a.isOrdered(Directives.NONE);
+
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+  }
+
+  @Test
+  void afterAResetItIsRestartedWhenTheGateIsOpenAgainAndOnlyWithinTheLimit() throws Exception {
+    OneNode a = running(true);
+    a.isOrdered(Directives.NONE.withTradingHalted(true));
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+
+    a.isOrdered(Directives.NONE);
+    stops(a);
+    starts(a);
+    a.isOrdered(Directives.NONE.withTradingHalted(true));
+    a.isOrdered(Directives.NONE);
+
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+    assertThat(engine(a).restarts()).isEqualTo(1);
+  }
+
+  @Test
+  void aBrokenEngineIsRestartedUpToTheLimitAndCostsNoLogin() throws Exception {
+    OneNode a = running(false);
+    var _ = standby(a);
+    a.engineIs(Activity.FAILED);
+    a.waits(MOMENT);
+    stops(a);
+    a.waits(Duration.ofSeconds(5));
+    assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+
+    a.fails(Effect.StartEngine.class);
+    a.waits(Duration.ofSeconds(2));
+    stops(a);
+    a.waits(Duration.ofSeconds(20));
+
+    assertThat(a.asks(Effect.StartEngine.class)).isFalse();
+    assertThat(engine(a).condition()).isEqualTo(Condition.FAILED);
+    assertThat(a.record().gateOpen()).isTrue();
+    assertThat(a.records().ledger().value().attempts()).hasSize(1);
+
+    assertThat(asks(a, Command.StartEngine::new)).isInstanceOf(CommandAnswer.Accepted.class);
+    starts(a);
+    assertThat(asks(a, Command.StartEngine::new)).isInstanceOf(CommandAnswer.Rejected.class);
+  }
+
+  @Test
+  void selfFencingDoesNotWaitForIt() throws Exception {
+    OneNode a = running(false);
+
+    a.sees(new Observation.RelinquishRequested(99, B, LIVE, new Epoch(2)));
+    a.ends(Effect.FenceGateway.class);
+
+    assertThat(a.asks(Effect.StopEngine.class)).isTrue();
+    assertThat(a.asked(Effect.AnswerRelinquish.class).refusal()).isEmpty();
+  }
+
+  @Test
+  void aSwitchoverStopsItWhileTheGateIsOpenAndRecordsTheCleanEnd() throws Exception {
+    OneNode a = running(false);
+    var _ = standby(a);
+
+    var _ = asks(a, meta -> new Command.Failover(meta, Optional.of(B), false));
+    assertThat(a.record().gateOpen()).isTrue();
+    stops(a);
+    a.gatewayIs(GatewayStatus.ProcessState.STOPPED, GatewayStatus.SessionState.LOGGED_OUT);
+    a.ends(Effect.Logout.class);
+
+    assertThat(a.phase()).isEqualTo(Phase.STANDBY);
+    assertThat(a.records().engine().value().orElseThrow().endedCleanly()).isTrue();
+  }
+
+  @Test
+  void anOverdueStopAbortsTheSwitchoverAndTheEngineGoesOnHere() throws Exception {
+    OneNode a = running(false);
+    var _ = standby(a);
+
+    var _ = asks(a, meta -> new Command.Failover(meta, Optional.of(B), false));
+    a.waits(STOP_TIMEOUT.plusSeconds(6));
+
+    assertThat(a.records().directives().value().switchover()).isEmpty();
+    assertThat(engine(a).aborted().orElseThrow().sentence()).contains("not seen to end");
+    stops(a);
+    starts(a);
+  }
+
+  @Test
+  void aFailedStopDoesNotAbortAForcedSwitchover() throws Exception {
+    OneNode a = running(false);
+    var _ = standby(a);
+
+    var _ = asks(a, meta -> new Command.Failover(meta, Optional.of(B), true));
+    a.fails(Effect.StopEngine.class);
+
+    assertThat(a.phase()).isEqualTo(Phase.CEDING);
+  }
+
+  @Test
+  void aStopOfTheDaemonEndsTheEngineBeforeTheLogout() throws Exception {
+    OneNode a = running(false);
+
+    a.sees(new Observation.StopRequested());
+    assertThat(a.record().gateOpen()).isTrue();
+    stops(a);
+
+    assertThat(a.asks(Effect.Logout.class)).isTrue();
+  }
+
+  @Test
+  void theFirstStartWaitsForANodeThatMayHaveTheState() throws Exception {
+    OneNode a = withState(B);
+
+    a.serves();
+
+    assertThat(engine(a).condition()).isEqualTo(Condition.NEEDS_OPERATOR);
+    assertThat(engine(a).sentence()).contains("node b may have its state");
+    assertThat(a.record().gateOpen()).isTrue();
+  }
+
+  /** Leads after node b, with a copy that is a minute old, up to the check. */
+  private OneNode afterCrashOfB() throws DriverException {
+    OneNode a = withState(B);
+    StateStamp copy = new StateStamp(Epoch.NONE, 7, a.now().wall().minusSeconds(60), false);
+    a.reconciles();
+    a.finds(records ->
+        new GuardedWrite.EngineUpdate(
+            EngineHolder.running(B, Epoch.NONE, true, KnownTrades.NONE),
+            records.engine().version()));
+    a.foldersAre(new StateStatus(Optional.empty(), true, Optional.of(copy)));
+    a.waits(MOMENT);
+    a.foldersAre(new StateStatus(Optional.of(copy), false, Optional.of(copy)));
+    a.ends(Effect.PlaceState.class);
+    a.compares();
+    assertThat(a.record().gateOpen()).isFalse();
+    return a;
+  }
+
+  private static void lastExecutionWas(OneNode a, Duration ago) {
+    Trades trades =
+        new Trades(
+            ImmutableSet.of(),
+            false,
+            Optional.of(a.now().wall().minus(ago)),
+            false,
+            Optional.empty(),
+            "");
+    a.ends(Effect.ListTrades.class, id -> new Observation.TradesListed(id, Optional.of(trades)));
+  }
+
+  @Test
+  void afterACrashItStartsFromACopyThatIsNewerThanEveryExecution() throws Exception {
+    OneNode a = afterCrashOfB();
+
+    lastExecutionWas(a, Duration.ofHours(1));
+
+    assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+  }
+
+  @Test
+  void afterACrashItWaitsForAnOperatorIfAnExecutionIsNewerThanTheCopy() throws Exception {
+    OneNode a = afterCrashOfB();
+
+    lastExecutionWas(a, Duration.ofSeconds(30));
+
+    assertThat(a.asks(Effect.StartEngine.class)).isFalse();
+    assertThat(engine(a).sentence()).contains("could repeat orders", "understudy engine start");
+    assertThat(a.records().engine().value().map(EngineHolder::node)).contains(B);
+
+    var _ = asks(a, Command.StartEngine::new);
+
+    assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+  }
+
+  @Test
+  void theHolderStartsOnItsOwnFoldersWithoutACheck() throws Exception {
+    OneNode a = withState(B);
+    a.reconciles();
+    a.foldersAre(
+        new StateStatus(
+            Optional.of(new StateStamp(Epoch.NONE, 7, Instant.EPOCH, false)),
+            false,
+            Optional.empty()));
+    a.finds(records ->
+        new GuardedWrite.EngineUpdate(
+            EngineHolder.running(OneNode.A, Epoch.NONE, true, KnownTrades.NONE),
+            records.engine().version()));
+    a.waits(MOMENT);
+
+    a.compares();
+
+    assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+  }
+}

@@ -1,0 +1,68 @@
+package io.understudy.node.sim;
+
+import io.understudy.node.core.failover.Command;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import java.util.Optional;
+
+/**
+ * Moves an engine from node to node, often just after an order. With all other faults a cluster
+ * serves so seldom that its engine would hardly run, so most runs with engines have only these.
+ */
+final class EngineFaults {
+  private final World world;
+  private final Cluster cluster;
+  private final Nemesis nemesis;
+  private final Operators operators;
+  private final GatewayId gateway;
+
+  EngineFaults(World world, Cluster cluster, Nemesis nemesis, Operators operators) {
+    this.world = world;
+    this.cluster = cluster;
+    this.nemesis = nemesis;
+    this.operators = operators;
+    gateway = cluster.cells().getFirst().gateway();
+  }
+
+  void begin() {
+    operators.beginToHelp();
+    next(1);
+  }
+
+  private void next(long number) {
+    Chance chance = world.chance("engine fault", number);
+    world.after(
+        chance.millis(15_000, 70_000),
+        () -> {
+          if (!nemesis.stopped()) {
+            cluster
+                .ensemble()
+                .elected(gateway)
+                .map(cluster::machine)
+                .filter(_ -> world.does(new Action(Action.Kind.FAULT, number)))
+                .ifPresent(leader -> strike(leader, number, chance));
+            next(number + 1);
+          }
+        });
+  }
+
+  private void strike(Machine leader, long number, Chance chance) {
+    if (chance.of(0.6)) {
+      cluster.engines(gateway).orElseThrow().actNow();
+    }
+    switch (chance.below(8)) {
+      case 0, 1, 2 -> {
+        Command.Meta meta =
+            new Command.Meta(gateway, "move-" + number, Epoch.NONE, "simulated", "ops", false);
+        leader
+            .daemon()
+            .ifPresent(daemon ->
+                operators.ask(daemon, new Command.Failover(meta, Optional.empty(), false)));
+      }
+      case 3, 4 -> nemesis.host(leader, chance, chance.millis(20_000, 90_000));
+      case 5 -> nemesis.kill(leader, chance);
+      case 6 -> nemesis.link(leader, Link.CUT, chance);
+      default -> nemesis.strike(leader, chance);
+    }
+  }
+}
