@@ -476,7 +476,7 @@ final class CommandRules {
       case Command.HaltTrading _ -> Prohibition.Kind.HALT.command();
       case Command.ResumeTrading _ -> Prohibition.Kind.HALT.opposite();
       case Command.UnlockLogins _ -> "unlock";
-      case Command.StartEngine _ -> EngineRules.START_COMMAND;
+      case Command.StartEngine _ -> EnginePass.START_COMMAND;
       case Command.PlanDrill plan -> "drill plan " + plan.plan().kind().word();
       case Command.StartDrill start -> "drill run " + start.plan().kind().word();
       case Command.AbortDrill abort -> "drill abort " + abort.drill();

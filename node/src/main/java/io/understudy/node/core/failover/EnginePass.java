@@ -16,6 +16,8 @@ import java.util.Optional;
 
 /** One pass over the engine of a cell: what its rules share. */
 final class EnginePass {
+  static final String START_COMMAND = "engine start";
+
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   /** The time of the next look while one is in flight that no call has overtaken. */
@@ -147,6 +149,11 @@ final class EnginePass {
     return cell.phase().mayAct() || cell.phase() == Phase.NEEDS_OPERATOR;
   }
 
+  /** It is to run here. */
+  boolean wanted() {
+    return leads() && handover().begun().isEmpty();
+  }
+
   Optional<EngineHolder> holder() {
     return cell.records().flatMap(records -> records.engine().value());
   }
@@ -210,7 +217,7 @@ final class EnginePass {
   /** The id of the newest "engine start" under this epoch. */
   Optional<String> startRequest() {
     return cell.directives().completed().reverse().stream()
-        .filter(request -> request.command().equals(EngineRules.START_COMMAND))
+        .filter(request -> request.command().equals(START_COMMAND))
         .filter(request -> request.epoch().equals(cell.epoch()))
         .map(Directives.CompletedRequest::requestId)
         .findFirst();

@@ -71,7 +71,7 @@ final class EngineReport {
     if (!engine.leads()) {
       return new Standing(Condition.IDLE, "it is stopped, because this node does not lead");
     }
-    return EngineRules.wanted(engine)
+    return engine.wanted()
         ? beforeStart(engine)
         : new Standing(Condition.WAITING, "it is stopped, and is being handed over");
   }

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  * changes a phase: so it costs no login.
  */
 final class EngineRules {
-  static final String START_COMMAND = "engine start";
-
   private static final Duration STOP_AGAIN = Duration.ofSeconds(2);
 
   /** Grows with each restart of the last hour. */
@@ -60,7 +58,7 @@ final class EngineRules {
     if (engine.run().instance().isEmpty()) {
       stop(engine);
     }
-    if (wanted(engine) && engine.ended()) {
+    if (engine.wanted() && engine.ended()) {
       takeOver(engine);
     }
     EngineCopyRules.apply(engine);
@@ -78,10 +76,6 @@ final class EngineRules {
     if (!engine.term().epoch().equals(engine.cell.epoch())) {
       engine.keep(EngineWork.Term.of(engine.cell.epoch(), engine.now()));
     }
-  }
-
-  static boolean wanted(EnginePass engine) {
-    return engine.leads() && engine.handover().begun().isEmpty();
   }
 
   /**
@@ -139,7 +133,7 @@ final class EngineRules {
         engine.run().started(new EngineWork.Instance(epoch, cell.now.wall(), 0, false), start));
     EngineCopyRules.started(engine);
     engine.tell(
-        "EngineStarted", "started the engine after " + (clean ? "a clean" : "an unclean") + " end");
+        "EngineStarted", "started the engine; the handover was " + (clean ? "clean" : "unclean"));
   }
 
   private static void keepRecord(EnginePass engine) {
@@ -175,7 +169,7 @@ final class EngineRules {
 
   private static void watch(EnginePass engine, EngineWork.Instance instance) {
     CellPass cell = engine.cell;
-    if (!wanted(engine) || !instance.epoch().equals(cell.epoch())) {
+    if (!engine.wanted() || !instance.epoch().equals(cell.epoch())) {
       boolean planned = engine.leads() || cell.phase() == Phase.CEDING;
       engine.keep(engine.run().dismissed(planned));
       return;
