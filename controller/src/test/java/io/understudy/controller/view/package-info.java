@@ -1,3 +1,4 @@
+/** Tests of the port for a VNC viewer. */
 @NullMarked
 package io.understudy.controller.view;
 
