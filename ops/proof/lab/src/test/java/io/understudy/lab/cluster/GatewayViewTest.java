@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * An operator answers windows of IB Gateway's stand-in in a real cluster: with the command line,
@@ -42,7 +45,17 @@ final class GatewayViewTest {
       for my $step (7 .. 16) { $vnc->mouse_move_to(85, 10 * $step); $vnc->mouse_click; }
       """;
 
-  @TempDir Path directory;
+  @TempDir(factory = ShortPath.class)
+  Path directory;
+
+  /** Below the build's own folder, the paths of a node's sockets would be too long. */
+  static final class ShortPath implements TempDirFactory {
+    @Override
+    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
+        throws IOException {
+      return Files.createTempDirectory(Path.of("/tmp"), "view");
+    }
+  }
 
   @Test
   void anOperatorAnswersTheLeadersWindowsAndOnlySeesTheStandbys() throws Exception {
