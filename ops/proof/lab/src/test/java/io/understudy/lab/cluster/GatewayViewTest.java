@@ -34,7 +34,7 @@ final class GatewayViewTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Pattern INVITATION = Pattern.compile("::(\\d+)`\\. Password: (\\w+)");
 
-  /** Clicks down the left edge of the stand-in's windows, and so meets their first button. */
+  /** Clicks down the left edge of a window, and so meets its first button in any font. */
   private static final String VIEWER =
       """
       my $vnc = Net::VNC->new({hostname => '127.0.0.1', port => shift, password => shift});
@@ -85,13 +85,13 @@ final class GatewayViewTest {
           .contains("Pressed");
       eventually("it is answered", () -> wasLogged("Window order-confirmation got: Cancel"));
 
-      cluster.broker().tellGateway(leader.id(), "show unknown");
+      cluster.broker().tellGateway(leader.id(), "show simulation");
       eventually(
-          "it is listed", () -> run(cluster, "gateway", "windows", "live").contains("Agree"));
+          "it is listed", () -> run(cluster, "gateway", "windows", "live").contains("simulate"));
       try (View view = new View(cluster, leader)) {
         assertThat(view.connect("wrong").exitCode()).isNotZero();
         assertThat(view.connect(view.password).output()).matches("1024 wide, .*: [1-9]\\d+\\s*");
-        eventually("the viewer has answered", () -> wasLogged("Window unknown got: Agree"));
+        eventually("the viewer has answered", () -> wasLogged("Window simulation got: OK"));
 
         try (View standby = new View(cluster, cluster.other(leader))) {
           assertThat(standby.connect(standby.password).output()).startsWith("1024 wide");
