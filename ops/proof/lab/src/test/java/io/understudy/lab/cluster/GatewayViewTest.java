@@ -43,6 +43,8 @@ final class GatewayViewTest {
       my $screen = $vnc->capture;
       print $screen->width, ' wide, red at the window: ', ($screen->query_pixel(62, 62))[0], "\\n";
       for my $step (7 .. 16) { $vnc->mouse_move_to(85, 10 * $step); $vnc->mouse_click; }
+      # The dialog is wider than the main window, and the screen behind it is black.
+      $screen = $vnc->capture while $ARGV[0] eq 'true' && ($screen->query_pixel(330, 62))[0];
       """;
 
   @TempDir(factory = ShortPath.class)
@@ -135,11 +137,13 @@ final class GatewayViewTest {
   /** The command {@code gateway view}, while it runs. */
   private final class View implements AutoCloseable {
     private final Path output;
+    private final boolean awaitsClosing;
     private final Process process;
     private final String port;
     private final String password;
 
     View(LabCluster cluster, LabNode node) throws IOException {
+      awaitsClosing = serves(node);
       output = directory.resolve("view-" + node.id());
       process =
           new ProcessBuilder(
@@ -162,7 +166,10 @@ final class GatewayViewTest {
 
     Finished connect(String given) {
       return Finished.run(
-          LIMIT, "the viewer", ImmutableList.of("perl", "-MNet::VNC", "-e", VIEWER, port, given));
+          LIMIT,
+          "the viewer",
+          ImmutableList.of(
+              "perl", "-MNet::VNC", "-e", VIEWER, port, given, String.valueOf(awaitsClosing)));
     }
 
     @Override
