@@ -103,6 +103,6 @@ final class GatewayViewVerb implements Callable<Integer> {
   }
 
   private void note(String sentence) {
-    root.environment().err().println(Words.visible(sentence) + ".");
+    root.environment().notes().text(Words.visible(sentence) + ".");
   }
 }

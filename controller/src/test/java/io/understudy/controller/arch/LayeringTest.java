@@ -36,11 +36,12 @@ final class LayeringTest {
 
   @ParameterizedTest
   @CsvSource({
-    "text,   client|probe|drill|output|verb",
-    "client, probe|drill|output|verb",
+    "text,   client|probe|drill|output|view|verb",
+    "client, probe|drill|output|view|verb",
     "probe,  client|drill|output|verb",
     "drill,  client|probe|output|verb",
-    "output, client|probe|verb",
+    "output, client|probe|view|verb",
+    "view,   probe|drill|output|verb",
   })
   void aPackageKnowsOnlyThoseBelowIt(String from, String notKnown) {
     for (String other : notKnown.split("\\|", -1)) {
