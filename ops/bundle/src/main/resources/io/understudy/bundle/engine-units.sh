@@ -40,10 +40,23 @@ units_parts() {
   [ -z "$(populated)" ] || echo up
 }
 
+# systemd remembers when a stopped timer was last active. Even with Persistent=false, it then runs at once what was due since, which the other
+# node has done. It forgets a timer that is not enabled.
+forget_timers() {
+  local unit shown remembered=()
+  for unit in "${units[@]}"; do
+    [[ $unit == *.timer ]] || continue
+    shown=$(ask_systemd show -p TimersCalendar,InactiveExitTimestampMonotonic,UnitFileState "$unit")
+    if [[ $shown == *OnCalendar=* && $shown == *Monotonic=[1-9]* && $shown == *State=enabled* ]]; then remembered+=("$unit"); fi
+  done
+  [ ${#remembered[@]} -eq 0 ] || ask_systemd disable "${remembered[@]}"
+}
+
 units_start() {
   local unit starts=()
   find_jobs || return
   for unit in "${units[@]}"; do is_job "$unit" || starts+=("$unit"); done
+  forget_timers
   ask_systemd reset-failed "${units[@]}" "${JOBS[@]}" 2>/dev/null
   ask_systemd start --no-block "${starts[@]}"
 }

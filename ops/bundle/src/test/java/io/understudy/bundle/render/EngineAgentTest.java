@@ -82,6 +82,20 @@ class EngineAgentTest {
   }
 
   @Test
+  void aTimerThatWouldMakeUpForTheOtherNodesTimeIsDisabledFirst() throws IOException {
+    assertThat(
+            run(
+                UNITS,
+                """
+                printf '%s\\n' 'TimersCalendar={ OnCalendar=*-*-* 15:00:00 ; next_elapse=(null) }' \\
+                  UnitFileState=enabled InactiveExitTimestampMonotonic=0 >bin/job.timer.shown
+                start a 1 clean; ask a stop; sed -i s/=0/=4711/ bin/job.timer.shown
+                start a 3 clean; cut -d' ' -f1 bin/calls | xargs
+                """))
+        .isEqualTo("ok\nok\nok\nstart stop disable start\n");
+  }
+
+  @Test
   void whatWasStartedIsKilledIfNeedBeAlsoAfterANewBundle() throws IOException {
     assertThat(
             run(

@@ -10,6 +10,7 @@ for unit; do
   case "$1 $2 $3" in
     'show -p Unit') echo nightly.service ;;
     'show -p LoadState') if [ "$state" = missing ]; then echo not-found; else echo loaded; fi ;;
+    'show -p TimersCalendar'*) cat "$unit.shown" 2>/dev/null ;;
     'show -p NeedDaemonReload') echo no ;;
     show*) printf '%s\n' "Type=$type" Result=exit-code "Id=$unit" LoadState=loaded "ActiveState=$state" SubState=any Job= '' ;;
     cat*) cat "../etc/systemd/system/$unit.d"/* ;;
