@@ -36,7 +36,7 @@ sub prepare_aside {
 
 # A replacement that is refused sets nothing aside, or its repetitions would push older state out.
 sub begin_placing {
-  my ($copy, @replaced) = @_;
+  my ($copy, $begun, @replaced) = @_;
   my $aside = prepare_aside($copy, @replaced);
   for my $folder (@replaced) {
     my $new = listing("$store/copies/" . one($copy, 'name') . $folder);
@@ -44,7 +44,7 @@ sub begin_placing {
     require_room("$VIEWS$folder", max(0, bytes($new) - bytes(listing("$VIEWS$folder"))) + max 0, map { $_->{size} } values %{$new});
   }
   commit("$store/work/aside", "$store/set-aside/$aside") if $aside;
-  write_record("$store/placing", copy => one($copy, 'name'));
+  write_record("$store/placing", folder => [ @{$begun}, @replaced ]);
   return if !$aside;
   my $kind = $aside =~ s/.*-//r;
   print STDERR $kind eq 'copied' ? '<5>' : '<4>', "Set the engine's former state aside folder=$store/set-aside/$aside\n";
@@ -97,7 +97,7 @@ sub place {
   my $name = one($copy, 'name');
   die "copy $sequence of epoch $epoch is not the newest one on this node\n" if $name ne "$epoch-$sequence-$time";
   my $stopped = keep_engine_stopped();
-  my $resumed = -e "$store/placing";
+  my $resumed = read_record("$store/placing");
   return if !$resumed && one(live(), 'name') eq $name;
   my %known    = map { $_ => 1 } every($copy, 'folder');
   my @replaced = grep { $known{$_} } @folders;
@@ -109,7 +109,10 @@ sub place {
     mkdir basename($folder), oct 700 and flush('.');
     view($folder);
   }
-  begin_placing($copy, @replaced) if !$resumed;
+  # A newer copy may have a folder that the interrupted one lacked.
+  my %begun     = map { $_ => 1 } every($resumed, 'folder');
+  my @untouched = grep { !$begun{$_} } @replaced;
+  begin_placing($copy, [ keys %begun ], @untouched) if !$resumed || @untouched;
   for my $folder (@replaced) {
     run("cannot put the engine's state into $folder", @replace, "$source$folder/", "$VIEWS$folder/");
     flush_tree("$VIEWS$folder");

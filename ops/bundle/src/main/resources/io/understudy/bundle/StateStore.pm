@@ -5,7 +5,7 @@ package StateStore;
 # In the store, each step becomes true by a rename, after its data is on disk:
 #   copies/newest   describes the newest whole copy, which is copies/NAME
 #   live            describes the live folders, unless the newest copy is their own snapshot
-#   placing         exists while the live folders are partly replaced
+#   placing         exists while the live folders are partly replaced, and names those that were set aside
 #   set-aside/      former contents of the live folders
 #   work/           what is not whole yet
 use strict;

@@ -317,6 +317,23 @@ class StateAgentTest {
 
   @Test
   @LongTier
+  void aFolderThatOnlyALaterCopyHasIsSetAsideToo() throws IOException {
+    assertThat(
+            run(
+                """
+                rmdir alpha/engine/more && mkdir beta/engine/more && echo old >beta/engine/more/file
+                echo new >$A/file && must alpha snapshot 2 1 && offer alpha && must beta pull alpha
+                around_rsync '[[ $* != *--delete* ]] && exec $RSYNC "$@"'
+                last beta place 2 1 1 && umount -l /usr/bin/rsync
+                mkdir alpha/engine/more && must alpha snapshot 2 2 && must beta pull alpha
+                must beta place 2 2 2 && find beta/$STORE/set-aside -type f -exec cat {} +
+                """))
+        .isEqualTo(
+            "error: cannot put the engine's state into /mnt/engine/state: exit status 1\nold\n");
+  }
+
+  @Test
+  @LongTier
   void whatAFormerLeaderHadIsSetAsideAndOnlyTheOldestIsDropped() throws IOException {
     assertThat(
             run(
