@@ -68,10 +68,10 @@ compose_parts() {
       '') ;;
       running) echo up ;;
       paused) echo "up $name is paused" ;;
-      created | configured) [ "$one_off" = true ] || echo "down $name has not started" ;;
-      exited | stopped | dead)
+      created | configured | exited | stopped | dead)
         if [ "$one_off" = true ] || ! grep -qsxF "$service" "$run/services"; then continue; fi
-        if [ "$code" != 0 ] || grep -qsxF "$service" "$run/lasting"; then echo "down $name has ended with status $code"; else echo 'done'; fi ;;
+        if [[ $status == c* ]]; then echo "down $name has not started"
+        elif [ "$code" != 0 ] || grep -qsxF "$service" "$run/lasting"; then echo "down $name has ended with status $code"; else echo 'done'; fi ;;
       *) echo "rising $name is $status" ;;
     esac
   done <<<"$found"

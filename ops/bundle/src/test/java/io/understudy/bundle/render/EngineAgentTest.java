@@ -168,6 +168,7 @@ class EngineAgentTest {
                 COMPOSE,
                 """
                 echo '/other|running|0|always|other|False|/a/other-compose.yaml' >bin/containers
+                echo '/former|created|0|no|former|False|compose.yaml' >>bin/containers
                 ask a look; start a 3 unclean; ask a look; tail -n 9 $RUN/override.yaml
                 sed -i '/^.trader/s/running|0|no/exited|0|always/' bin/containers; ask a look
                 sed -i '/^.trader/s/exited/running/' bin/containers; agent a release
@@ -189,6 +190,7 @@ class EngineAgentTest {
             networks: {default: {driver_opts: {com.docker.network.bridge.name: "br-engine"}}}
             failed trader has ended with status 0
             /other|running|always
+            /former|created|no
             /migrate|exited|no
             /trader|exited|no
             """);
