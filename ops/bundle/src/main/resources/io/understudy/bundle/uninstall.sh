@@ -5,7 +5,7 @@
 #   ./uninstall.sh [OPTION...]
 #
 #   --purge           also removes secrets and recorded data: /etc/understudy/credentials, viewer-token, and /var/lib/understudy,
-#                     -zookeeper, -prometheus, -alertmanager, -drills, and -state with the copies of engines' state
+#                     -zookeeper, -prometheus, -alertmanager, -drills, and -state with engines' state that was copied or set aside
 #   --keep-packages   leaves Understudy's packages installed
 #
 # If this node serves a gateway, switch over first: stopping it causes a takeover.
