@@ -443,14 +443,16 @@ announce_login() {
   fi
 }
 run_units() {
-  local program=/var/lib/dpkg/info/understudy-node.list runtime=/var/lib/dpkg/info/understudy-runtime.list secrets unit
+  local program=/var/lib/dpkg/info/understudy-node.list runtime=/var/lib/dpkg/info/understudy-runtime.list secrets declared unit
   mapfile -t secrets < <(secrets_read_at_start)
+  # An engine that runs keeps its former declaration, and the daemon's restart ends it.
+  mapfile -t declared < <(engines "${TARGETS[@]}" | sed 's|.*|/etc/understudy/engine-&.conf|')
   run_unit understudy-zookeeper.service may_restart_zookeeper "$ZOO_CFG" "$program" "$runtime"
   run_unit understudy-copies.socket true
   for unit in "$BUNDLE/files$UNITS"/understudy-state-*.socket; do run_unit "${unit##*/}" true; done
   run_unit understudy-tunnel.socket true
   run_engine_sockets
-  run_unit understudyd.service $RESTART /etc/understudy/understudyd.yaml "$DROP_IN" "${secrets[@]}" "$program" "$runtime"
+  run_unit understudyd.service $RESTART /etc/understudy/understudyd.yaml "$DROP_IN" "${secrets[@]}" "${declared[@]}" "$program" "$runtime"
   run_unit understudy-drill.timer true
   run_monitoring
 }
