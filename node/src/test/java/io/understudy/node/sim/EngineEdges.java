@@ -181,7 +181,7 @@ final class EngineEdges {
     Optional<Trades> trades =
         Optional.of(list)
             .filter(_ -> daemon.permits(cell.gateway, list.epoch()))
-            .map(_ -> engines.listed(daemon.machine()));
+            .map(_ -> engines.listed(daemon.machine(), list.executionsSince().isPresent()));
     finish(chance.millis(20, 200), new Observation.TradesListed(list.id(), trades), done);
   }
 }

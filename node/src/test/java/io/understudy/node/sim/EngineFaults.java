@@ -50,18 +50,24 @@ final class EngineFaults {
     if (chance.of(0.6)) {
       cluster.engines(gateway).orElseThrow().actNow();
     }
-    switch (chance.below(8)) {
-      case 0, 1, 2 -> {
-        Command.Meta meta =
-            new Command.Meta(gateway, "move-" + number, Epoch.NONE, "simulated", "ops", false);
-        leader
-            .daemon()
-            .ifPresent(daemon ->
-                operators.ask(daemon, new Command.Failover(meta, Optional.empty(), false)));
-      }
+    Command.Meta meta =
+        new Command.Meta(gateway, "move-" + number, Epoch.NONE, "simulated", "ops", false);
+    int kind = chance.below(9);
+    if (chance.of(kind < 3 ? 0.15 : 0.5)) {
+      cluster.engines(gateway).orElseThrow().outlastNextStop();
+    }
+    switch (kind) {
+      case 0, 1, 2 ->
+          leader
+              .daemon()
+              .ifPresent(daemon ->
+                  operators.ask(daemon, new Command.Failover(meta, Optional.empty(), false)));
       case 3, 4 -> nemesis.host(leader, chance, chance.millis(20_000, 90_000));
       case 5 -> nemesis.kill(leader, chance);
       case 6 -> nemesis.link(leader, Link.CUT, chance);
+      // An operator soon logs in again, and the same node leads.
+      case 7 ->
+          leader.daemon().ifPresent(daemon -> operators.ask(daemon, new Command.Logout(meta)));
       default -> nemesis.strike(leader, chance);
     }
   }

@@ -71,6 +71,7 @@ final class Engines {
   private final Cluster cluster;
   private final GatewayId gateway;
   private final Chance chance;
+  private final Chance doubt;
   private final double trouble;
   private final Map<NodeId, Host> hosts = new TreeMap<>();
   private final Set<String> openOrders = new LinkedHashSet<>();
@@ -83,6 +84,7 @@ final class Engines {
   private boolean clockWasWrong;
   private boolean diskWasLost;
   private boolean mended;
+  private boolean stubborn;
   private Epoch overruledUnder = Epoch.NONE;
 
   Engines(World world, Cluster cluster, GatewayId gateway) {
@@ -90,6 +92,7 @@ final class Engines {
     this.cluster = cluster;
     this.gateway = gateway;
     chance = world.chance("engine " + gateway, 0);
+    doubt = world.chance("engine doubt " + gateway, 0);
     trouble = chance.of(0.2) ? 0 : 0.002 * chance.below(100);
     cluster.hosts().forEach(machine -> hosts.put(machine.id(), new Host(machine)));
     if (chance.of(0.3)) {
@@ -135,7 +138,12 @@ final class Engines {
     overruledUnder = Comparators.max(overruledUnder, epoch);
   }
 
+  void outlastNextStop() {
+    stubborn = true;
+  }
+
   void mend() {
+    stubborn = false;
     mended = true;
   }
 
@@ -153,9 +161,10 @@ final class Engines {
   /** Some take their time, and a few outlast the killing. */
   void stop(Host host) {
     long takes =
-        !mended && chance.of(2 * trouble)
+        stubborn || fails()
             ? chance.millis(10_000, 60_000)
             : chance.millis(10, chance.of(0.3) ? 9_000 : 500);
+    stubborn = false;
     host.instance
         .filter(instance -> instance.endsAt == Long.MAX_VALUE)
         .ifPresent(instance -> instance.endsAt = world.now() + takes);
@@ -238,9 +247,11 @@ final class Engines {
   }
 
   /** IBKR may leave out everything, and then the driver says so. */
-  Trades listed(Machine machine) {
+  Trades listed(Machine machine, boolean forCheck) {
     noteClock(machine);
-    if (fails() || !machine.program(gateway).established()) {
+    if (fails()
+        || (forCheck && !mended && doubt.of(0.5))
+        || !machine.program(gateway).established()) {
       return Trades.unknown("IBKR did not answer");
     }
     boolean blank = chance.of(0.3);

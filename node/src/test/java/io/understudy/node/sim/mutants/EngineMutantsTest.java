@@ -1,0 +1,72 @@
+package io.understudy.node.sim.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.testing.LongTier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The engine's rules have a search of their own, because {@link MutantsTest} runs no engine. */
+@LongTier
+final class EngineMutantsTest {
+  private static final long SEEDS_MAX = Long.getLong("x", 200);
+  private static final String TRADES = "core/engine/KnownTrades.java";
+  private static final String CHOICE = "core/failover/StateChoice.java";
+  private static final String ROUTE = "core/failover/RouteRules.java";
+
+  /** Each with the seed that found it, which is tried first. */
+  static ImmutableList<Arguments> mutants() {
+    return ImmutableList.of(
+        Arguments.of(
+            new Mutant(
+                "a standby passes its old engine on to the leader",
+                ImmutableList.of(
+                    new Mutant.Edit(ROUTE, "&& cell.settings.engine().isEmpty()", ""))),
+            5),
+        Arguments.of(
+            new Mutant(
+                "the gate opens while an old instance runs",
+                "core/failover/EngineRules.java",
+                "!term.cleared()",
+                "false"),
+            5),
+        Arguments.of(
+            new Mutant(
+                "a switchover does not wait for the last copy",
+                "core/failover/EngineHandoverRules.java",
+                "stopped(engine) && copied(engine)",
+                "stopped(engine)"),
+            5),
+        Arguments.of(
+            new Mutant(
+                "a former leader takes its own folders for the newest",
+                CHOICE,
+                "if (engine.holds()) {",
+                "if (engine.holds() || folders.live().isPresent()) {"),
+            5),
+        Arguments.of(
+            new Mutant(
+                "a copy is not checked",
+                CHOICE,
+                "return new Check(copy);",
+                "return new Start(false);"),
+            5),
+        Arguments.of(
+            new Mutant(
+                "a list that may be incomplete counts as empty",
+                TRADES,
+                "if (!listed.doubt().isEmpty()) {",
+                "if (listed.doubt().length() < 0) {"),
+            5));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutants")
+  void theSimulationFindsEveryMutant(Mutant mutant, long likely) throws Exception {
+    String found = Workshop.hunt("EngineHunt", mutant, likely, SEEDS_MAX);
+    System.out.println("Mutant: " + mutant + ". Found: " + found);
+    assertThat(found).containsAnyOf("SingleEngine", "NewestState");
+  }
+}
