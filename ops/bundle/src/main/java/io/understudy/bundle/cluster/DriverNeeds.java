@@ -146,7 +146,7 @@ public record DriverNeeds(
             + directory
             + "/ibgateway.disabled",
         passkey
-            ? ImmutableList.of(display, WINDOWS, BROWSER)
+            ? ImmutableList.of(display, WINDOWS, VNC_SERVER, BROWSER)
             : ImmutableList.of(display, WINDOWS, VNC_SERVER),
         1536 + (passkey ? CHROMIUM_MEMORY : 0),
         passkey ? CHROMIUM_MEMORY : 0,

@@ -62,6 +62,15 @@ final class GatewayNeedsTest {
         .hasMessageContaining("passkey needs the driver ib-gateway");
   }
 
+  @ParameterizedTest
+  @CsvSource({"totp", "passkey"})
+  void ibGatewayGetsAVncServer(String factor) {
+    ClusterFile cluster = Clusters.withGateway("driver: ib-gateway, second-factor: " + factor);
+
+    assertThat(DriverNeeds.of(cluster.gateways().values().asList().getFirst()).programs())
+        .contains(DriverNeeds.VNC_SERVER);
+  }
+
   private static String unit(ClusterFile cluster) {
     return Rendered.bundle(cluster, Materials.STEADY, Clusters.ALPHA).files().stream()
         .filter(file -> file.target().endsWith("/" + NodeUnit.NAME))
