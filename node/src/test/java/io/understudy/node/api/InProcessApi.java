@@ -29,6 +29,7 @@ public final class InProcessApi implements AutoCloseable {
   private final ApiServices services;
   private final Server server;
   private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
+  private volatile boolean revoked;
 
   public InProcessApi(NodeControl control) {
     this(control, Duration.ofSeconds(30));
@@ -45,8 +46,7 @@ public final class InProcessApi implements AutoCloseable {
       NodeControl control, Duration operationTimeout, ImmutableMap<GatewayId, HostAndPort> relays) {
     services = new ApiServices(control, operationTimeout, relays);
     server =
-        ApiServer.assemble(
-                InProcessServerBuilder.forName(name), services, InProcessApi::callerInAuthority)
+        ApiServer.assemble(InProcessServerBuilder.forName(name), services, this::callerInAuthority)
             .build();
     try {
       server.start();
@@ -81,7 +81,15 @@ public final class InProcessApi implements AutoCloseable {
     services.close();
   }
 
-  private static Identification callerInAuthority(ServerCall<?, ?> call) {
+  /** From now on no caller is known, also in calls that run. */
+  void revokeAll() {
+    revoked = true;
+  }
+
+  private Identification callerInAuthority(ServerCall<?, ?> call) {
+    if (revoked) {
+      return new Identification.Unknown("the certificate is revoked");
+    }
     String authority = call.getAuthority() == null ? "" : call.getAuthority();
     List<String> words = Splitter.on('.').limit(2).splitToList(authority);
     return CallerRole.named(words.getFirst())

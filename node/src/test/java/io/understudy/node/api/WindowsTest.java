@@ -155,6 +155,16 @@ class WindowsTest {
   }
 
   @Test
+  void aViewEndsWhenItsOperatorIsRevoked() throws Exception {
+    BlockingClientCall<?, ViewResponse> call = view(60);
+    assertThat(next(call).getLeads()).isTrue();
+    api.revokeAll();
+    assertThatThrownBy(() -> next(call)).hasMessageStartingWith("UNAUTHENTICATED");
+    await("the view has ended").until(() -> history.size() == 2);
+    assertThat(leaseOfView.obstacle()).isPresent();
+  }
+
+  @Test
   void aViewOfAStandbyOnlyShowsAndEndsInTime() throws Exception {
     assertThatThrownBy(() -> next(view(3_601))).hasMessageContaining("expected: 1 s to 1 h");
     lease(Phase.STANDBY, 0);
