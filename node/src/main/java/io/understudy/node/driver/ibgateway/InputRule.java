@@ -52,10 +52,13 @@ final class InputRule {
     if (window.beginsLogin()) {
       return Optional.of(
           "IB Gateway shows a window that begins a login, which needs a permit of its own: the node"
-              + " logs in by itself when it must");
+              + " logs in by itself, or after `understudy login` if the status asks for that; if it"
+              + " still serves, `understudy switchover` replaces the program");
     }
     return stage != Stage.PERMIT && CONTINUE_LOGIN.contains(window.kind())
-        ? Optional.of("IB Gateway shows a window of a login, and the node has no login permit")
+        ? Optional.of(
+            "IB Gateway shows a window of a login, and the node has no login permit: it answers by"
+                + " itself, or `understudy status` says which command does")
         : Optional.empty();
   }
 

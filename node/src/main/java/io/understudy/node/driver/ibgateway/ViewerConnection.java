@@ -77,6 +77,8 @@ final class ViewerConnection implements ProgramWindows.Connection {
     VncServer server = input;
     if (obstacle.isPresent()) {
       if (acts) {
+        // This may be the release of a key, which the display would repeat in the next window.
+        endInput();
         ignored.accept(obstacle.get());
       }
     } else if (server == null) {
@@ -113,13 +115,19 @@ final class ViewerConnection implements ProgramWindows.Connection {
     var _ = started.read(ByteBuffer.allocate(1));
   }
 
-  @Override
-  public void close() {
-    closed = true;
+  /** The server releases all keys when it ends. */
+  private void endInput() {
     VncServer server = input;
     if (server != null) {
       server.close();
+      input = null;
     }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    endInput();
     show.close();
   }
 }
