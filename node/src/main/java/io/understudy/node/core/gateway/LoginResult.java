@@ -64,7 +64,8 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
      */
     ADDRESS_NOT_CONFIRMED(Verdict.UNKNOWN, false),
     /**
-     * The login goes on only when an operator has read IBKR's messages, or unlocked the program.
+     * The login goes on only when an operator has answered IBKR's messages or an agreement, or
+     * unlocked the program.
      */
     MESSAGES_UNREAD(Verdict.UNKNOWN, false),
     /** The empty form came back after a submission, without a word about why. */

@@ -66,6 +66,9 @@ final class GatewayLogin {
   private static final Pattern REFUSAL =
       Pattern.compile("invalid|incorrect|wrong|failed|try again", Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern CONSENT =
+      Pattern.compile("\\b(accept|acknowledge|agree)\\b", Pattern.CASE_INSENSITIVE);
+
   private final IbGatewaySettings settings;
   private final GatewayHost.Running program;
   private final ApiSession api;
@@ -181,6 +184,11 @@ final class GatewayLogin {
       }
       return end.isPresent() ? end.get() : awaitOutcome();
     } catch (LoginAbandoned e) {
+      Optional<LoginResult> agreement =
+          submitted && whole.isOver() ? agreement() : Optional.empty();
+      if (agreement.isPresent()) {
+        return agreement.get();
+      }
       return submitted
           ? LoginResult.of(
               Kind.NO_ANSWER, e.getMessage() + " (after the credentials were submitted)")
@@ -305,7 +313,9 @@ final class GatewayLogin {
       }
       pause();
     }
-    return program.agent().newest().flatMap(Refusals::neverConnected).orElseGet(this::noAnswer);
+    return agreement()
+        .or(() -> program.agent().newest().flatMap(Refusals::neverConnected))
+        .orElseGet(this::noAnswer);
   }
 
   // ---- what a login may fail with
@@ -367,6 +377,24 @@ final class GatewayLogin {
                     + " or open 'understudy gateway view' to answer them there; then run"
                     + " 'understudy login'"))
         : Optional.empty();
+  }
+
+  /**
+   * When the time is over. Each further login would meet the agreement again, and spend the budget
+   * that the operator needs to answer it. Any other unknown window may be gone the next time.
+   */
+  private Optional<LoginResult> agreement() {
+    return program.agent().showing().stream()
+        .filter(window -> window.kind() == Shown.Kind.UNKNOWN)
+        .filter(window -> window.entries().stream().anyMatch(CONSENT.asPredicate()))
+        .findFirst()
+        .map(window ->
+            LoginResult.of(
+                Kind.MESSAGES_UNREAD,
+                "The login waits for consent to "
+                    + window.words()
+                    + ", which only an operator gives: run 'understudy login', and answer while it"
+                    + " runs, with 'understudy gateway press' or in 'understudy gateway view'"));
   }
 
   /** No login of ours passes this window: it would submit the password outside the budget. */

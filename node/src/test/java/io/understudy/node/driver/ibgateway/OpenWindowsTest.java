@@ -72,22 +72,25 @@ class OpenWindowsTest {
   }
 
   private void logIn() {
-    LoginResult result =
-        driver.login(
-            new LoginPermit("attempt", new Epoch(7)),
-            new LoginConversation() {
-              @Override
-              public Secret requestCode(Duration timeout) {
-                return Secret.of(played.freshCode());
-              }
-
-              @Override
-              public void checkEntitled() {}
-
-              @Override
-              public void progress(String sentence) {}
-            });
+    LoginResult result = tryLogin();
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.SUBMITTED);
+  }
+
+  private LoginResult tryLogin() {
+    return driver.login(
+        new LoginPermit("attempt", new Epoch(7)),
+        new LoginConversation() {
+          @Override
+          public Secret requestCode(Duration timeout) {
+            return Secret.of(played.freshCode());
+          }
+
+          @Override
+          public void checkEntitled() {}
+
+          @Override
+          public void progress(String sentence) {}
+        });
   }
 
   @AfterEach
@@ -151,6 +154,22 @@ class OpenWindowsTest {
   }
 
   @Test
+  void anAgreementStopsTheLoginsUntilAnOperatorAnswersItInTheNextOne() throws Exception {
+    start("at login ask disclaimer");
+    LoginResult unattended = tryLogin();
+    assertThat(unattended.kind())
+        .as(unattended.detail())
+        .isEqualTo(LoginResult.Kind.MESSAGES_UNREAD);
+    assertThat(unattended.detail()).contains("Please read this disclosure", "gateway press");
+
+    driver.start();
+    CompletableFuture<Void> login = CompletableFuture.runAsync(this::logIn);
+    await("the agreement is back").until(() -> driver.probe().openWindow().isPresent());
+    assertThat(press(windows().list().getFirst(), "I Accept")).isTrue();
+    login.get();
+  }
+
+  @Test
   void aViewTakesInputDuringALoginAndNeverBeginsOne() throws Exception {
     assumeTrue(Files.isExecutable(VncServer.PROGRAM), "install the package x11vnc for this");
     start("at login ask login-messages");
@@ -174,6 +193,7 @@ class OpenWindowsTest {
       Window relogin = awaitWindow("Re-login is required");
       assertThat(clickDownwards(viewer)).isZero();
       assertThat(ignored.getLast()).contains("needs a permit of its own");
+      assertThat(vncServers()).as("no server may hold a key down").hasSize(1);
       assertThatThrownBy(() -> press(relogin, "Re-login"))
           .hasMessageContaining("needs a permit of its own");
     }
