@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The engine's rules have a search of their own, because {@link MutantsTest} runs no engine. */
 @LongTier
 final class EngineMutantsTest {
-  private static final long SEEDS_MAX = Long.getLong("x", 200);
+  private static final long SEEDS_MAX = 200;
   private static final String TRADES = "core/engine/KnownTrades.java";
   private static final String CHOICE = "core/failover/StateChoice.java";
   private static final String ROUTE = "core/failover/RouteRules.java";
@@ -52,14 +52,14 @@ final class EngineMutantsTest {
                 CHOICE,
                 "return new Check(copy);",
                 "return new Start(false);"),
-            5),
+            25),
         Arguments.of(
             new Mutant(
                 "a list that may be incomplete counts as empty",
                 TRADES,
                 "if (!listed.doubt().isEmpty()) {",
                 "if (listed.doubt().length() < 0) {"),
-            5));
+            35));
   }
 
   @ParameterizedTest
