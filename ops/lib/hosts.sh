@@ -21,7 +21,7 @@ ROOT_PACKAGES=systemd,systemd-sysv,dbus,udev,iproute2,procps,iputils-ping,openss
 ROOT_PACKAGES+=,prometheus,prometheus-alertmanager,prometheus-node-exporter
 # For IB Gateway. They are large, so only a lab that may run the story halt-holds has them.
 WINDOW_PACKAGES=xvfb,x11-utils,x11vnc
-# For an engine and its state, likewise only for the story engine-follows.
+# For an engine and its state, likewise only for the stories of an engine.
 ENGINE_PACKAGES=docker.io,docker-cli,docker-compose,rsync,sqlite3,curl,nodejs
 WORLD_SECONDS=20
 

@@ -72,10 +72,12 @@ make_disk() { # HOST
 
 # Each host has a control group of its own, since nspawn makes two of fixed names beside itself.
 boot() { # HOST
-  local hierarchy calls=bpf settings=(SYSTEMD_NSPAWN_API_VFS_WRITABLE=network)
+  local hierarchy options=(--system-call-filter=bpf) settings=(SYSTEMD_NSPAWN_API_VFS_WRITABLE=network)
   # Docker needs a keyring for each container, and control groups that it may write to: those of the first version are read only in a host.
   if [ -e "$(disk "$1")/usr/sbin/dockerd" ]; then
-    calls+=' @keyring'
+    # Its overlays cannot lie on the host's own, and it would copy the whole image for each container.
+    mkdir -p "$WORLD/$1/docker"
+    options+=(--system-call-filter=@keyring --bind="$WORLD/$1/docker:/var/lib/docker")
     settings+=(SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1)
   fi
   for hierarchy in $HIERARCHIES; do mkdir -p "$hierarchy/$GROUP/$1"; done
@@ -86,7 +88,7 @@ boot() { # HOST
     nsenter --net="/run/netns/$1" -- env "${settings[@]}" \
     systemd-nspawn --quiet -D "$(disk "$1")" --boot --keep-unit --register=no --machine="$1" --hostname="$1" \
     --network-namespace-path="/run/netns/$1" --bind=/dev/net/tun --resolv-conf=off --timezone=off \
-    --capability=CAP_NET_ADMIN,CAP_NET_RAW,CAP_BPF,CAP_SYS_ADMIN --system-call-filter="$calls" \
+    --capability=CAP_NET_ADMIN,CAP_NET_RAW,CAP_BPF,CAP_SYS_ADMIN "${options[@]}" \
     </dev/null >"$WORLD/$1/boot.log" 2>&1 &
   echo $! >"$WORLD/$1/nspawn.pid"
 }
