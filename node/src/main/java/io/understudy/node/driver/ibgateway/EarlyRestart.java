@@ -75,7 +75,8 @@ record EarlyRestart(
       Countdown limit = Countdown.of(Duration.between(clock.instant(), at).plus(LATE_MAX));
       set(time, epoch, mayGoOn);
       while (program.isAlive()) {
-        if (!mayGoOn.getAsBoolean() && program.isAlive()) {
+        // From that minute on the program is closing, and nothing can call it off.
+        if (!mayGoOn.getAsBoolean() && clock.instant().isBefore(at) && program.isAlive()) {
           throw DriverException.transientError(
               "it was called off, because the node could not have logged in again");
         }

@@ -187,7 +187,7 @@ class StartAndRestartTest {
   /** In another zone, the stand-in would not restart at the time that it is given. */
   @Test
   void aRestartOnRequestComesByTheDeclaredZoneAndKeepsTheSession() throws Exception {
-    install("set restart-timer yes");
+    install("set restart-timer yes", "set restart-closing 2s");
     ibkr().declaresZone("Asia/Kathmandu");
     start();
     logIn();
@@ -195,7 +195,11 @@ class StartAndRestartTest {
         .content()
         .contains("TimeZone=Asia/Kathmandu");
 
-    driver().restart().orElseThrow().run(PERMIT.epoch(), () -> true);
+    // Once the program closes, it is too late to call the restart off.
+    driver()
+        .restart()
+        .orElseThrow()
+        .run(PERMIT.epoch(), () -> !driver().probe().detail().contains("closing for its restart"));
     var _ = awaitEnd();
     logIn();
 
