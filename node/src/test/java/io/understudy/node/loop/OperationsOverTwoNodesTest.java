@@ -211,7 +211,8 @@ class OperationsOverTwoNodesTest extends LivePair {
     RestartProgramRequest accepted = restart.toBuilder().setAcceptWholeLogin(true).build();
     assertThat(leader.restartProgram(accepted).getResult().getOutcome())
         .isEqualTo(Outcome.OUTCOME_DONE);
-    assertThat(a.cell().phaseSince()).isAfter(served);
+    // The answer comes from the guard, which the loop publishes before its status.
+    await().untilAsserted(() -> assertThat(a.cell().phaseSince()).isAfter(served));
     await()
         .untilAsserted(() ->
             assertThat(a.loop.history(new GatewayId("live"), 20))
