@@ -118,6 +118,15 @@ final class EngineHandoverRules {
 
   private static Optional<String> failure(EnginePass engine, MonotonicTime begun) {
     CellPass cell = engine.cell;
+    for (NodeId node : successors(engine)) {
+      if (cell.cellAt(node).flatMap(NodeRecord.CellRecord::engine).isEmpty()
+          || (engine.settings.state().isPresent() && engine.stateAt(node).isEmpty())) {
+        return Optional.of(
+            "node "
+                + node
+                + " does not declare the engine or its state: install its new bundle with --restart");
+      }
+    }
     if (!engine.run().failure().isEmpty() && !stopped(engine)) {
       return Optional.of(engine.run().failure());
     }

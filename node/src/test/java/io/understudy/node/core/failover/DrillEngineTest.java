@@ -6,11 +6,13 @@ import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.drill.DrillMark;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.DrillVerdict;
+import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.testing.SampleEngine;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,11 @@ class DrillEngineTest extends DrilledNode {
   @Override
   OneNode begunNode() throws DriverException {
     return OneNode.begunWithEngine(ensemble, MEANS);
+  }
+
+  @Override
+  NodeRecord recordOfB(boolean ready) {
+    return OneNode.with(super.recordOfB(ready), SampleEngine.in(Condition.IDLE, ""));
   }
 
   @BeforeEach

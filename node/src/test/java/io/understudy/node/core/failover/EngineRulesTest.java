@@ -21,6 +21,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.node.testing.SampleEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -82,8 +83,15 @@ final class EngineRulesTest {
   }
 
   private FakeCoordination standby(OneNode a) throws DriverException {
+    return other(
+        a,
+        OneNode.with(
+            a.standbyRecord(B, true, Optional.empty()), SampleEngine.in(Condition.IDLE, "")));
+  }
+
+  private FakeCoordination other(OneNode a, NodeRecord record) throws DriverException {
     FakeCoordination b = ensemble.driver();
-    b.start(a.standbyRecord(B, true, Optional.empty()), a, Duration.ofSeconds(1));
+    b.start(record, a, Duration.ofSeconds(1));
     a.waits(MOMENT);
     return b;
   }
@@ -309,5 +317,18 @@ final class EngineRulesTest {
     a.compares();
 
     assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+  }
+
+  @Test
+  void aSwitchoverToANodeWithoutTheEngineIsAbortedBeforeItIsStopped() throws Exception {
+    OneNode a = running(false);
+    var _ = other(a, a.standbyRecord(B, true, Optional.empty()));
+
+    var _ = asks(a, meta -> new Command.Failover(meta, Optional.of(B), false));
+    a.waits(MOMENT);
+
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
+    assertThat(a.records().directives().value().switchover()).isEmpty();
+    assertThat(engine(a).aborted().orElseThrow().sentence()).contains("node b does not declare");
   }
 }

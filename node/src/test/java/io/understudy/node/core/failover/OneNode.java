@@ -9,6 +9,7 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.DrillSettings;
+import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStatus;
@@ -256,6 +257,22 @@ final class OneNode implements CoordinationDriver.Listener {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty())));
+  }
+
+  /** The same record from a node that has an engine. */
+  static NodeRecord with(NodeRecord node, EngineRecord engine) {
+    return with(node, node.cell(LIVE).orElseThrow().withEngine(engine));
+  }
+
+  static NodeRecord with(NodeRecord node, NodeRecord.CellRecord cell) {
+    return new NodeRecord(
+        node.node(),
+        node.instance(),
+        node.peerAddress(),
+        node.version(),
+        node.at(),
+        node.leaseRemaining(),
+        ImmutableList.of(cell));
   }
 
   Optional<MonotonicTime> leaseEnd() {
