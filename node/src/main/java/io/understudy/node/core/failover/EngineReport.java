@@ -136,7 +136,9 @@ final class EngineReport {
         engine.folders().stream()
             .flatMap(StateStatus::stamps)
             .collect(ImmutableList.toImmutableList());
-    if (stamps.stream().anyMatch(engine::isWhole)) {
+    // While the leader's engine stays stopped, no snapshot follows its last one.
+    if (stamps.stream().anyMatch(engine::isWhole)
+        || engine.offered().filter(StateStamp::last).filter(stamps::contains).isPresent()) {
       return Optional.empty();
     }
     Optional<String> there =

@@ -9,6 +9,7 @@ import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.KnownTrades;
 import io.understudy.node.core.engine.StateStamp;
@@ -18,6 +19,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Reason;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
@@ -330,5 +332,63 @@ final class EngineRulesTest {
     assertThat(a.asks(Effect.StopEngine.class)).isFalse();
     assertThat(a.records().directives().value().switchover()).isEmpty();
     assertThat(engine(a).aborted().orElseThrow().sentence()).contains("node b does not declare");
+  }
+
+  @Test
+  void aStandbyWithTheLastSnapshotOfAFailedEngineIsReadyHoweverOldItIs() throws Exception {
+    OneNode a = withState(B);
+    StateStamp last = new StateStamp(Epoch.NONE, 7, a.now().wall().minusSeconds(600), true);
+    StateStatus has = new StateStatus(Optional.of(last), false, Optional.empty());
+    EngineRecord failed =
+        new EngineRecord(
+            Condition.FAILED,
+            "",
+            EngineStatus.UNSEEN,
+            Optional.empty(),
+            5,
+            Optional.of(
+                new EngineRecord.State(
+                    Optional.of(has), true, Optional.of(last), "", Optional.empty())),
+            Optional.empty());
+    FakeCoordination b = ensemble.driver();
+    NodeRecord.CellRecord serving =
+        new NodeRecord.CellRecord(
+            LIVE,
+            Phase.SERVING,
+            Epoch.NONE,
+            a.now().wall(),
+            new Reason("Serving", "serving"),
+            false,
+            true,
+            GatewayStatus.ProcessState.LISTENING,
+            GatewayStatus.SessionState.ESTABLISHED,
+            "",
+            Optional.empty());
+    b.start(
+        OneNode.with(a.standbyRecord(B, false, Optional.empty()), serving.withEngine(failed)),
+        a,
+        MOMENT);
+    b.join(LIVE);
+    a.coordination().leave(LIVE);
+    GuardedWrite.Update holder =
+        new GuardedWrite.EngineUpdate(
+            EngineHolder.running(B, Epoch.NONE, true, KnownTrades.NONE),
+            a.records().engine().version());
+    var _ =
+        b.write(
+            new GuardedWrite(
+                LIVE,
+                b.read().gateways().values().asList().getFirst().election().own().orElseThrow(),
+                ImmutableList.of(),
+                ImmutableList.of(holder),
+                Optional.empty()));
+    a.gatewayIs(GatewayStatus.ProcessState.LISTENING, GatewayStatus.SessionState.LOGGED_OUT);
+    a.standsBy();
+    assertThat(a.record().reason().sentence()).contains("no copy");
+
+    a.foldersAre(new StateStatus(Optional.empty(), true, Optional.of(last)));
+    a.waits(MOMENT);
+
+    assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
   }
 }
