@@ -143,7 +143,7 @@ final class EngineCopyRules {
                 && (copying.failed(Step.LAST_SNAPSHOT).isEmpty() || cell.due(copying.nextAt()))
             : (engine.run().instance().isPresent() || !engine.run().failure().isEmpty())
                 && cell.due(copying.nextAt());
-    if (due) {
+    if (due && recordIsRecent(cell)) {
       Epoch epoch = engine.holder().orElseThrow().epoch();
       EffectId effect = cell.effect(id -> new Effect.TakeSnapshot(id, cell.gateway(), epoch, last));
       engine.keep(
@@ -151,6 +151,15 @@ final class EngineCopyRules {
               Optional.of(new EngineWork.Task(effect, last ? Step.LAST_SNAPSHOT : Step.SNAPSHOT)),
               engine.now().plus(engine.settings.state().orElseThrow().interval())));
     }
+  }
+
+  /**
+   * A snapshot's time says that no engine has traded before it on other state. A node that was cut
+   * off or frozen cannot know that.
+   */
+  private static boolean recordIsRecent(CellPass cell) {
+    Duration ageMax = cell.node.lease().readInterval().multipliedBy(3);
+    return cell.now.monotonic().isBefore(cell.seen.snapshotStartedAt().plus(ageMax));
   }
 
   private static void pull(EnginePass engine) {

@@ -391,4 +391,22 @@ final class EngineRulesTest {
 
     assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
   }
+
+  @Test
+  void aNodeThatCannotReadTheRecordTakesNoSnapshot() throws Exception {
+    OneNode a = withState();
+    a.serves();
+    starts(a);
+    StateStamp first = new StateStamp(new Epoch(1), 1, a.now().wall(), false);
+    a.ends(Effect.TakeSnapshot.class, id -> new Observation.SnapshotTaken(id, first));
+
+    a.coordination().disconnect();
+    a.waits(Duration.ofSeconds(15));
+    stops(a);
+    assertThat(a.asks(Effect.TakeSnapshot.class)).isFalse();
+
+    a.coordination().reconnect();
+    a.waits(MOMENT);
+    assertThat(a.asked(Effect.TakeSnapshot.class).last()).isTrue();
+  }
 }
