@@ -39,6 +39,7 @@ public record EngineHolder(
   public boolean isWholeIn(StateStamp stamp) {
     return last.filter(end -> end.epoch().equals(stamp.epoch()))
         .filter(end -> end.sequence() <= stamp.sequence())
+        .filter(end -> !stamp.begunAt().isBefore(end.begunAt()))
         .isPresent();
   }
 }

@@ -15,6 +15,9 @@ import java.util.Comparator;
  */
 @Immutable
 public record StateStamp(Epoch epoch, long sequence, Instant begunAt, boolean last) {
+  /** By time before sequence: an epoch is used again after coordination has lost its data. */
   public static final Comparator<StateStamp> OLDEST_FIRST =
-      Comparator.comparing(StateStamp::epoch).thenComparingLong(StateStamp::sequence);
+      Comparator.comparing(StateStamp::epoch)
+          .thenComparing(StateStamp::begunAt)
+          .thenComparingLong(StateStamp::sequence);
 }

@@ -29,6 +29,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class EngineRulesTest {
   private static final NodeId B = new NodeId("b");
@@ -408,5 +410,26 @@ final class EngineRulesTest {
     a.coordination().reconnect();
     a.waits(MOMENT);
     assertThat(a.asked(Effect.TakeSnapshot.class).last()).isTrue();
+  }
+
+  /** Leads after node b, whose epoch this node has had too, before coordination lost its data. */
+  private StateStamp placedAfterDataLoss(boolean planned) throws DriverException {
+    OneNode a = withState(B);
+    StateStamp old = new StateStamp(Epoch.NONE, 9_000, a.now().wall().minusSeconds(86_400), true);
+    StateStamp copy = new StateStamp(Epoch.NONE, 7, a.now().wall(), planned);
+    EngineHolder holder = EngineHolder.running(B, Epoch.NONE, true, KnownTrades.NONE);
+    a.reconciles();
+    a.finds(records ->
+        new GuardedWrite.EngineUpdate(
+            planned ? holder.ended(true, Optional.of(copy)) : holder, records.engine().version()));
+    a.foldersAre(new StateStatus(Optional.of(old), false, Optional.of(copy)));
+    a.waits(MOMENT);
+    return a.asked(Effect.PlaceState.class).copy();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void foldersFromBeforeEpochsBeganAgainAreNotTheNewest(boolean planned) throws Exception {
+    assertThat(placedAfterDataLoss(planned).sequence()).isEqualTo(7);
   }
 }
