@@ -288,7 +288,13 @@ final class EngineRules {
     }
     EngineRecord record = EngineReport.record(engine.orElseThrow());
     return switch (record.condition()) {
-      case NEEDS_OPERATOR, FAILED -> Optional.empty();
+      case NEEDS_OPERATOR -> Optional.empty();
+      case FAILED ->
+          StateChoice.of(engine.orElseThrow()) instanceof StateChoice.Start
+              ? Optional.empty()
+              : refusal(
+                  "ENGINE_NOT_WAITING",
+                  "fix this first, and the node goes on by itself: " + record.sentence());
       case IDLE, WAITING, STARTING, RUNNING, STOPPING, UNKNOWN ->
           refusal(
               "ENGINE_NOT_WAITING",

@@ -432,4 +432,17 @@ final class EngineRulesTest {
   void foldersFromBeforeEpochsBeganAgainAreNotTheNewest(boolean planned) throws Exception {
     assertThat(placedAfterDataLoss(planned).sequence()).isEqualTo(7);
   }
+
+  @Test
+  void anOperatorCannotOverruleACheckThatIsStillToCome() throws Exception {
+    OneNode a = withState(B);
+    StateStamp copy = new StateStamp(Epoch.NONE, 7, a.now().wall(), false);
+    a.serves();
+    a.foldersAre(new StateStatus(Optional.empty(), true, Optional.of(copy)));
+    a.waits(MOMENT);
+    a.fails(Effect.PlaceState.class);
+    assertThat(engine(a).condition()).isEqualTo(Condition.FAILED);
+
+    assertThat(asks(a, Command.StartEngine::new)).isInstanceOf(CommandAnswer.Rejected.class);
+  }
 }
