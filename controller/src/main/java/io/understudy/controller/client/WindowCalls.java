@@ -8,7 +8,7 @@ import io.understudy.v1.PressButtonRequest;
 import io.understudy.v1.ViewRequest;
 import io.understudy.v1.ViewResponse;
 import io.understudy.v1.Window;
-import io.understudy.v1.WindowsGrpc;
+import io.understudy.v1.WindowServiceGrpc;
 import java.time.Duration;
 import java.util.List;
 
@@ -61,7 +61,7 @@ public final class WindowCalls {
    * @param responses may block: the node then waits
    */
   public StreamObserver<ViewRequest> view(Duration length, StreamObserver<ViewResponse> responses) {
-    return WindowsGrpc.newStub(channel)
+    return WindowServiceGrpc.newStub(channel)
         .withExecutor(task -> Thread.ofVirtual().name("view").start(task))
         .withDeadlineAfter(length.plus(limit))
         .view(responses);
@@ -72,7 +72,7 @@ public final class WindowCalls {
     return RpcError.of(error).toFailure(context, node);
   }
 
-  private WindowsGrpc.WindowsBlockingV2Stub stub() {
-    return WindowsGrpc.newBlockingV2Stub(channel).withDeadlineAfter(limit);
+  private WindowServiceGrpc.WindowServiceBlockingV2Stub stub() {
+    return WindowServiceGrpc.newBlockingV2Stub(channel).withDeadlineAfter(limit);
   }
 }

@@ -8,7 +8,7 @@ import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.DrillsGrpc;
 import io.understudy.v1.PeerGrpc;
-import io.understudy.v1.WindowsGrpc;
+import io.understudy.v1.WindowServiceGrpc;
 
 /**
  * Which role may call which method. Methods that are not in the table are refused, so a new one
@@ -30,7 +30,7 @@ final class AccessTable {
     return switch (service) {
       case ControlPlaneGrpc.SERVICE_NAME -> controlPlane(name);
       case DrillsGrpc.SERVICE_NAME -> drills(name);
-      case WindowsGrpc.SERVICE_NAME -> OPERATORS;
+      case WindowServiceGrpc.SERVICE_NAME -> OPERATORS;
       case PeerGrpc.SERVICE_NAME -> NODES;
       case HealthGrpc.SERVICE_NAME, ServerReflectionGrpc.SERVICE_NAME -> EVERYBODY;
       default -> NOBODY;

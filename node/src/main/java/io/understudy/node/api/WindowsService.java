@@ -15,11 +15,11 @@ import io.understudy.v1.PressButtonRequest;
 import io.understudy.v1.PressButtonResponse;
 import io.understudy.v1.ViewRequest;
 import io.understudy.v1.ViewResponse;
-import io.understudy.v1.WindowsGrpc;
+import io.understudy.v1.WindowServiceGrpc;
 import java.util.Optional;
 
 /** The windows of a gateway's program, for operators. Blocks the call's own thread. */
-final class WindowsService extends WindowsGrpc.WindowsImplBase {
+final class WindowsService extends WindowServiceGrpc.WindowServiceImplBase {
   private final NodeControl control;
 
   WindowsService(NodeControl control) {

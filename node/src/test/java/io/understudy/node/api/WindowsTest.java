@@ -22,7 +22,7 @@ import io.understudy.v1.PressButtonRequest;
 import io.understudy.v1.ViewData;
 import io.understudy.v1.ViewRequest;
 import io.understudy.v1.ViewResponse;
-import io.understudy.v1.WindowsGrpc;
+import io.understudy.v1.WindowServiceGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +98,7 @@ class WindowsTest {
 
   private static void press(Channel channel, String reason) {
     var _ =
-        WindowsGrpc.newBlockingStub(channel)
+        WindowServiceGrpc.newBlockingStub(channel)
             .pressButton(
                 PressButtonRequest.newBuilder()
                     .setGateway("live")
@@ -110,7 +110,7 @@ class WindowsTest {
 
   private BlockingClientCall<ViewRequest, ViewResponse> view(long seconds) throws Exception {
     BlockingClientCall<ViewRequest, ViewResponse> call =
-        WindowsGrpc.newBlockingV2Stub(api.operator()).view();
+        WindowServiceGrpc.newBlockingV2Stub(api.operator()).view();
     ViewRequest.Builder request = ViewRequest.newBuilder();
     request.getStartBuilder().setGateway("live").setReason("look");
     request.getStartBuilder().getLengthBuilder().setSeconds(seconds);
