@@ -32,6 +32,7 @@ final class EngineWeek {
   private static final String SET_UP =
       """
       cd /opt/engine
+      mkdir -p state
       cp week.service /etc/systemd/system/
       systemctl daemon-reload
       install -D -m 644 lab/books %s
@@ -89,7 +90,6 @@ final class EngineWeek {
       engine.set(node, "settings.json", settings.toString());
       var _ = node.shell(SET_UP);
     }
-    var _ = EngineCluster.leader(scene.world()).says("mkdir", "-p", HostEngine.HOME + "/state");
     EngineCluster.declare(scene, DECLARATION);
   }
 }
