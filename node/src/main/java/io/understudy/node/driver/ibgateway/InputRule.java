@@ -53,7 +53,7 @@ final class InputRule {
       return Optional.of(
           "IB Gateway shows a window that begins a login, which needs a permit of its own: the node"
               + " logs in by itself, or after `understudy login` if the status asks for that; if it"
-              + " still serves, `understudy switchover` replaces the program");
+              + " still serves, `understudy failover` replaces the program");
     }
     return stage != Stage.PERMIT && CONTINUE_LOGIN.contains(window.kind())
         ? Optional.of(
