@@ -136,7 +136,7 @@ final class LoginRun {
   private void secondFactor(SecondFactorKind kind) {
     switch (kind) {
       case NONE -> success();
-      case PUSH -> {
+      case PUSH, PASSKEY -> {
         if (program.username().missesFactor) {
           atBroker(
               chance.millis(3_000, 9_000), () -> refused(LoginResult.Kind.SECOND_FACTOR_MISSED));
