@@ -24,7 +24,7 @@ class StateAgentTest {
             run(
                 """
                 mkdir -p "$A/a b" $B && echo done >"$A/a b/#today" && echo stale >$B/ledger.db-wal
-                ln -s /etc/shadow $A/link && mkfifo $A/pipe
+                ln -s /nonexistent/elsewhere $A/link && mkfifo $A/pipe
                 coproc sqlite3 $A/ledger.db
                 echo "PRAGMA journal_mode=WAL; CREATE TABLE t(x); INSERT INTO t VALUES ('committed');
                   BEGIN; INSERT INTO t VALUES ('open'); SELECT 1;" >&"${COPROC[1]}"
@@ -48,7 +48,7 @@ class StateAgentTest {
             d 4711:4712 755 ./a b
             f 4711:4712 640 ./ledger.db
             f 4711:4712 644 ./a b/#today
-            l 4711:4712 777 ./link /etc/shadow
+            l 4711:4712 777 ./link /nonexistent/elsewhere
             committed
             stale
             700
