@@ -276,7 +276,7 @@ final class PlayedIbkr implements AutoCloseable {
   /** Every text that must never be written or said anywhere but on the page. */
   static ImmutableList<String> secrets() {
     return ImmutableList.of(
-        PASSWORD, URLEncoder.encode(PASSWORD, StandardCharsets.UTF_8), "4711", SECRET_TEXT);
+        PASSWORD, URLEncoder.encode(PASSWORD, StandardCharsets.UTF_8), "horse", SECRET_TEXT);
   }
 
   /** Also ends what a test that failed has left running. */
