@@ -14,7 +14,7 @@ import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.Dialect;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The gateway program as our child, without any login. */
 @Timeout(120)
-@SystemTier
+@LongTier
 final class GatewayProcessTest {
   private static final Duration FENCE = Duration.ofSeconds(5);
 

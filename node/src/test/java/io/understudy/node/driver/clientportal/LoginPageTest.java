@@ -19,7 +19,7 @@ import io.understudy.settings.gateway.KeepReady;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.PageElement;
 import io.understudy.testing.IndependentTest;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every variant of the login page, every refusal. */
 @Timeout(120)
-@SystemTier
+@LongTier
 final class LoginPageTest {
   private static final String WRONG_CODE = "000000";
 
