@@ -40,6 +40,11 @@ final class AccountRules {
     }
   }
 
+  /** False in the pass that sees the end of a read, also for the rules that run before these. */
+  static boolean isReading(CellPass cell) {
+    return cell.accountPoll().read().filter(read -> !cell.finished(read)).isPresent();
+  }
+
   private static boolean readIsOver(CellPass cell) {
     Optional<EffectId> read = cell.accountPoll().read();
     if (read.isEmpty()) {

@@ -95,7 +95,7 @@ final class EngineListingRules {
     return cell.stage() instanceof Stage.Serving serving
         && serving.recheck().isEmpty()
         && cell.watch().last().recheck().isEmpty()
-        && cell.accountPoll().read().filter(read -> !cell.finished(read)).isEmpty()
+        && !AccountRules.isReading(cell)
         && cell.status().session() == GatewayStatus.SessionState.ESTABLISHED
         && cell.status().shutOutUntil().isEmpty()
         && cell.mayUseSession();

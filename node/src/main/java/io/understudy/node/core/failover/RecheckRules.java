@@ -121,7 +121,7 @@ final class RecheckRules {
   }
 
   private static boolean periodicDue(CellPass cell) {
-    if (cell.accountPoll().read().isPresent() || cell.switchover().isPresent()) {
+    if (AccountRules.isReading(cell) || cell.switchover().isPresent()) {
       return false;
     }
     if (cell.watch().round() > 0) {

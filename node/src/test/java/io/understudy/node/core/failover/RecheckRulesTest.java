@@ -81,6 +81,17 @@ final class RecheckRulesTest {
   }
 
   @Test
+  void aComparisonThatWaitsForTheAccountBeginsWhenThatReadEnds() {
+    node.serves();
+    node.waits(ofSeconds(400));
+    assertThat(node.asks(Effect.ComparePositions.class)).isFalse();
+
+    node.cannotReadAccount();
+
+    assertThat(node.asks(Effect.ComparePositions.class)).isTrue();
+  }
+
+  @Test
   void correctedBooksOpenTheGateSoon() {
     node.reconciles();
     node.compares(differs(5));
