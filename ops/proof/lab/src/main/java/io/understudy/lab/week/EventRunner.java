@@ -45,7 +45,7 @@ final class EventRunner {
   private final Trading trading;
   private final Narrator narrator;
   private LabNode leader;
-  private int loginsBeforeCalm;
+  private int sessionsBeforeCalm;
 
   EventRunner(LabCluster cluster, SupervisedHosts hosts, Trading trading, Narrator narrator) {
     this.cluster = cluster;
@@ -98,10 +98,10 @@ final class EventRunner {
 
   /** In life, a day lies between two logins. The rule on logins in vain needs a minute of it. */
   private void calmDownBefore(Event event) {
-    if (logins() - loginsBeforeCalm + event.logins() > LOGINS_IN_VAIN_MAX) {
+    if (sessionsBegun() - sessionsBeforeCalm + event.logins() > LOGINS_IN_VAIN_MAX) {
       narrator.say("The engine trades undisturbed for %d s.".formatted(CALM.toSeconds()));
       trading.goOnFor(CALM);
-      loginsBeforeCalm = logins();
+      sessionsBeforeCalm = sessionsBegun();
     }
   }
 
@@ -258,6 +258,11 @@ final class EventRunner {
 
   private int logins() {
     return broker.report().at("/logins/succeeded").asInt();
+  }
+
+  /** IB Gateway's restart needs no password, but the cluster counts it as a login. */
+  private int sessionsBegun() {
+    return logins() + broker.report().at("/logins/byOutcome/restarted").asInt();
   }
 
   private boolean hasIbGateway() {
