@@ -15,6 +15,7 @@ import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.peers.ServerView;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +76,24 @@ class DrillsOverTwoNodesTest extends LivePair {
             "a Claiming",
             "a " + DrillMark.GATE_OPEN,
             "a " + DrillMark.ENDED);
+  }
+
+  @Test
+  void aDrillHasTheSameMomentsAsTheTimelineOfPageAndLog() throws Exception {
+    assertThat(a.ask(start("drill-1", DrillKind.SWITCHOVER, false)))
+        .isInstanceOf(CommandAnswer.Accepted.class);
+    await().atMost(PATIENCE).until(() -> isOver(b, "drill-1"));
+
+    Drill drill = drill(b).orElseThrow();
+    NodeStatus status = b.loop.status();
+    Takeover takeover = status.timeline(TestNode.LIVE).takeovers(status.at()).getFirst();
+    assertThat(takeover.began()).isEqualTo(drill.mark("Claiming").orElseThrow().at());
+    assertThat(takeover.spent().get(Takeover.Name.LOGIN))
+        .isEqualTo(
+            Duration.between(
+                drill.mark("LoggingIn").orElseThrow().at(),
+                drill.mark("Verifying").orElseThrow().at()));
+    assertThat(takeover.ended()).contains(drill.mark("Serving").orElseThrow().at());
   }
 
   @Test
