@@ -3,7 +3,6 @@ package io.understudy.node.driver.ibgateway;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.driver.twsapi.TwsClient;
-import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Debouncer;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
@@ -17,8 +16,6 @@ final class LoginApiCheck {
   /** Short, because the API is polled while it comes up. */
   private static final Duration API_MAX = Duration.ofSeconds(2);
 
-  private static final Duration API_PAUSE = Duration.ofMillis(100);
-
   /** The time for the windows between the second factor and the end of a login. */
   private static final Duration PROGRESS_SETTLE = Duration.ofSeconds(1);
 
@@ -28,7 +25,6 @@ final class LoginApiCheck {
   private final ApiSession api;
   private final SettingsKeeper keeper;
   private final Debouncer portMissing;
-  private Countdown nextPoll = Countdown.of(Duration.ZERO);
   private boolean configured;
   private Optional<String> portFailure = Optional.empty();
 
@@ -67,11 +63,8 @@ final class LoginApiCheck {
             && ShownWindow.QUESTIONS.stream().allMatch(kind -> agent.find(kind).isEmpty());
     if (!mayBeUp) {
       portMissing.reset();
-    }
-    if (!mayBeUp || !nextPoll.isOver()) {
       return Optional.empty();
     }
-    nextPoll = Countdown.of(API_PAUSE);
     try {
       TwsClient client = api.client(API_MAX);
       return Optional.of(
