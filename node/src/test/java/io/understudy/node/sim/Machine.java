@@ -26,6 +26,7 @@ final class Machine {
   private final Chance watching;
   private final long clockRatePpm;
   private Duration near;
+  private Duration far = FAR;
   private final ImmutableMap<GatewayId, GatewayProgram> programs;
   private final ArrayDeque<Runnable> thawed = new ArrayDeque<>();
   private final ArrayDeque<Runnable> resumed = new ArrayDeque<>();
@@ -99,6 +100,11 @@ final class Machine {
   void beOrdinary() {
     wallOffset = Duration.ZERO;
     near = NEAR;
+  }
+
+  /** No more late packets, a few of which in a row end the lease of the shortest timeout. */
+  void beSteady() {
+    far = near.multipliedBy(2);
   }
 
   /** What happens by chance on this machine and on its links. */
@@ -217,7 +223,7 @@ final class Machine {
   }
 
   private long travel(Chance chance) {
-    long usual = chance.delay(near, FAR);
+    long usual = chance.delay(near, far);
     return slow
         ? usual + chance.millis(100, 200) + (chance.of(0.05) ? chance.millis(200, 1_500) : 0)
         : usual;

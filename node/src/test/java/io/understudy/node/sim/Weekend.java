@@ -79,6 +79,7 @@ final class Weekend {
     Twist twist = Twist.values()[chance.below(Twist.values().length)];
     world.note(() -> "a weekend with " + twist);
     cluster.machines().forEach(machine -> machine.program(username.gateway).wedged = false);
+    cluster.machines().forEach(Machine::beSteady);
     goAway();
     for (int step = 0; step < STEPS; step++) {
       username.probeLies = lie(twist, step);
