@@ -27,8 +27,7 @@ import java.util.regex.Pattern;
 /**
  * Prometheus and Alertmanager of both nodes, as bundles have them: rendered by the real command
  * line from a cluster file, started by the command of the rendered unit. What differs is where
- * things are: addresses and folders are replaced, intervals are shortened, and Telegram's API is a
- * stand-in.
+ * things are: addresses and folders are replaced, and Telegram's API is a stand-in.
  */
 final class MonitoringPair {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -154,7 +153,7 @@ final class MonitoringPair {
   }
 
   private String adapted(String text, Path root, StandInTelegram telegram) {
-    String adapted = Intervals.shortened(text);
+    String adapted = text;
     for (Map.Entry<String, String> place : places.entrySet()) {
       adapted = adapted.replace(place.getKey(), place.getValue());
     }

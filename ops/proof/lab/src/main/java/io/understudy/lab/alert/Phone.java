@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 /**
  * From a fault to the telephone, with the real programs: real nodes, their own metrics, a
  * Prometheus and an Alertmanager beside each, configured as bundles have it. Only Telegram is a
- * stand-in, and waiting times are shorter.
+ * stand-in.
  */
 @Command(
     name = "phone",
@@ -28,10 +28,12 @@ import picocli.CommandLine.Command;
     description = "A node is lost: one message reports it, and another one when it is back.")
 public final class Phone implements Callable<Integer> {
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(90);
-  private static final Duration MESSAGE_LIMIT = Duration.ofSeconds(90);
+
+  /** The longest way from a lost node to its message, with room. */
+  private static final Duration MESSAGE_LIMIT = Duration.ofMinutes(4);
 
   /** The second Alertmanager's patience and the time that a group waits, with room. */
-  private static final Duration DUPLICATE_LIMIT = Duration.ofSeconds(20);
+  private static final Duration DUPLICATE_LIMIT = Duration.ofSeconds(75);
 
   private final PrintStream out = System.out;
 
@@ -62,9 +64,7 @@ public final class Phone implements Callable<Integer> {
       LabNode leader = logIn(cluster, operator);
       MonitoringPair pair = MonitoringPair.start(cluster, telegram);
       hearHeartbeat(telegram);
-      narrator.say(
-          "Waiting times are %d times shorter than the shipped ones; Prometheus of node %s: %s"
-              .formatted(Intervals.FACTOR, leader.id(), pair.prometheus(leader)));
+      narrator.say("Prometheus of node %s: %s".formatted(leader.id(), pair.prometheus(leader)));
       LabNode successor = cluster.other(leader);
       lose(narrator, telegram, leader, successor);
       bringBack(narrator, telegram, operator, leader, successor);
