@@ -43,6 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @SuppressWarnings("NullAway.Init") // Each test begins with start.
 class OpenWindowsTest {
+  private static final byte[] SHIFT_DOWN = {4, 1, 0, 0, 0, 0, (byte) 0xff, (byte) 0xe1};
+
   @TempDir Path directory;
   private PlayedDesktop played;
   private IbGatewayDriver driver;
@@ -187,6 +189,8 @@ class OpenWindowsTest {
       await("the login waits").during(Duration.ofSeconds(11)).until(() -> !login.isDone());
       assertThat(clickDownwards(viewer)).isPositive();
       login.get();
+      // A click behind the answer may have met the uncovered form, which ends the input's server.
+      assertThat(viewer.write(ByteBuffer.wrap(SHIFT_DOWN))).as("in a session").isOne();
       assertThat(vncServers()).hasSize(2).noneMatch(OpenWindowsTest::hasInternetSocket);
 
       played.order("lose-connection");
