@@ -104,6 +104,35 @@ final class ProhibitionGoalTest {
   }
 
   @Test
+  void theRecordDoesNotStopANodeThatServesAloneAfterItsSessionHasEnded() {
+    cluster.custodyAlone(B, 7).gone(B);
+    recorded();
+    assertThat(after(Duration.ofSeconds(30))).isEqualTo(Verdict.RUNNING);
+
+    assertThat(ends(ProhibitionGoal.STOPPING_MAX, Outcome.OUTCOME_DEGRADED))
+        .contains("node b could not be reached and may act without it");
+  }
+
+  @Test
+  void aNodeThatServesAloneConfirmsInAProbe() {
+    cluster.custodyAlone(B, 7).gone(B);
+    recorded();
+    bAnswers(holds(""));
+
+    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE)).endsWith("the gate is shut");
+  }
+
+  @Test
+  void aPauseDoesNotWaitForANodeThatServesAlone() {
+    given = given(Kind.PAUSE);
+    goal = new ProhibitionGoal(Command.of(given), BEGIN);
+    cluster.custodyAlone(B, 7).gone(B);
+    recorded();
+
+    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE)).contains("is paused");
+  }
+
+  @Test
   void itIsProvisionalUntilItIsOnRecordAndTheLeaderHasHeardOfIt() {
     cluster.cell(B, Phase.SERVING, 7).custody(B, 7);
     assertThat(goal.provisional(cluster.status())).isTrue();

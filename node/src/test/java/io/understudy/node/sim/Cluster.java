@@ -157,8 +157,12 @@ final class Cluster {
     return engines.values();
   }
 
-  /** A second node joins a single one, which is often cut off from the servers just then. */
-  void growWithin(long troubled, Nemesis nemesis) {
+  /**
+   * A second node joins a single one, which is often cut off from the servers just then.
+   *
+   * @param whenCut what else begins with that cut
+   */
+  void growWithin(long troubled, Nemesis nemesis, Runnable whenCut) {
     if (machines.size() == hosts.size()) {
       return;
     }
@@ -170,6 +174,7 @@ final class Cluster {
           start(hosts.getLast());
           if (growth.of(0.5)) {
             nemesis.link(hosts.getFirst(), Link.CUT, growth);
+            whenCut.run();
           }
         });
   }

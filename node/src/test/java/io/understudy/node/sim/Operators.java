@@ -152,6 +152,24 @@ final class Operators {
     }
   }
 
+  /** In half of the runs, when the session of the first node may have expired. */
+  void haltAtTheNewNode() {
+    Chance chance = world.chance("halt at the new node", 0);
+    if (chance.of(0.5)) {
+      return;
+    }
+    long timeout = cluster.lease().sessionTimeout().toNanos();
+    GatewayId gateway = cluster.cells().get(chance.below(cluster.cells().size())).gateway();
+    world.after(
+        chance.between(timeout, 2 * timeout),
+        () -> {
+          if (!away && world.does(new Action(Action.Kind.COMMAND, 0))) {
+            Command halt = new Command.HaltTrading(meta(gateway, Epoch.NONE, false));
+            cluster.machines().getLast().daemon().ifPresent(daemon -> ask(daemon, halt));
+          }
+        });
+  }
+
   /** Wants something of that node just now, perhaps twice. */
   void interfere(Machine machine, Chance chance) {
     Command command = command(chance);

@@ -122,11 +122,11 @@ final class Simulation {
               machine -> world.after(begin.millis(0, 3_000), () -> startUnlessStarted(machine)));
       cluster.passwords().begin();
       if (cluster.aboutEngine()) {
-        cluster.growWithin(troubled(), nemesis);
+        cluster.growWithin(troubled(), nemesis, () -> {});
         new EngineFaults(world, cluster, nemesis, operators).begin();
       } else {
         nemesis.begin();
-        cluster.growWithin(troubled(), nemesis);
+        cluster.growWithin(troubled(), nemesis, operators::haltAtTheNewNode);
         operators.begin();
       }
       drills.begin();

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.leadership.Compliance;
+import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -18,10 +19,11 @@ import java.util.stream.Stream;
  * How far one prohibition has spread, as one node sees it. It is certain in two ways. Either every
  * node obeys it and has saved it. Or it is on record and the node that has custody obeys it: any
  * other node must write and read back custody before it acts, and finds the record then. The record
- * alone is not enough, because a leader that is cut off acts until its lease ends.
+ * alone is not enough, because a leader that is cut off acts until its lease ends, and one that
+ * serves alone acts even after its session has expired.
  *
  * @param nodes every node that could lead, as far as it is known
- * @param awaited the registered nodes that may still act, and have not confirmed
+ * @param awaited the nodes that may still act, and have not confirmed
  */
 @Immutable
 public record Confirmations(
@@ -77,11 +79,15 @@ public record Confirmations(
     Optional<GatewayRecords> records = known.cluster().map(all -> all.gateways().get(gateway));
     boolean recorded =
         records.filter(all -> all.directives().value().records(kind, requestId)).isPresent();
-    Optional<NodeId> custodian =
-        records.flatMap(all -> all.custody().value()).map(custody -> custody.node());
+    Optional<Custody> custody = records.flatMap(all -> all.custody().value());
+    Optional<NodeId> custodian = custody.map(Custody::node);
+    // A pause forbids only logins and takeovers, which need ZooKeeper on every node.
+    Optional<NodeId> withoutLease =
+        custody.filter(held -> held.alone() && kind != Prohibition.Kind.PAUSE).map(Custody::node);
     ImmutableSortedSet.Builder<NodeId> all = ImmutableSortedSet.naturalOrder();
     all.add(known.self().node()).addAll(members);
     known.cluster().ifPresent(snapshot -> all.addAll(snapshot.nodes().keySet()));
+    withoutLease.ifPresent(all::add);
     ImmutableSortedMap.Builder<NodeId, State> nodes = ImmutableSortedMap.naturalOrder();
     ImmutableSortedSet.Builder<NodeId> awaited = ImmutableSortedSet.naturalOrder();
     for (NodeId node : all.build()) {
@@ -93,10 +99,11 @@ public record Confirmations(
               .orElse(State.SILENT);
       nodes.put(node, state);
       boolean mayAct =
-          known
-              .cell(node, gateway)
-              .filter(cell -> custodian.equals(Optional.of(node)) || acts(kind, cell))
-              .isPresent();
+          withoutLease.equals(Optional.of(node))
+              || known
+                  .cell(node, gateway)
+                  .filter(cell -> custodian.equals(Optional.of(node)) || acts(kind, cell))
+                  .isPresent();
       if (mayAct && state != State.CONFIRMED) {
         awaited.add(node);
       }

@@ -329,6 +329,11 @@ final class Mutants {
               "return recorded && awaited.isEmpty();",
               "return recorded;"),
           new Mutant(
+              "the end of its session is believed to stop a node that serves alone",
+              "core/failover/Confirmations.java",
+              "held.alone() && kind != Prohibition.Kind.PAUSE",
+              "false"),
+          new Mutant(
               "an unhalt ends a halt that it has not seen",
               "core/failover/CommandRules.java",
               "-> !seen.contains(prohibition.requestId())",

@@ -43,6 +43,7 @@ final class MutantsTest {
           .put("a phase that was entered has to wait for news", 8L)
           .put("a node that has lost its lease stays elected", 10L)
           .put("the record of a halt is believed to stop a leader that is cut off", 4L)
+          .put("the end of its session is believed to stop a node that serves alone", 742L)
           .put("a step whose write got no answer is believed to be on record", 11L)
           .put("a halt is forgotten in a restart", 12L)
           .put("an unhalt ends a halt that it has not seen", 12L)
