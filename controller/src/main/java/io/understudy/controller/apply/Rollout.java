@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 
 /** One run: inspects all hosts, and then changes them one by one as {@link Rules} allows. */
 public final class Rollout {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(3);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private final ClusterFile cluster;
@@ -280,7 +280,7 @@ public final class Rollout {
   }
 
   private Verdict await(Target target, Supplier<Verdict> rule) throws InterruptedException {
-    Instant end = clock.instant().plus(PATIENCE);
+    Instant end = clock.instant().plus(WAIT_MAX);
     for (boolean first = true; ; first = false) {
       Verdict verdict = rule.get();
       if (verdict instanceof Rules.Stop(String why)) {
@@ -293,7 +293,7 @@ public final class Rollout {
         throw Target.stopped(target.id(), why);
       }
       if (first) {
-        about(target).accept("waiting up to %d minutes: %s".formatted(PATIENCE.toMinutes(), why));
+        about(target).accept("waiting up to %d minutes: %s".formatted(WAIT_MAX.toMinutes(), why));
       }
       pause.take(INTERVAL);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeFinder {
   private static final Duration HEAD_START = Duration.ofMillis(700);
-  private static final Duration STALE_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration STALE_WAIT_MAX = Duration.ofSeconds(2);
 
   private final Context context;
   private final Connections connections;
@@ -103,7 +103,7 @@ final class NodeFinder {
       }
       notes.accept(answer.endpoint() + " has no quorum; asking the other nodes");
       stale = stale == null ? snapshot : stale;
-      end = Math.min(end, System.nanoTime() + STALE_PATIENCE.toNanos());
+      end = Math.min(end, System.nanoTime() + STALE_WAIT_MAX.toNanos());
       return Optional.empty();
     }
 

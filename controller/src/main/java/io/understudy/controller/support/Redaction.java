@@ -32,7 +32,7 @@ public final class Redaction {
               + "|'[^'\\n]*+'(?=[\\s,;})\\]]|\\z)"
               + "|[^\\r\\n]++)");
 
-  private static final ImmutableList<Pattern> LOOKS =
+  private static final ImmutableList<Pattern> SECRET_PATTERNS =
       ImmutableList.of(
           Pattern.compile("otpauth://[^\\s\"']+"),
           // The address of a webhook is enough to post to it.
@@ -57,8 +57,8 @@ public final class Redaction {
       result = result.replace(secret, REMOVED);
     }
     result = PRIVATE_KEY.matcher(result).replaceAll(REMOVED);
-    for (Pattern snapshot : LOOKS) {
-      result = snapshot.matcher(result).replaceAll(REMOVED);
+    for (Pattern pattern : SECRET_PATTERNS) {
+      result = pattern.matcher(result).replaceAll(REMOVED);
     }
     return KEYED.matcher(result).replaceAll("$1" + Matcher.quoteReplacement(REMOVED));
   }

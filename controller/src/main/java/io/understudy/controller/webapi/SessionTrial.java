@@ -12,8 +12,8 @@ import java.time.Duration;
 public final class SessionTrial {
   private static final String API = "/v1/api";
   private static final String STATUS = "/iserver/auth/status";
-  private static final int LOOKS_MAX = 15;
-  private static final Duration LOOK_PAUSE = Duration.ofSeconds(1);
+  private static final int POLLS_MAX = 15;
+  private static final Duration POLL_PAUSE = Duration.ofSeconds(1);
 
   private final IbkrClient ibkr;
   private final LiveToken token;
@@ -53,7 +53,7 @@ public final class SessionTrial {
     IbkrClient.Response status =
         ask("POST", "/iserver/auth/ssodh/init", "{\"publish\":true,\"compete\":false}");
     mayHoldSession = status.ok();
-    for (int snapshot = 0; snapshot < LOOKS_MAX && status.ok(); snapshot++) {
+    for (int poll = 0; poll < POLLS_MAX && status.ok(); poll++) {
       if (says(status, "competing")) {
         mayHoldSession = false;
         throw inUse();
@@ -106,7 +106,7 @@ public final class SessionTrial {
 
   private static void pause() {
     try {
-      Thread.sleep(LOOK_PAUSE);
+      Thread.sleep(POLL_PAUSE);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw Failure.aborted("Interrupted.");

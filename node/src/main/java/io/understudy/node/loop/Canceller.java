@@ -33,7 +33,7 @@ final class Canceller {
   static final Duration SETTLING = Duration.ofSeconds(2);
 
   /** How long after the last request the broker may take to confirm. */
-  static final Duration PATIENCE = Duration.ofSeconds(20);
+  static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int TRIES_MAX = 3;
@@ -75,7 +75,7 @@ final class Canceller {
 
   Cancellation run(Supplier<MonotonicTime> clock, Consumer<Duration> pause) {
     MonotonicTime settled = clock.get().plus(SETTLING);
-    MonotonicTime giveUp = clock.get().plus(PATIENCE);
+    MonotonicTime giveUp = clock.get().plus(WAIT_MAX);
     while (true) {
       Optional<String> stop = obstacle.get();
       if (stop.isPresent()) {
@@ -85,7 +85,7 @@ final class Canceller {
       ImmutableList<WorkingOrder> due = list();
       if (!due.isEmpty()) {
         ask(due);
-        giveUp = clock.get().plus(PATIENCE);
+        giveUp = clock.get().plus(WAIT_MAX);
       } else if (hopeless || (isSettled && (isDone() || clock.get().isAfter(giveUp)))) {
         if (open.isEmpty() && !hopeless) {
           // A broker that cancels all orders at once needs no list for that.

@@ -293,14 +293,14 @@ final class CellLanes implements AutoCloseable {
     // Not from the beginning: the positions of a large account alone take longer.
     Supplier<MonotonicTime> fillsUntil =
         Suppliers.memoize(() -> clocks.monotonic().plus(FILLS_MAX));
-    Comparer.Patience patience =
-        new Comparer.Patience(
+    Comparer.WaitPolicy policy =
+        new Comparer.WaitPolicy(
             wanted,
             () -> wanted.getAsBoolean() && clocks.monotonic().isBefore(fillsUntil.get()),
             found -> wanted.getAsBoolean() && mayWaitForOrders(found, begun));
     Observation.PositionsCompared end;
     try {
-      Assessment found = comparer.compare(compare, patience);
+      Assessment found = comparer.compare(compare, policy);
       end =
           new Observation.PositionsCompared(
               compare.id(), Optional.of(found.report()), "", found.allowances());

@@ -39,7 +39,7 @@ final class Comparer {
    * @param forFills for fills that decide the result
    * @param forDisplay for what is only shown with that result
    */
-  record Patience(
+  record WaitPolicy(
       BooleanSupplier forHoldings,
       BooleanSupplier forFills,
       Predicate<ReconciliationReport> forDisplay) {}
@@ -82,7 +82,7 @@ final class Comparer {
   }
 
   /** Reads the expected positions first: without them there is no need to ask IBKR. */
-  Assessment compare(Effect.ComparePositions compare, Patience patience) throws DriverException {
+  Assessment compare(Effect.ComparePositions compare, WaitPolicy policy) throws DriverException {
     if (discrepancies.size() > KEPT_MEANWHILE_MAX) {
       discrepancies = ImmutableList.of();
     }
@@ -92,7 +92,7 @@ final class Comparer {
       found =
           cell.expected().isEmpty()
               ? unchecked()
-              : compared(compare, cell.expected().orElseThrow(), patience);
+              : compared(compare, cell.expected().orElseThrow(), policy);
     } finally {
       cell.books().comparing(false);
     }
@@ -106,7 +106,7 @@ final class Comparer {
         report.with(
             opensGate && cell.account().listsOrdersLater()
                 ? OrderListing.later()
-                : listing(() -> patience.forDisplay().test(report))));
+                : listing(() -> policy.forDisplay().test(report))));
   }
 
   private Assessment unchecked() throws DriverException {
@@ -140,41 +140,41 @@ final class Comparer {
    * writing.
    */
   private Assessment compared(
-      Effect.ComparePositions compare, PositionSource source, Patience patience)
+      Effect.ComparePositions compare, PositionSource source, WaitPolicy policy)
       throws DriverException {
-    FirstTry first = firstTry(compare, source, patience);
+    FirstTry first = firstTry(compare, source, policy);
     if (first.clean().isPresent()) {
       return first.clean().orElseThrow();
     }
-    demandWanted(patience);
+    requireWanted(policy);
     BooleanSupplier mayWait =
         compare.leniency() == Leniency.NONE
-            ? () -> patience.forDisplay().test(first.report())
-            : patience.forFills();
+            ? () -> policy.forDisplay().test(first.report())
+            : policy.forFills();
     Listed listed =
         executions(Fills.since(first.booksAsOf(), first.held().at(), compare.leniency()), mayWait);
-    demandWanted(patience);
+    requireWanted(policy);
     return assessed(compare, cell.books().newest(source, compare.epoch()), first.held(), listed);
   }
 
   /** IB Gateway and a database finish a call that has begun, and a logout waits behind it. */
-  private static void demandWanted(Patience patience) throws DriverException {
-    if (!patience.forHoldings().getAsBoolean()) {
+  private static void requireWanted(WaitPolicy policy) throws DriverException {
+    if (!policy.forHoldings().getAsBoolean()) {
       throw DriverException.transientError("the comparison gave way to other work");
     }
   }
 
   private FirstTry firstTry(
-      Effect.ComparePositions compare, PositionSource source, Patience patience)
+      Effect.ComparePositions compare, PositionSource source, WaitPolicy policy)
       throws DriverException {
     KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
-    demandWanted(patience);
+    requireWanted(policy);
     Held held =
         new Held(
             wall.instant(),
-            cell.account().positions(patience.forHoldings()),
+            cell.account().positions(policy.forHoldings()),
             compare.strict() && books.expected().openOrders().isPresent()
-                ? Optional.of(cell.account().openOrders(patience.forHoldings()))
+                ? Optional.of(cell.account().openOrders(policy.forHoldings()))
                 : Optional.empty());
     Assessment found = assessed(compare, books, held, new Listed(Executions.UNKNOWN, ""));
     return new FirstTry(

@@ -27,11 +27,11 @@ final class LoginTalk implements LoginConversation {
    */
   private static final Duration SUBMIT_MIN = Duration.ofSeconds(4);
 
-  private sealed interface Answer {}
+  private sealed interface CodeAnswer {}
 
-  private record Granted(TotpStep step) implements Answer {}
+  private record Granted(TotpStep step) implements CodeAnswer {}
 
-  private record Refused(String sentence) implements Answer {}
+  private record Refused(String sentence) implements CodeAnswer {}
 
   private final EffectId login;
   private final CellDrivers cell;
@@ -41,7 +41,7 @@ final class LoginTalk implements LoginConversation {
   private final Mailbox mailbox;
   private final OperatorCodes operatorCodes;
   private final Consumer<String> progress;
-  private final LinkedBlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+  private final LinkedBlockingQueue<CodeAnswer> answers = new LinkedBlockingQueue<>();
   private int asked;
 
   LoginTalk(
@@ -85,9 +85,9 @@ final class LoginTalk implements LoginConversation {
     };
   }
 
-  private Answer await(Duration timeout) throws LoginAbandoned {
+  private CodeAnswer await(Duration timeout) throws LoginAbandoned {
     try {
-      Answer answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      CodeAnswer answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (answer == null) {
         throw new LoginAbandoned("timed out waiting for a one-time code");
       }

@@ -115,7 +115,7 @@ final class OrderDesk {
                 ? obstacle(guard, epoch)
                 : Optional.of("cancelling took more than " + CANCELLING_MAX.toMinutes() + " min");
           };
-      demandNone(obstacle.get());
+      requireNone(obstacle.get());
       history.accept(epoch, "cancel orders: " + reason);
       Cancellation result =
           action.call(
@@ -146,7 +146,7 @@ final class OrderDesk {
   /** The epoch under which this node holds the session. */
   private Epoch epoch(EpochGuard guard) throws DriverException {
     Epoch epoch = guard.leased(id).map(CellRecord::epoch).orElse(Epoch.NONE);
-    demandNone(obstacle(guard, epoch));
+    requireNone(obstacle(guard, epoch));
     return epoch;
   }
 
@@ -161,7 +161,7 @@ final class OrderDesk {
         : Optional.of("the leader of " + id + " has no session at IBKR");
   }
 
-  private static void demandNone(Optional<String> obstacle) throws DriverException {
+  private static void requireNone(Optional<String> obstacle) throws DriverException {
     if (obstacle.isPresent()) {
       throw DriverException.transientError(obstacle.get());
     }

@@ -35,7 +35,7 @@ final class ServiceReports implements Consumer<NodeStatus> {
   private static final Duration START_MAX = Duration.ofMinutes(5);
 
   private static final Duration STARTING_EVERY = Duration.ofSeconds(5);
-  private static final Duration STARTING_PATIENCE = Duration.ofSeconds(30);
+  private static final Duration STARTING_TIMEOUT = Duration.ofSeconds(30);
   private static final int SENTENCE_LENGTH_MAX = 160;
   private static final int STATUS_LENGTH_MAX = 1_000;
 
@@ -70,7 +70,7 @@ final class ServiceReports implements Consumer<NodeStatus> {
         && !passed(firstPassAt, START_MAX, now)
         && status.self().cells().stream().noneMatch(ServiceReports::cannotStopItsGateway)) {
       startingAt = Optional.of(now);
-      manager.starting(STARTING_PATIENCE);
+      manager.starting(STARTING_TIMEOUT);
     }
     if (aliveEvery.filter(every -> passed(aliveAt, every, now)).isPresent() && trusted(status)) {
       aliveAt = Optional.of(now);

@@ -29,7 +29,7 @@ import javax.net.ssl.SSLSocket;
  * happen, this attempt fails and the next one moves it back.
  */
 final class Ensemble {
-  private static final List<Duration> PATIENCE =
+  private static final List<Duration> TIMEOUTS =
       List.of(Duration.ofMillis(700), Duration.ofSeconds(2));
   private static final int XID = 1;
   private static final int MESSAGE_LENGTH_MAX = 1 << 20;
@@ -72,11 +72,11 @@ final class Ensemble {
 
   Ending close() {
     List<String> troubles = new ArrayList<>();
-    for (Duration patience : PATIENCE) {
+    for (Duration attemptTimeout : TIMEOUTS) {
       troubles.clear();
       for (String server : inTurn) {
         try {
-          return closeAt(server, patience);
+          return closeAt(server, attemptTimeout);
         } catch (IOException e) {
           troubles.add(server + ": " + e.getMessage());
         }
@@ -111,7 +111,7 @@ final class Ensemble {
   void warmUp() {
     for (String server : servers(session.connect())) {
       try {
-        warm = Optional.of(new Warm(server, open(server, PATIENCE.getFirst())));
+        warm = Optional.of(new Warm(server, open(server, TIMEOUTS.getFirst())));
         return;
       } catch (IOException _) {
         inTurn.remove(server);
@@ -120,18 +120,18 @@ final class Ensemble {
     }
   }
 
-  private Ending closeAt(String server, Duration patience) throws IOException {
+  private Ending closeAt(String server, Duration attemptTimeout) throws IOException {
     Optional<Socket> opened = warm.filter(w -> w.server().equals(server)).map(Warm::socket);
     warm = Optional.empty();
-    try (Socket socket = opened.isPresent() ? opened.get() : open(server, patience)) {
+    try (Socket socket = opened.isPresent() ? opened.get() : open(server, attemptTimeout)) {
       return closeOver(socket, server);
     }
   }
 
   /** A connection to a server whose identity was verified. */
-  private Socket open(String server, Duration patience) throws IOException {
+  private Socket open(String server, Duration attemptTimeout) throws IOException {
     InetSocketAddress address = address(server);
-    int millis = Math.toIntExact(patience.toMillis());
+    int millis = Math.toIntExact(attemptTimeout.toMillis());
     if (tls.isEmpty()) {
       return connected(address, millis);
     }
@@ -189,7 +189,7 @@ final class Ensemble {
     }
     send(out, Jute.closeSession(XID));
     for (int i = 0; i < ANSWERS_MAX; i++) {
-      Jute.Answer answer = Jute.answer(receive(in));
+      Jute.AnswerHeader answer = Jute.answer(receive(in));
       if (answer.xid() == XID && answer.error() == 0) {
         return new Ending.Closed(server);
       }

@@ -37,7 +37,7 @@ final class Jute {
    * @param xid the id of the request; negative for an unsolicited message
    * @param error 0 for success
    */
-  record Answer(int xid, int error) {}
+  record AnswerHeader(int xid, int error) {}
 
   /** The request for an existing session. */
   static byte[] connect(Duration timeout, long sessionId, byte[] password) {
@@ -73,11 +73,11 @@ final class Jute {
     });
   }
 
-  static Answer answer(byte[] message) throws IOException {
+  static AnswerHeader answer(byte[] message) throws IOException {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(message))) {
       int xid = in.readInt();
       long _ = in.readLong();
-      return new Answer(xid, in.readInt());
+      return new AnswerHeader(xid, in.readInt());
     }
   }
 

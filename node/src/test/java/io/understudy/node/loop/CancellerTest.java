@@ -106,7 +106,7 @@ final class CancellerTest {
 
     assertThat(result.sentence()).isEqualTo("1 cancelled");
     assertThat(result.outcome()).isEqualTo(Outcome.CANCELLED);
-    assertThat(passed).isLessThan(Canceller.PATIENCE);
+    assertThat(passed).isLessThan(Canceller.WAIT_MAX);
   }
 
   @Test

@@ -187,9 +187,9 @@ final class HeavyPositionsTest {
               Leniency.EXPLAINED,
               ImmutableList.of(),
               ImmutableList.of());
-      Comparer.Patience patience = new Comparer.Patience(() -> true, () -> true, _ -> true);
+      Comparer.WaitPolicy policy = new Comparer.WaitPolicy(() -> true, () -> true, _ -> true);
       try {
-        String outcome = comparer.compare(compare, patience).report().differing() + DIFFER;
+        String outcome = comparer.compare(compare, policy).report().differing() + DIFFER;
         // The regular try runs while the differences are kept.
         var _ = source.read(ExpectedRows.few());
         return outcome;

@@ -21,7 +21,7 @@ final class ExpiryWarningTest {
     log.close();
   }
 
-  private void lookEveryHour(Instant from, int hours) {
+  private void checkEveryHour(Instant from, int hours) {
     for (int hour = 0; hour < hours; hour++) {
       warning.check(from.plus(Duration.ofHours(hour)));
     }
@@ -35,7 +35,7 @@ final class ExpiryWarningTest {
 
   @Test
   void theLastThirtyDaysAreSaidOnceADay() {
-    lookEveryHour(NOW, 24 * 4);
+    checkEveryHour(NOW, 24 * 4);
     assertThat(log.warnings()).hasSize(3);
     assertThat(log.warnings().getFirst())
         .contains("certificate=api ends=2026-12-21T10:00:00Z days-left=29");
@@ -43,9 +43,9 @@ final class ExpiryWarningTest {
 
   @Test
   void aNewCertificateEndsTheWarnings() {
-    lookEveryHour(NOW.plus(Duration.ofDays(5)), 2);
+    checkEveryHour(NOW.plus(Duration.ofDays(5)), 2);
     ends = NOW.plus(Duration.ofDays(400));
-    lookEveryHour(NOW.plus(Duration.ofDays(6)), 48);
+    checkEveryHour(NOW.plus(Duration.ofDays(6)), 48);
     assertThat(log.warnings()).hasSize(1);
   }
 }

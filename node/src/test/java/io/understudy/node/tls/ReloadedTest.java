@@ -57,7 +57,7 @@ final class ReloadedTest {
   }
 
   @Test
-  void aNewPairIsInEffectAtTheSecondLook() throws Exception {
+  void aNewPairIsInEffectAtTheSecondPoll() throws Exception {
     PemFiles next = authority.issue("a", "node");
     files.replacedBy(next);
 

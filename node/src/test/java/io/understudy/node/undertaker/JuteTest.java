@@ -85,7 +85,7 @@ class JuteTest {
   @CsvSource({"1, 0", "1, -118", "1, -112", "-1, 0", "-2, 0"})
   void anAnswerIsReadAsTheLibraryWritesIt(int xid, int error) throws Exception {
     assertThat(Jute.answer(library(new ReplyHeader(xid, 4_711, error))))
-        .isEqualTo(new Jute.Answer(xid, error));
+        .isEqualTo(new Jute.AnswerHeader(xid, error));
   }
 
   @Test

@@ -60,7 +60,7 @@ variables() { # EPOCH HANDOVER
 # ${kind}_parts prints a line for each unit or container: up, rising, falling, done (ended as it should) or down, and then a detail.
 alive() { grep -qE '^(up|rising|falling)' <<<"$1"; } # PARTS
 first() { sed -n "s/^$1 \(..*\)/\1/p" <<<"$2" | head -n 1; } # STATE PARTS
-look_unwanted() { # PARTS
+report_unwanted() { # PARTS
   if [ ! -e "$run/started.conf" ]; then
     if alive "$1"; then answer running it was not started by Understudy; else answer stopped; fi
   # It may end after a stop has given up.
@@ -83,7 +83,7 @@ look() {
   if ! parts=$("${kind}_parts" 2>&1); then
     answer "unknown $(last_line <<<"$parts")"
   elif ! $wanted || [ ! -e "$run/wanted" ]; then
-    look_unwanted "$parts"
+    report_unwanted "$parts"
   elif grep -q '^down' <<<"$parts"; then
     answer "failed $(first down "$parts")"
   elif grep -qE '^(rising|falling)' <<<"$parts"; then

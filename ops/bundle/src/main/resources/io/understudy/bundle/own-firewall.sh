@@ -15,7 +15,7 @@ export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 SET='inet understudy own_firewall'
 DROP_INS=/etc/systemd/system/understudy-firewall.service.d
 GATE=/etc/understudy/gate.nft
-SECONDS_BETWEEN_LOOKS=5
+SECONDS_BETWEEN_POLLS=5
 
 # Without the elements of named sets, of which a block list has very many, and without nft's warning about each table of iptables-nft.
 listed() { { nft --terse --stateless "list $1" 2>&1 >&4 | sed '/^# Warning/d' >&2; } 4>&1; } # WHAT
@@ -67,7 +67,7 @@ on_changes() { # COMMAND...
   exec 3< <(exec nft monitor)
   while :; do
     "$@"
-    if read -r -t "$SECONDS_BETWEEN_LOOKS" -u 3 _; then
+    if read -r -t "$SECONDS_BETWEEN_POLLS" -u 3 _; then
       # One change has many lines.
       read -r -t 0.05 -N 1000000 -u 3 _ || true
     elif [ $? -le 128 ]; then
@@ -76,13 +76,13 @@ on_changes() { # COMMAND...
   done
 }
 
-look() { # RULES
+restore_all() { # RULES
   restore_gate
   # A drop-in says that the host shall not have the table.
   [[ -e $DROP_INS/ufw.conf || -e $DROP_INS/none.conf ]] || restore understudy "$1"
   follow
 }
-watch() { on_changes look "$1"; } # RULES
+watch() { on_changes restore_all "$1"; } # RULES
 keep() { on_changes restore_gate; }
 
 close() { ! nft "list set $SET" >/dev/null 2>&1 || nft "flush set $SET"; }

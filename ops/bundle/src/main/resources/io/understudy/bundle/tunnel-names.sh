@@ -8,7 +8,7 @@ shopt -s nullglob
 # Seconds. The last handshake of a healthy tunnel is never older.
 HANDSHAKE_MAX=150
 RESOLVE_MAX=30
-LOOK_PAUSE=2
+POLL_PAUSE=2
 RESOLVE_PAUSE=5
 
 # silent INTERFACE KEY: whether the interface is up, has that peer, and has not heard from it lately.
@@ -39,7 +39,7 @@ follow() { # INTERFACE KEY NAME:PORT
       logged=$result
       sleep $RESOLVE_PAUSE
     else
-      sleep $LOOK_PAUSE
+      sleep $POLL_PAUSE
     fi
   done
 }

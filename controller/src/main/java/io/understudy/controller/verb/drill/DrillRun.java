@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  * goes on.
  */
 final class DrillRun {
-  private static final Duration LOOK_PAUSE = Duration.ofMillis(200);
+  private static final Duration POLL_PAUSE = Duration.ofMillis(200);
 
   /** A silent node must not hide for long what the others report. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
@@ -107,7 +107,7 @@ final class DrillRun {
       throws InterruptedException {
     Duration limit = SPAN_UNKNOWN;
     while (!interrupt.begun()) {
-      Optional<Drill> drill = watch.snapshot();
+      Optional<Drill> drill = watch.poll();
       probing.tell(lines);
       if (drill.isPresent()) {
         limit = DrillWatch.span(drill.get());
@@ -125,7 +125,7 @@ final class DrillRun {
                 + request.getRequestId()
                 + "`.");
       }
-      root.environment().pause().take(LOOK_PAUSE);
+      root.environment().pause().take(POLL_PAUSE);
     }
     return Optional.empty();
   }

@@ -51,7 +51,7 @@ final class DrillWatch {
   private record Anchor(Instant wall, long nanos, long question) {}
 
   /** The drill as a node reports it now; empty if no node that answers knows it. */
-  Optional<Drill> snapshot() {
+  Optional<Drill> poll() {
     try {
       ClusterSnapshot snapshot = nextSnapshot();
       Optional<Drill> found =

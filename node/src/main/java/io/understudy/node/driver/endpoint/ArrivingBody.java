@@ -16,11 +16,11 @@ import java.util.concurrent.Future;
  */
 final class ArrivingBody extends InputStream implements Flow.Subscriber<List<ByteBuffer>> {
   /** Waits for a result, or gives up. */
-  interface Patience {
+  interface Waiter {
     <T> T await(Future<T> result) throws IOException;
   }
 
-  private final Patience patience;
+  private final Waiter waiter;
   private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
 
   /** Completes with false at the end of the body, which may come without being asked for. */
@@ -32,8 +32,8 @@ final class ArrivingBody extends InputStream implements Flow.Subscriber<List<Byt
   private volatile Iterator<ByteBuffer> parts = Collections.emptyIterator();
   private ByteBuffer part = ByteBuffer.allocate(0);
 
-  ArrivingBody(Patience patience) {
-    this.patience = patience;
+  ArrivingBody(Waiter waiter) {
+    this.waiter = waiter;
   }
 
   @Override
@@ -61,11 +61,11 @@ final class ArrivingBody extends InputStream implements Flow.Subscriber<List<Byt
       CompletableFuture<Boolean> next = new CompletableFuture<>();
       arrival = next;
       if (end.isDone()) {
-        return patience.await(end);
+        return waiter.await(end);
       }
-      patience.await(subscription).request(1);
-      if (!patience.await(next)) {
-        return patience.await(end);
+      waiter.await(subscription).request(1);
+      if (!waiter.await(next)) {
+        return waiter.await(end);
       }
     }
     return true;

@@ -136,7 +136,7 @@ final class GuardedExchange implements RequestStage {
    * @param onlyReads whether the answer is of no use once the program is gone; what became of an
    *     order still matters to the stages
    */
-  private record Wait(Caller caller, boolean onlyReads) implements ArrivingBody.Patience {
+  private record Wait(Caller caller, boolean onlyReads) implements ArrivingBody.Waiter {
     @Override
     public <T> T await(Future<T> result) throws IOException {
       Countdown deadline = Countdown.of(SILENCE_MAX);

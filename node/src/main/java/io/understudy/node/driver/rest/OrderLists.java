@@ -26,19 +26,19 @@ import java.util.function.Consumer;
 final class OrderLists {
   private static final int ROWS_MAX = 1_000;
 
-  private final Duration patience;
+  private final Duration loadTimeout;
   private final Consumer<OrderList> reader;
 
   /** When the first empty list of an account was seen in this session. */
   private final Map<String, Countdown> loading = new HashMap<>();
 
   /**
-   * @param patience how long a list must stay empty before it counts
+   * @param loadTimeout how long a list must stay empty before it counts
    * @param reader gets each list, too
    */
-  OrderLists(Duration patience, Consumer<OrderList> reader) {
+  OrderLists(Duration loadTimeout, Consumer<OrderList> reader) {
     this.reader = reader;
-    this.patience = patience;
+    this.loadTimeout = loadTimeout;
   }
 
   void beginSession() {
@@ -61,7 +61,8 @@ final class OrderLists {
     OrderList list = new OrderList(Optional.of(account), false, answer);
     reader.accept(list);
     boolean counts =
-        list.isLoaded() || loading.computeIfAbsent(account, _ -> Countdown.of(patience)).isOver();
+        list.isLoaded()
+            || loading.computeIfAbsent(account, _ -> Countdown.of(loadTimeout)).isOver();
     return counts ? Optional.of(list) : Optional.empty();
   }
 

@@ -68,9 +68,9 @@ public final class NotifySocket implements Supervisor {
 
   /** During a stop, the same message would extend the time of the stop. */
   @Override
-  public void starting(Duration patience) {
+  public void starting(Duration timeout) {
     if (!stopping) {
-      send("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(patience));
+      send("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(timeout));
     }
   }
 

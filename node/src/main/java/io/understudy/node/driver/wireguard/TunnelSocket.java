@@ -17,15 +17,15 @@ import java.time.Duration;
  */
 public record TunnelSocket(Path path) implements WireGuardTables {
   /** Short, because a probe of a peer waits for the tables. */
-  private static final Duration PATIENCE_FOR_TABLES = Duration.ofSeconds(1);
+  private static final Duration TABLE_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int ANSWER_MAX = 1 << 20;
   private static final String ERROR = "error: ";
 
   @Override
   public String shown(String table) throws IOException {
-    return ask(table, PATIENCE_FOR_TABLES);
+    return ask(table, TABLE_TIMEOUT);
   }
 
   /**
@@ -36,11 +36,11 @@ public record TunnelSocket(Path path) implements WireGuardTables {
    * @throws IOException if there is no answer in time, or the answer is an error
    */
   public String ask(String line) throws IOException {
-    return ask(line, PATIENCE);
+    return ask(line, TIMEOUT);
   }
 
-  private String ask(String line, Duration patience) throws IOException {
-    long deadline = System.nanoTime() + patience.toNanos();
+  private String ask(String line, Duration timeout) throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     try (Selector selector = Selector.open();
         SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
       channel.write(ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8)));

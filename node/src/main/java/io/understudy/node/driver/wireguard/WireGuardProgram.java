@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs {@code wg} directly, which needs {@code CAP_NET_ADMIN}. */
 record WireGuardProgram(String program) implements WireGuardTables {
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final int OUTPUT_MAX = 1 << 20;
 
   @Override
@@ -19,7 +19,7 @@ record WireGuardProgram(String program) implements WireGuardTables {
             .start();
     try {
       process.getOutputStream().close();
-      if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new IOException(program + " did not end in time");
       }
       if (process.exitValue() != 0) {

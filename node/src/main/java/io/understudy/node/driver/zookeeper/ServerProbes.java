@@ -24,7 +24,7 @@ import javax.net.ssl.SSLSocket;
  * handshakes are resumed ones.
  */
 public final class ServerProbes implements CoordinationServers {
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final int PORT_DEFAULT = 2181;
   private static final int ANSWER_MAX = 1 << 16;
   private static final String MODE = "Mode: ";
@@ -101,7 +101,7 @@ public final class ServerProbes implements CoordinationServers {
   }
 
   private Socket open(HostAndPort server) throws IOException {
-    int millis = Math.toIntExact(PATIENCE.toMillis());
+    int millis = Math.toIntExact(TIMEOUT.toMillis());
     Socket plain = new Socket();
     try {
       plain.setTcpNoDelay(true);

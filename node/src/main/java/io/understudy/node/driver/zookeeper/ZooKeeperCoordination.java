@@ -49,7 +49,7 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
   private final PastDrills drills;
   private final GuardedTransaction transaction;
   private final SessionRecord sessionRecord;
-  private final Patience patience;
+  private final RenewalTimeout renewalTimeout;
   private volatile @Nullable SessionId recorded;
   private volatile @Nullable Started started;
   private volatile boolean registered;
@@ -71,7 +71,7 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
   public ZooKeeperCoordination(ZooKeeperSettings settings, SessionRecord sessionRecord) {
     this.settings = settings;
     this.sessionRecord = sessionRecord;
-    this.patience = new Patience(settings);
+    this.renewalTimeout = new RenewalTimeout(settings);
     this.paths = new ClusterPaths(settings.clusterName());
     this.history = new GatewayHistory(paths);
     this.drills = new PastDrills(paths);
@@ -138,7 +138,7 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
 
   @Override
   public SessionId renew(NodeRecord self) throws DriverException {
-    return patience.awaitWrite(started().connection(), deadline -> renew(self, deadline));
+    return renewalTimeout.awaitWrite(started().connection(), deadline -> renew(self, deadline));
   }
 
   private SessionId renew(NodeRecord self, Deadline deadline) throws DriverException {
@@ -155,10 +155,10 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
   public void sync() throws DriverException {
     Started all = started();
     SessionId _ =
-        patience.await(
+        renewalTimeout.await(
             all.connection(),
             deadline -> all.registration().sync(all.connection().session(), deadline));
-    patience.restore();
+    renewalTimeout.reset();
   }
 
   @Override

@@ -273,7 +273,7 @@ class NodeDeciderTest {
 
   /** From then on it waits for another time, which other nodes must see. */
   @Test
-  void aBackOffAfterALoginOfTheFutureIsLookedAtAgainWhenTheClockReachesIt() throws DriverException {
+  void aBackOffAfterALoginOfTheFutureIsCheckedAgainWhenTheClockReachesIt() throws DriverException {
     node.logsIn();
     node.isRefused();
     Instant attempt = node.lastAttempt();

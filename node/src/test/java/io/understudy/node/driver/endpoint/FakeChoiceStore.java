@@ -10,17 +10,17 @@ public final class FakeChoiceStore implements ChoiceStore {
 
   @Override
   public Choices read() throws DriverException {
-    demandReachable();
+    requireReachable();
     return stored;
   }
 
   @Override
   public void write(Choices choices) throws DriverException {
-    demandReachable();
+    requireReachable();
     stored = choices;
   }
 
-  private void demandReachable() throws DriverException {
+  private void requireReachable() throws DriverException {
     if (!reachable) {
       throw DriverException.transientError("ZooKeeper does not answer");
     }

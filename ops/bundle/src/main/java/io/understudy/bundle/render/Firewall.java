@@ -126,10 +126,10 @@ final class Firewall {
   private static ImmutableList<OpenPort> monitoring(Place place) {
     MonitoringPorts ports = place.cluster().alerts().ports();
     ImmutableList<String> nodes = place.addresses(HostRole::node);
-    ImmutableList<String> lookers =
+    ImmutableList<String> prometheusClients =
         place.addresses(each -> each.node() || each == HostRole.OPERATOR);
     return ImmutableList.of(
-        OpenPort.tcp("Prometheus", ports.prometheus(), lookers),
+        OpenPort.tcp("Prometheus", ports.prometheus(), prometheusClients),
         OpenPort.tcp("Alertmanager", ports.alertmanager(), nodes),
         OpenPort.tcp("gossip of Alertmanagers", ports.gossip(), nodes),
         new OpenPort("gossip of Alertmanagers", "udp", ports.gossip(), nodes));

@@ -431,7 +431,7 @@ final class ImportTest {
   }
 
   @Test
-  void theDefaultsOfIbcNeedOneLook(@TempDir Path folder) throws Exception {
+  void theDefaultsOfIbcNeedOneCheck(@TempDir Path folder) throws Exception {
     Import taken =
         of(
             folder,

@@ -25,13 +25,13 @@ class AlertRulesTest {
   @TempDir private Path root;
 
   /** A moment of one of promtool's tests at which one alert is looked for. */
-  private record Look(String alert, Duration at, ImmutableSet<String> severities) {
-    static Look of(Map<String, Object> look) {
-      return new Look(
-          RuleFile.text(look, "alertname"),
-          RuleFile.duration(RuleFile.text(look, "eval_time")),
-          look.containsKey("exp_alerts")
-              ? RuleFile.list(look, "exp_alerts").stream()
+  private record Evaluation(String alert, Duration at, ImmutableSet<String> severities) {
+    static Evaluation of(Map<String, Object> check) {
+      return new Evaluation(
+          RuleFile.text(check, "alertname"),
+          RuleFile.duration(RuleFile.text(check, "eval_time")),
+          check.containsKey("exp_alerts")
+              ? RuleFile.list(check, "exp_alerts").stream()
                   .map(alert -> RuleFile.text(RuleFile.map(alert, "exp_labels"), "severity"))
                   .collect(ImmutableSet.toImmutableSet())
               : ImmutableSet.of());
@@ -58,18 +58,18 @@ class AlertRulesTest {
 
   @Test
   void eachSeverityOfEachAlertIsSeenToFireNotToFireAndToEnd() throws IOException {
-    List<List<Look>> tests = tests();
+    List<List<Evaluation>> tests = tests();
     for (Alert alert : RuleFile.alerts()) {
-      Predicate<Look> ofAlert = look -> look.alert().equals(alert.name());
-      Predicate<Look> fires = look -> look.severities().contains(alert.severity());
+      Predicate<Evaluation> ofAlert = check -> check.alert().equals(alert.name());
+      Predicate<Evaluation> fires = check -> check.severities().contains(alert.severity());
       assertThat(tests)
           .as(alert.name() + ", " + alert.severity())
-          .anySatisfy(looks -> {
-            List<Look> own = looks.stream().filter(ofAlert).toList();
+          .anySatisfy(checks -> {
+            List<Evaluation> own = checks.stream().filter(ofAlert).toList();
             assertThat(own).anyMatch(fires);
             Duration first = own.stream().filter(fires).findFirst().orElseThrow().at();
-            assertThat(own).anyMatch(fires.negate().and(look -> look.at().compareTo(first) < 0));
-            assertThat(own).anyMatch(fires.negate().and(look -> look.at().compareTo(first) > 0));
+            assertThat(own).anyMatch(fires.negate().and(check -> check.at().compareTo(first) < 0));
+            assertThat(own).anyMatch(fires.negate().and(check -> check.at().compareTo(first) > 0));
           });
     }
   }
@@ -91,12 +91,12 @@ class AlertRulesTest {
         });
   }
 
-  private static List<List<Look>> tests() throws IOException {
-    ImmutableList.Builder<List<Look>> tests = ImmutableList.builder();
+  private static List<List<Evaluation>> tests() throws IOException {
+    ImmutableList.Builder<List<Evaluation>> tests = ImmutableList.builder();
     for (Path file : testFiles()) {
       for (Map<String, Object> test :
           RuleFile.list(RuleFile.yaml(Files.readString(file)), "tests")) {
-        tests.add(RuleFile.list(test, "alert_rule_test").stream().map(Look::of).toList());
+        tests.add(RuleFile.list(test, "alert_rule_test").stream().map(Evaluation::of).toList());
       }
     }
     return tests.build();

@@ -25,7 +25,7 @@ final class CoordinationCheck implements Check {
   static final String SERVER_FILE = "/etc/understudy-zookeeper/zoo.cfg";
   private static final int TICK_MILLIS_MAX = 500;
   private static final String RESTART = "sudo systemctl restart understudy-zookeeper";
-  private static final String LOOK = "sudo journalctl -u understudy-zookeeper -n 50";
+  private static final String SHOW_LOG = "sudo journalctl -u understudy-zookeeper -n 50";
 
   @Override
   public String subject() {
@@ -145,7 +145,7 @@ final class CoordinationCheck implements Check {
                   Symptom.COORDINATION_WITHOUT_QUORUM,
                   subject,
                   sentence + "has no quorum.",
-                  "on " + server.host() + ": " + LOOK));
+                  "on " + server.host() + ": " + SHOW_LOG));
     }
 
     private static boolean notPermitted(Answer<ServerReport> answer) {
@@ -180,7 +180,7 @@ final class CoordinationCheck implements Check {
               Symptom.COORDINATION_OWN_DOWN,
               subject,
               sentence,
-              "sudo systemctl status understudy-zookeeper; " + LOOK)
+              "sudo systemctl status understudy-zookeeper; " + SHOW_LOG)
           : new Finding(
               Symptom.COORDINATION_UNREACHABLE,
               subject,
@@ -212,7 +212,7 @@ final class CoordinationCheck implements Check {
             "ZooKeeper",
             "%d of %d servers serve, %d are needed: no node can lead."
                 .formatted(serving.size(), all, needed),
-            LOOK);
+            SHOW_LOG);
       }
       if (leading.size() != 1) {
         return new Finding(

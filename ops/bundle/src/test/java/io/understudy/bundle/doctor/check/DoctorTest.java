@@ -49,7 +49,7 @@ final class DoctorTest {
   }
 
   @Test
-  void whoeverIsNotRootGetsOneFindingForAllThatMayNotBeLookedAt() throws Exception {
+  void aUserOtherThanRootGetsOneFindingForAllThatCannotBeChecked() throws Exception {
     StagedMachine machine = Healthy.machine(ALPHA);
     machine.output(TunnelCheck.COMMAND, Answer.Cause.NOT_PERMITTED, "Operation not permitted");
     machine.output(FirewallCheck.COMMAND, Answer.Cause.NOT_PERMITTED, "you must be root");

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 record HostEngine(HostsWorld world) {
   static final String HOME = "/opt/engine";
   static final String DATABASE = HOME + "/state/engine.db";
-  static final Duration LOOK_PAUSE = Duration.ofMillis(500);
+  static final Duration POLL_PAUSE = Duration.ofMillis(500);
 
   /** Copies resources of that class to the nodes. */
   void put(Class<?> owner, String folder, String... names) {
@@ -91,7 +91,7 @@ record HostEngine(HostsWorld world) {
   JsonNode await(DebianHost node, Instant since, String event, Predicate<JsonNode> wanted) {
     if (!Waiting.until(
         HostsScene.SERVICE_LIMIT,
-        LOOK_PAUSE,
+        POLL_PAUSE,
         () -> events(node, since, event).stream().anyMatch(wanted))) {
       throw new LabException(
           "The engine on %s did not log '%s'; its last line: %s"
@@ -106,7 +106,7 @@ record HostEngine(HostsWorld world) {
   }
 
   void awaitEnd(DebianHost node) {
-    if (!Waiting.until(HostsScene.SERVICE_LIMIT, LOOK_PAUSE, () -> !runs(node))) {
+    if (!Waiting.until(HostsScene.SERVICE_LIMIT, POLL_PAUSE, () -> !runs(node))) {
       throw new LabException("The engine still runs on " + node.id());
     }
   }

@@ -15,21 +15,21 @@ import java.time.Duration;
  * late answer there mostly means a lost packet, and may still save the lease. Another server could
  * not be reached in time.
  */
-final class Patience {
+final class RenewalTimeout {
   /** So many slow writes in a row show a long line, and not a moment's delay. */
   private static final int LONG_LINE_AFTER = 3;
 
   private final Duration first;
-  private final Duration most;
+  private final Duration max;
   private final Duration roundTripMax;
-  private Duration present;
+  private Duration current;
   private int slowWrites;
 
-  Patience(ZooKeeperSettings settings) {
-    this.most = settings.callTimeout();
-    this.first = shorter(LeaseTimings.answerMax(settings.sessionTimeout()), most);
+  RenewalTimeout(ZooKeeperSettings settings) {
+    this.max = settings.callTimeout();
+    this.first = shorter(LeaseTimings.answerMax(settings.sessionTimeout()), max);
     this.roundTripMax = LeaseTimings.roundTripMax(settings.sessionTimeout());
-    this.present = first;
+    this.current = first;
   }
 
   /** A call that ends by the deadline. */
@@ -43,12 +43,12 @@ final class Patience {
    * server.
    */
   <T> T await(EnsembleConnection connection, Call<T> call) throws DriverException {
-    Deadline deadline = Deadline.in(slowWrites < LONG_LINE_AFTER ? present : most);
+    Deadline deadline = Deadline.in(slowWrites < LONG_LINE_AFTER ? current : max);
     try {
       return call.by(deadline);
     } catch (DriverException e) {
       if (deadline.passed()) {
-        present = shorter(present.multipliedBy(2), most);
+        current = shorter(current.multipliedBy(2), max);
         connection.leaveServer();
       }
       throw e;
@@ -65,8 +65,8 @@ final class Patience {
   }
 
   /** A renewal has succeeded. */
-  void restore() {
-    present = first;
+  void reset() {
+    current = first;
   }
 
   private static Duration shorter(Duration one, Duration other) {
