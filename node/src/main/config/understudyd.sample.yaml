@@ -257,7 +257,7 @@ gateways:
     #   device: Mobile Authenticator app
     #   # The X server for its windows.
     #   display: /usr/bin/Xvfb
-    #   # Each node's public address or name, to tell nodes from strangers.
+    #   # Each node's public address or name, to recognise its sessions.
     #   node-addresses: {a: 198.51.100.1, b: 198.51.100.2}
     #   # The server that gives the time for totp.
     #   clock: https://api.ibkr.com
@@ -338,7 +338,7 @@ gateways:
       # How often a leader that cannot log in may hand over. Values: 0 to 60.
       cedes-max-per-hour: 3
 
-    # Selects IBKR's maintenance windows, which silence alerts and save the last login attempt.
+    # Selects IBKR's maintenance windows, which silence some alerts and save the last login attempt.
     # cluster init writes north-america. Values: none, north-america, europe, asia-pacific.
     maintenance-region: none
 

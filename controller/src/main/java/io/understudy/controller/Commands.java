@@ -225,7 +225,7 @@ final class Commands {
             environment
                 .notes()
                 .println(
-                    "Earliest in "
+                    "The earliest retry is in "
                         + Spans.text(span)
                         + ", at "
                         + Times.time(environment.clock().instant().plus(span), environment.zone())

@@ -139,7 +139,7 @@ public final class SshShell implements Shell {
     }
     if (root.status() != 1) {
       throw Failure.usage(
-          "%s runs no commands (%s). No host was changed.".formatted(host, root.lastLine()));
+          "Cannot run commands on %s (%s). No host was changed.".formatted(host, root.lastLine()));
     }
     if (run("command -v sudo").status() != 0) {
       throw Failure.usage(
@@ -177,7 +177,7 @@ public final class SshShell implements Shell {
         ExitCode.REFUSED,
         "HOST_BUSY",
         last.equals("busy")
-            ? "Another `understudy cluster apply` works on %s, or two hosts have the same ssh destination. No host was changed."
+            ? "Another `understudy cluster apply` is running on %s, or two hosts have the same ssh destination. No host was changed."
                 .formatted(host)
             : "%s cannot be prepared (%s). No host was changed.".formatted(host, last));
   }

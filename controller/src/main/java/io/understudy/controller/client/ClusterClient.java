@@ -178,7 +178,8 @@ public final class ClusterClient implements AutoCloseable {
       throw new Failure(
           ExitCode.UNKNOWN,
           "OUTCOME_UNKNOWN",
-          error.unreached(context, leader) + ". The restart may go on: see `understudy history`.");
+          error.unreached(context, leader)
+              + ". The restart may still be under way: see `understudy history`.");
     }
   }
 

@@ -100,7 +100,7 @@ public record HostFiles(Path root) {
       Path base = root.toRealPath();
       Path file = base.resolve(Path.of("/").relativize(Path.of(path).normalize()));
       if (!file.toRealPath().equals(file)) {
-        return Answer.unknown(Answer.Cause.FAILED, path + " is reached by a link, not followed");
+        return Answer.unknown(Answer.Cause.FAILED, path + " is behind a link and was skipped");
       }
       return Answer.known(reading.from(file));
     } catch (NoSuchFileException _) {

@@ -176,7 +176,7 @@ public final class Operation {
             + Instant.ofEpochSecond(result.getEndsAt().getSeconds())
                 .atZone(root.environment().zone())
                 .toOffsetDateTime()
-        : "the time was ignored, so it does NOT end by itself: one without a time is in force, the gateway awaits its first login, or a node runs an older version";
+        : "the time was ignored, so it does NOT end by itself: the same command is already in force without a time limit, the gateway awaits its first login, or a node runs an older version";
   }
 
   /** A node that learned of a new request from another node takes it for a repetition. */

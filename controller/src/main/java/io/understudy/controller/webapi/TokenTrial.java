@@ -30,7 +30,7 @@ public final class TokenTrial {
             ibkr.now())
         .orElseThrow(() ->
             refused(
-                "IBKR accepted the signature, and its answer does not fit dhparam.pem or"
+                "IBKR accepted the signature, but its answer does not match dhparam.pem or"
                     + " access-token-secret: they must be those that IBKR has."));
   }
 

@@ -297,7 +297,7 @@ final class SupportBundleTest {
     assertThat(archive.parts())
         .doesNotContainKeys(
             "daemon-journal/journal.1.jsonl", "files/etc/systemd/system/understudyd.service");
-    assertThat(archive.part("MISSING.txt")).contains("is reached by a link, not followed");
+    assertThat(archive.part("MISSING.txt")).contains("is behind a link and was skipped");
   }
 
   @Test

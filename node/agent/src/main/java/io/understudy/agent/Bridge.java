@@ -65,7 +65,7 @@ public final class Bridge {
     try {
       return Paths.get(Bridge.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IOException("the agent does not find its own jar", e);
+      throw new IOException("the agent cannot find its own jar", e);
     }
   }
 

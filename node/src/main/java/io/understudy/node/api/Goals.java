@@ -101,7 +101,7 @@ final class Goals {
       // The request is recorded; the list of drills shows the progress.
       case Command.StartDrill start -> onRecord(facts, start.meta().requestId(), "is on record");
       case Command.AbortDrill abort -> onRecord(facts, abort.drill(), "is to end");
-      case Command.MeasureDrill measure -> onRecord(facts, measure.drill(), "has what was seen");
+      case Command.MeasureDrill measure -> onRecord(facts, measure.drill(), "has been measured");
       case Command.PlanDrill _ -> Verdict.RUNNING;
     };
   }

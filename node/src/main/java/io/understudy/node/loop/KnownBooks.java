@@ -69,7 +69,7 @@ public final class KnownBooks {
   private Epoch epoch = Epoch.NONE;
   private Optional<Long> polledAt = Optional.empty();
 
-  // Of the thread that calls carry().
+  // Only the thread that calls carry() uses these.
   private long sendFrom;
   private String trouble = "";
 
@@ -220,7 +220,7 @@ public final class KnownBooks {
       report(
           written.whole() && news.get().books().isPresent()
               ? ""
-              : "they are too many, so each node needs a current source of its own");
+              : "there are too many, so each node needs a current source of its own");
     } catch (DriverException e) {
       sendAgain();
       report(e.getMessage());

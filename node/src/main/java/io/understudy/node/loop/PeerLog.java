@@ -21,7 +21,7 @@ final class PeerLog {
     after.forEach((node, view) -> {
       Optional<PeerView> former = Optional.ofNullable(before.get(node));
       if (former.map(PeerView::reachable).filter(r -> r == view.reachable()).isEmpty()) {
-        log.info("Changed reach of peer node={} reachable={}", node, view.reachable());
+        log.info("Peer reachability changed node={} reachable={}", node, view.reachable());
       }
       tell(node, conditions(former), ImmutableSet.copyOf(view.conditions()));
     });

@@ -97,7 +97,7 @@ public final class RestartDesk {
             ? "It continues its session without a second factor, unless IBKR has revoked its token."
             : "Its token ends on Sunday at 01:00 in New York, so a whole login follows" + login)
         + (factor == SecondFactorKind.OPERATOR
-            ? " The node waits with that until you run 'understudy login'."
+            ? " The node starts a login only when you run 'understudy login'."
             : "");
   }
 
@@ -167,7 +167,8 @@ public final class RestartDesk {
     Optional<GatewayRecords> records =
         now.cluster().filter(_ -> now.connected()).map(all -> all.gateways().get(id));
     if (records.isEmpty()) {
-      return Optional.of("coordination does not answer, so the node could not log in again");
+      return Optional.of(
+          "coordination does not answer, so the node would be unable to log in again");
     }
     Directives directives = records.get().directives().value();
     LoginLedger ledger = records.get().ledger().value();

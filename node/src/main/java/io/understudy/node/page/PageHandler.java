@@ -233,7 +233,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private void post(ChannelHandlerContext context, FullHttpRequest request, String path) {
     if (!ownOrigin(request.headers())) {
-      send(context, request, text(HttpResponseStatus.FORBIDDEN, "the form of this page only"));
+      send(context, request, text(HttpResponseStatus.FORBIDDEN, "other sites may not post here"));
       return;
     }
     switch (path) {

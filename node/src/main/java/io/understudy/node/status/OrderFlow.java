@@ -55,7 +55,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         .isPresent()) {
       return new OrderFlow(
           Level.CRITICAL,
-          "Orders pass through " + status.self().node() + " to IBKR, but it could not log in again",
+          "Orders pass through " + status.self().node() + " to IBKR, but a new login is impossible",
           "coordination does not answer",
           "");
     }
@@ -277,7 +277,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             Level.WARNING,
             NOT_YET,
             "another session uses the login that " + leading.node() + " holds",
-            "find out who it is: IBKR allows a login one session at a time")
+            "find out who it is: IBKR allows only one session per username")
         : automatic(leading, "%s has lost its session with IBKR");
   }
 

@@ -220,7 +220,7 @@ public record DaemonRecord(Life daemon, List<Gateway> gateways, Session session)
         int equals = line.indexOf('=');
         if (equals < 0
             || values.put(line.substring(0, equals), line.substring(equals + 1)) != null) {
-          throw new IllegalArgumentException("not key=value, or twice");
+          throw new IllegalArgumentException("a line is not key=value, or repeats a key");
         }
       }
       return new Lines(values);

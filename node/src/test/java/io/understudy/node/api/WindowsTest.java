@@ -66,7 +66,7 @@ class WindowsTest {
       return new View() {
         @Override
         public Connection connect() throws DriverException {
-          throw DriverException.transientError("IB Gateway does not run");
+          throw DriverException.transientError("IB Gateway is not running");
         }
 
         @Override
@@ -182,7 +182,7 @@ class WindowsTest {
     var _ =
         call.write(
             ViewRequest.newBuilder().setData(ViewData.newBuilder().setConnection(1)).build());
-    assertThat(next(call).getNote()).endsWith("IB Gateway does not run");
+    assertThat(next(call).getNote()).endsWith("IB Gateway is not running");
     assertThat(next(call).getData().getLast()).isTrue();
     assertThatThrownBy(() -> next(view(60))).hasMessageContaining("has a view of live open");
     call.cancel("Ctrl-C", null);

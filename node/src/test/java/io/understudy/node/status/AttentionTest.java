@@ -268,7 +268,7 @@ class AttentionTest {
     cluster.session(A, SessionState.COMPETING);
     assertThat(said())
         .containsExactly(
-            "WARNING gateway live: find out who it is: IBKR allows a login one session at a time");
+            "WARNING gateway live: find out who it is: IBKR allows only one session per username");
   }
 
   @Test

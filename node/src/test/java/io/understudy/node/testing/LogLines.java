@@ -40,7 +40,7 @@ public final class LogLines implements AutoCloseable {
     return new LogLines((Logger) LoggerFactory.getLogger(type));
   }
 
-  /** Of every class of the project, down to what is told for debugging. */
+  /** Collects the lines of every class of the project, including debug lines. */
   public static LogLines ofAll() {
     LogLines lines = new LogLines((Logger) LoggerFactory.getLogger("io.understudy"));
     lines.logger.setLevel(Level.DEBUG);

@@ -167,7 +167,7 @@ serve() {
     elif [[ $line == look || $line == stop ]]; then
       "$line"
     else
-      answer "error: what is '$line'? (expected: look, stop, or start EPOCH clean|unclean)"
+      answer "error: unknown request '$line' (expected: look, stop, or start EPOCH clean|unclean)"
       return
     fi </dev/null
   done

@@ -59,7 +59,7 @@ activate_for_alerts() {
     systemctl restart understudy-alertmanager.service
     echo "Alertmanager was restarted with it."
   else
-    echo "Alertmanager does not run, and reads it when it starts."
+    echo "Alertmanager is not running, and will read it when it starts."
   fi
 }
 
@@ -69,7 +69,7 @@ activate_for_daemon() { # NAME
   run=$(systemctl show -p InvocationID --value understudyd.service)
   if [[ -z $run || ! -e $HANDED_OVER/$1 ]]; then
     ! systemctl is-active --quiet understudyd.service || fail "the daemon started before it had this secret. $RESTART_ADVICE"
-    echo "The daemon does not run, and reads it when it starts."
+    echo "The daemon is not running, and will read it when it starts."
     return
   fi
   [ ! "$NODE_PACKAGE" -nt "$HANDED_OVER/$1" ] || fail "the daemon started before its last upgrade, and may keep using the old value. $RESTART_ADVICE"

@@ -52,8 +52,8 @@ describe() {
   case $1 in
     alerts-telegram-token) KIND=telegram-token WANTED="the Telegram bot's token, as @BotFather gave it" ;;
     alerts-smtp-password) WANTED="the password for the mail server" ;;
-    *-positions-user) WANTED="PostgreSQL's user who reads the positions" ;;
-    *-positions-password) WANTED="the password of PostgreSQL's user" ;;
+    *-positions-user) WANTED="the PostgreSQL user that reads the positions" ;;
+    *-positions-password) WANTED="the password of the PostgreSQL user" ;;
     *-username) KIND=username WANTED="the user name at IBKR" ;;
     *-password) KIND=password WANTED="the password at IBKR" ;;
     *-client-token) WANTED="a token for trading programs" ;;

@@ -169,7 +169,7 @@ sub obey {
   configure($file);
   my $request = $inside // read_request();
   return if $request eq 'observe';
-  die "what is '$request'? (expected: observe, snapshot EPOCH TIME [final], pull NODE or place EPOCH SEQUENCE TIME)\n"
+  die "unknown request '$request' (expected: observe, snapshot EPOCH TIME [final], pull NODE or place EPOCH SEQUENCE TIME)\n"
     if $request !~ /^(?:snapshot $NUMBER $NUMBER(?: final)?|pull [a-z0-9-]+|place $NUMBER $NUMBER $NUMBER)\z/;
   if (!defined $inside) {
     exec 'unshare', '--mount', $^X, $0, '--inside', $file, $request or die "cannot start unshare: $!\n";

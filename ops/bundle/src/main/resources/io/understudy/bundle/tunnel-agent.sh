@@ -46,8 +46,8 @@ case $line in
     seconds=${line#cut }
     if ! [[ $seconds =~ ^[1-9][0-9]{0,2}$ ]] || ((seconds > 300)); then refuse "cut '$seconds' (expected: 1 to 300 seconds)"; fi
     cut_tunnels "$seconds" || refuse "nft rejected the rules; does this kernel have nf_tables?"
-    echo "<4>understudyd asked for it: nothing passes the tunnels for $seconds s" >&2
+    echo "<4>Blocking all tunnel traffic for $seconds s at the request of understudyd" >&2
     echo "cut for $seconds s"
     ;;
-  *) refuse "what is '$line'? (expected: allowed-ips, latest-handshakes or cut SECONDS)" ;;
+  *) refuse "unknown request '$line' (expected: allowed-ips, latest-handshakes or cut SECONDS)" ;;
 esac

@@ -89,7 +89,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   @Option(
       names = "--ask-each-host",
-      description = "Ask for the password of sudo for each host, so that none gets another's.")
+      description = "Ask for each host's sudo password, so that no host receives another's.")
   private boolean askEachHost;
 
   private Optional<String> sudoPassword = Optional.empty();
@@ -297,7 +297,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
         .or(() -> host.endpoint().map(HostAndPort::getHost))
         .or(() -> host.role().votes() ? Optional.of(id) : Optional.empty())
         .map(destination -> {
-          tell(id + ": looking, with ssh " + destination);
+          tell(id + ": checking with ssh " + destination);
           return SshShell.remote(id, destination, socket, attempt -> password(id, attempt));
         });
   }

@@ -178,8 +178,8 @@ final class ClusterImportVerb implements Callable<Integer> {
             text.append(
                 "Missing: write %s yourself, on one line. Or set it on the node: install.sh asks for it, and so does `sudo understudy secret set %s`.\n"
                     .formatted(secrets.resolve(name), name)));
-    list(text, "Taken over, but check", taken.checks());
-    list(text, "Not taken over", taken.remarks());
+    list(text, "Imported, but check these", taken.checks());
+    list(text, "Not imported", taken.remarks());
     text.append(
         "Next: understudy cluster check%s\n"
             .formatted(out.equals(Path.of(ClusterOptions.FILE_DEFAULT)) ? "" : " " + out));

@@ -135,7 +135,7 @@ final class ClusterInitVerb implements Callable<Integer> {
     refuseToOverwrite();
     if (single != null && !(primary == null && standbys.isEmpty() && witnesses.isEmpty())) {
       throw Failure.usage(
-          "--single is for a cluster of one machine: leave it out, or --primary, --standby and"
+          "--single is for a cluster of one machine: omit it, or omit --primary, --standby and"
               + " --witness.");
     }
     boolean ask = single == null && primary == null && questions.possible();
@@ -176,7 +176,7 @@ final class ClusterInitVerb implements Callable<Integer> {
     ImmutableList<PublicHost> votes = witnesses(others, ask);
     if (1 + others.size() + votes.size() > ClusterDraft.VOTERS_MAX) {
       throw Failure.usage(
-          "Of primary, standbys and witnesses there may be "
+          "The number of voting hosts (primary, standbys and witnesses) must be "
               + ClusterDraft.VOTERS_MAX
               + " at most.");
     }

@@ -156,7 +156,7 @@ public final class SetupVerb implements Callable<Integer> {
     } finally {
       if (Files.exists(folder.path())) {
         machine.run(
-            folder.path() + " could not be given to " + user + ".",
+            "The owner of " + folder.path() + " could not be changed to " + user + ".",
             List.of("chown", "-hR", "--", user + ":", folder.path().toString()));
       }
     }

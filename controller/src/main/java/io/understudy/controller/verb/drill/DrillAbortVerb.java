@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "abort",
     description = {
       "End the running drill. The cluster keeps serving, and returns to the former leader if the"
-          + " drill was to do so."
+          + " drill's plan says so."
     })
 final class DrillAbortVerb implements Callable<Integer> {
   private static final int LIST = 20;

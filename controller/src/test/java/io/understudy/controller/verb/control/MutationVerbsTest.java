@@ -255,7 +255,7 @@ final class MutationVerbsTest {
         .isEqualTo(
             """
             understudy: refused (NOT_READY): b may not lead yet.
-            Earliest in 3.2 s, at 12:00:08.
+            The earliest retry is in 3.2 s, at 12:00:08.
             """);
     assertThat(run.out()).contains("\"reason\": \"NOT_READY\"", "\"earliest\": \"3.200s\"");
   }

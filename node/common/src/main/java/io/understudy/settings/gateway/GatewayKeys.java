@@ -314,7 +314,7 @@ public final class GatewayKeys {
       key(
               "ib-gateway.node-addresses",
               new Type.Named<>(TEXT, _ -> true, "a node"),
-              "Each node's public address or name, to tell nodes from strangers.")
+              "Each node's public address or name, to recognise its sessions.")
           .byDefault(ImmutableMap.of())
           .shown("{a: 198.51.100.1, b: 198.51.100.2}")
           .derived("is derived by render (set the endpoint of each node in hosts instead)");
@@ -483,7 +483,7 @@ public final class GatewayKeys {
       key(
               "maintenance-region",
               oneOf(MaintenanceRegion.class),
-              "Selects IBKR's maintenance windows, which silence alerts and save the last login attempt. cluster init writes north-america.")
+              "Selects IBKR's maintenance windows, which silence some alerts and save the last login attempt. cluster init writes north-america.")
           .byDefault(MaintenanceRegion.NONE);
   public static final Key<ImmutableList<Window>> MAINTENANCE =
       key("maintenance", new Type.Windows(), "Additional maintenance windows.")

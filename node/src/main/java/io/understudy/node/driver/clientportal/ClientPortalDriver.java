@@ -252,7 +252,7 @@ public final class ClientPortalDriver implements GatewayDriver {
     if (present.isEmpty()) {
       return LoginResult.of(
           LoginResult.Kind.LOCAL_FAILURE,
-          "The gateway program does not run, so no login is possible");
+          "The gateway program is not running, so no login is possible");
     }
     wasEstablished = false;
     session.beginLogin();
@@ -429,7 +429,7 @@ public final class ClientPortalDriver implements GatewayDriver {
   private Running requireRunning() throws DriverException {
     return host.running()
         .filter(gateway -> gateway.process().isAlive())
-        .orElseThrow(() -> DriverException.transientError("The gateway program does not run"));
+        .orElseThrow(() -> DriverException.transientError("The gateway program is not running"));
   }
 
   private String listeningSentence() {

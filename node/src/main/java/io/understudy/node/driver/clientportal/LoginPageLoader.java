@@ -190,7 +190,7 @@ final class LoginPageLoader {
             || (PageText.saysAway(text) && !page.shows(PageElement.PASSWORD));
     if (away || (status != 200 && !page.hasVisibleInput())) {
       return notLoaded(
-          text.isBlank() ? "it is empty" : "IBKR is away (" + PageText.quote(text) + ")");
+          text.isBlank() ? "it is empty" : "IBKR is unavailable (" + PageText.quote(text) + ")");
     }
     return unrecognised("no user name field; it says: " + PageText.quote(text));
   }

@@ -116,7 +116,7 @@ final class JsonPositions {
 
   private PositionsReading reading(OptionalInt openOrders) {
     if (fromIbkr && count % PAGE == 0) {
-      holdings.remark("IBKR answers %d positions at a time: add the next pages".formatted(PAGE));
+      holdings.remark("IBKR returns %d positions at a time: add the next pages".formatted(PAGE));
     }
     return holdings.reading(fromIbkr ? "JSON of IBKR's portfolio endpoint" : "JSON", openOrders);
   }

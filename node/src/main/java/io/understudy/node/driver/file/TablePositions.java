@@ -150,7 +150,7 @@ final class TablePositions {
       return header.require(columns.side().get(), COLUMNS_REMEDY);
     }
     if (Collections.frequency(header.names(), Columns.USUAL_SIDE) > 1) {
-      holdings.remark("ignored the columns side, because there are several");
+      holdings.remark("ignored the columns named side, because there are several");
       return TableHeader.NOWHERE;
     }
     return header.find(Columns.USUAL_SIDE);
@@ -211,7 +211,7 @@ final class TablePositions {
   private String withPoint(String number, String place) throws DriverException {
     if (AMBIGUOUS.matcher(number.strip()).matches()) {
       throw DriverException.permanentError(
-          "%s, %s: '%s' may have decimals or thousands (expected: commas between the columns, and a point before decimals)"
+          "%s, %s: '%s' has a separator that could mark decimals or thousands (expected: commas between the columns, and a point before decimals)"
               .formatted(file, place, ExpectedRow.shown(number)));
     }
     return number.replace(',', '.');

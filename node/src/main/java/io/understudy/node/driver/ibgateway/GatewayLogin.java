@@ -396,7 +396,7 @@ final class GatewayLogin {
             + settings.timings().answer().toSeconds()
             + " s"
             + agent.newest().map(it -> "; IB Gateway shows " + it.words()).orElse("")
-            + ". If it still connects, IBKR may hold an old session of this user: a login on IBKR"
+            + ". If it is still connecting, IBKR may hold an old session of this user: a login on IBKR"
             + " Mobile ends that");
   }
 }

@@ -406,7 +406,7 @@ public final class IbGatewayDriver implements GatewayDriver {
       return GatewayStatus.of(
           ProcessState.LISTENING,
           SessionState.NOT_ESTABLISHED,
-          "IB Gateway has lost its session, with the connection or to another login");
+          "IB Gateway has lost its session: the connection broke, or another login took it");
     }
     boolean atForm =
         program.agent().newest().filter(it -> it.kind() == ShownWindow.Kind.LOGIN_FORM).isPresent();
@@ -783,6 +783,6 @@ public final class IbGatewayDriver implements GatewayDriver {
 
   private Running requireRunning() throws DriverException {
     return host.living()
-        .orElseThrow(() -> DriverException.transientError("IB Gateway does not run"));
+        .orElseThrow(() -> DriverException.transientError("IB Gateway is not running"));
   }
 }

@@ -188,7 +188,7 @@ final class OperatorWindows implements ProgramWindows {
 
   private Running running() throws DriverException {
     return host.living()
-        .orElseThrow(() -> DriverException.transientError("IB Gateway does not run"));
+        .orElseThrow(() -> DriverException.transientError("IB Gateway is not running"));
   }
 
   private static void requireNone(Optional<String> obstacle) throws DriverException {

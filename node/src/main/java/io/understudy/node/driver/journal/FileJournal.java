@@ -134,7 +134,8 @@ public final class FileJournal implements Journal {
   }
 
   private JournalLine.Resume beforePass() {
-    return known.orElseThrow(() -> new IllegalStateException("a pass before the life began"));
+    return known.orElseThrow(
+        () -> new IllegalStateException("a pass was recorded before the start of the run"));
   }
 
   private void offer(JournalWriter.Entry entry) {

@@ -83,7 +83,7 @@ final class GrowingGzip implements AutoCloseable {
     return new UpToDamage(new BufferedInputStream(Files.newInputStream(path)));
   }
 
-  /** Of the text, before compression. */
+  /** The size of the text, before compression. */
   long size() {
     return size;
   }

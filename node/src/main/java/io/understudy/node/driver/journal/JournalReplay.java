@@ -85,7 +85,7 @@ public final class JournalReplay {
                   + passes
                   + " passes of "
                   + lives
-                  + " lives, and every decision was the same"
+                  + " runs, and every decision was the same"
                   + (cutOff == 0 ? "" : " (lines that were cut off: " + cutOff + ")"));
     }
   }
@@ -209,7 +209,7 @@ public final class JournalReplay {
   /** Decides one pass again; returns the difference as a sentence. */
   private Optional<String> pass(JournalLine.Pass pass) {
     if (point.isEmpty()) {
-      return Optional.of("a pass without a beginning before it");
+      return Optional.of("a pass with no start record before it");
     }
     Point before = point.orElseThrow();
     passes++;

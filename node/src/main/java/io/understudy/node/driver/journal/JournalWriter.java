@@ -70,7 +70,7 @@ final class JournalWriter implements Runnable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      log.warn("Journal ended by a bug, the node goes on without one", e);
+      log.warn("Stopped the journal after an internal error; the node continues without it", e);
     } finally {
       files.close();
     }
@@ -135,7 +135,7 @@ final class JournalWriter implements Runnable {
 
   private void recovered() {
     if (told) {
-      log.info("Journal written again file={} lost={}", files.current(), lost);
+      log.info("Resumed writing the journal file={} lost={}", files.current(), lost);
       told = false;
       lost = 0;
     }

@@ -69,8 +69,8 @@ final class LineReader {
     return Shape.alternatives(sealed).stream()
         .filter(permitted -> permitted.getSimpleName().equals(name))
         .findFirst()
-        .orElseThrow(
-            () -> new MalformedLineException("'" + name + "' is no " + sealed.getSimpleName()));
+        .orElseThrow(() ->
+            new MalformedLineException("'" + name + "' is not a valid " + sealed.getSimpleName()));
   }
 
   private static Object readRecord(JsonNode node, TypeToken<?> type) throws MalformedLineException {
@@ -161,9 +161,11 @@ final class LineReader {
         return parse(node.textValue(), raw);
       }
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw new MalformedLineException("'" + node.asText() + "' is no " + raw.getSimpleName(), e);
+      throw new MalformedLineException(
+          "'" + node.asText() + "' is not a valid " + raw.getSimpleName(), e);
     }
-    throw new MalformedLineException("'" + node.asText() + "' is no " + raw.getSimpleName());
+    throw new MalformedLineException(
+        "'" + node.asText() + "' is not a valid " + raw.getSimpleName());
   }
 
   private static Object parse(String text, Class<?> raw) throws MalformedLineException {
@@ -184,14 +186,14 @@ final class LineReader {
     } else if (raw == ZoneId.class) {
       return ZoneId.of(text);
     }
-    throw new MalformedLineException("'" + text + "' is no " + raw.getSimpleName());
+    throw new MalformedLineException("'" + text + "' is not a valid " + raw.getSimpleName());
   }
 
   private static Object constant(String text, Class<?> type) throws MalformedLineException {
     return Arrays.stream(type.getEnumConstants())
         .filter(constant -> ((Enum<?>) constant).name().equals(text))
         .findFirst()
-        .orElseThrow(
-            () -> new MalformedLineException("'" + text + "' is no " + type.getSimpleName()));
+        .orElseThrow(() ->
+            new MalformedLineException("'" + text + "' is not a valid " + type.getSimpleName()));
   }
 }

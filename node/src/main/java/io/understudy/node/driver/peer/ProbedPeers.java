@@ -95,7 +95,7 @@ final class ProbedPeers {
       return answer;
     } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
       throw DriverException.permanentError(
-          "Node %s at %s answered a probe with what cannot be read: compare the versions"
+          "Node %s at %s answered a probe with unreadable data: compare the versions"
               .formatted(node, address),
           e);
     } finally {

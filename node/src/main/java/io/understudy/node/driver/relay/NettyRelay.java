@@ -75,7 +75,7 @@ final class NettyRelay implements TradingRelay {
   private final Counters served = new Counters();
   private final Counters passedOn = new Counters();
 
-  /** Of clients that are told that this node does not serve. */
+  /** Counts the clients that are told that this node does not serve. */
   private final Counters turnedAway = new Counters();
 
   private volatile @Nullable Opening opening;
@@ -476,7 +476,7 @@ final class NettyRelay implements TradingRelay {
             + route.node()
             + " announces its relay at '"
             + Sentence.cut(route.relay(), ADDRESS_SHOWN_MAX)
-            + "', which is no address that this node knows (check "
+            + "', which is not an address that this node knows (check "
             + addressSetting()
             + " there)");
   }

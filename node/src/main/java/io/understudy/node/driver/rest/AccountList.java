@@ -72,7 +72,7 @@ final class AccountList {
       JsonNode answer = pages.get("/v1/api/portfolio/subaccounts2?page=" + page, CLIENTS);
       JsonNode rows = answer.isArray() ? answer : answer.path("subaccounts");
       if (!rows.isArray()) {
-        throw Pages.unusable("no list instead of " + CLIENTS);
+        throw Pages.unusable("expected a list of " + CLIENTS);
       }
       int before = ofPages.size();
       add(rows, ofPages);

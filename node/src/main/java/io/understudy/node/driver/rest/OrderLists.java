@@ -56,7 +56,7 @@ final class OrderLists {
             "/v1/api/iserver/account/orders?accountId=" + account, "the orders of " + account);
     JsonNode orders = answer.path("orders");
     if (!orders.isArray()) {
-      throw Pages.unusable("no list instead of the orders of " + account);
+      throw Pages.unusable("expected a list of the orders of " + account);
     }
     OrderList list = new OrderList(Optional.of(account), false, answer);
     reader.accept(list);

@@ -30,7 +30,7 @@ final class Pages {
   JsonNode list(String path, String what) throws DriverException {
     JsonNode node = get(path, what);
     if (!node.isArray()) {
-      throw unusable("no list instead of " + what);
+      throw unusable("expected a list of " + what);
     }
     return node;
   }

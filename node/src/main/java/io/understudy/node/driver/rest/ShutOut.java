@@ -109,7 +109,7 @@ public final class ShutOut {
       return;
     }
     spell = Optional.empty();
-    LOG.info("Was served by IBKR again");
+    LOG.info("IBKR accepts requests from this address again");
     try {
       Files.deleteIfExists(directory.resolve(FILE));
     } catch (IOException e) {
@@ -126,7 +126,7 @@ public final class ShutOut {
     Instant until = clock.instant().plus(LENGTH).truncatedTo(ChronoUnit.SECONDS);
     String sentence =
         "IBKR refuses every request from this machine's address, because it received too many"
-            + " (429); the daemon waits for a good answer, or until "
+            + " (429); the daemon waits until a request succeeds, or until "
             + until;
     spell = Optional.of(new Spell(until, sentence));
     endsAt = lastRefusal + LENGTH.toNanos();

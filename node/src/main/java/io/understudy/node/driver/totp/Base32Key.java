@@ -41,12 +41,12 @@ record Base32Key(String characters) {
   static Base32Key parse(String text) throws DriverException {
     String line = SEPARATOR.trimFrom(INVISIBLE.removeFrom(text));
     if (line.lines().count() > 1) {
-      throw TotpSecret.unusable("has more than one line; leave the secret key alone in the file");
+      throw TotpSecret.unusable("has more than one line; put only the secret key in the file");
     }
     String unpadded = CharMatcher.whitespace().or(CharMatcher.is('=')).trimTrailingFrom(line);
     if (unpadded.matches("[0-9]{3} ?[0-9]{3}")) {
       throw TotpSecret.unusable(
-          "is a one-time code; put the secret key into the file, of which such codes are made");
+          "is a one-time code; put the secret key into the file, not a code generated from it");
     }
     List<String> groups =
         Splitter.on(SEPARATOR).omitEmptyStrings().splitToList(unpadded.toUpperCase(Locale.ROOT));
@@ -67,7 +67,7 @@ record Base32Key(String characters) {
         groups.size() > 1 && characters.length() - groups.getFirst().length() == LENGTH_USUAL;
     if (labelled || groups.stream().mapToInt(String::length).distinct().count() > 1) {
       throw TotpSecret.unusable(
-          "has a word beside it, or a part is missing; put the whole secret key alone into the"
+          "has a word beside it, or a part is missing; put only the complete secret key in the"
               + " file");
     }
   }
@@ -82,7 +82,7 @@ record Base32Key(String characters) {
           throw TotpSecret.unusable(
               "has "
                   + characters.length()
-                  + " characters, as no secret key has (IBKR's have 32); copy it again");
+                  + " characters, an invalid length for a secret key (IBKR's have 32); copy it again");
       default -> {}
     }
   }

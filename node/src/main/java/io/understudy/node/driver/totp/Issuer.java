@@ -19,7 +19,7 @@ final class Issuer {
   static Optional<String> doubt(String name) {
     return name.isBlank() || isIbkr(name)
         ? Optional.empty()
-        : Optional.of("it was issued by " + shown(name) + ", as it says itself");
+        : Optional.of("it was issued by " + shown(name) + ", according to its label");
   }
 
   /** In quotes, and safe for a terminal. */

@@ -79,7 +79,8 @@ final class TwoFasExport {
         service.secret(),
         ibkr.size() == 1
             ? Optional.empty()
-            : Optional.of("it is that of " + service.shown() + " out of " + names(ibkr)));
+            : Optional.of(
+                "it was read from the entry " + service.shown() + " out of " + names(ibkr)));
   }
 
   private static JsonNode parse(String json) throws DriverException {

@@ -155,7 +155,7 @@ public final class OrderIdKeeper implements AutoCloseable {
   private synchronized void failed(Exception cause) {
     if (!failing) {
       LOG.warn(
-          "Could not reserve order ids, and keeps trying gateway={} reason=\"{}\"",
+          "Could not reserve order ids, will keep trying gateway={} reason=\"{}\"",
           gateway,
           cause.getMessage());
     }

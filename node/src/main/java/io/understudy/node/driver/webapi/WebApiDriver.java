@@ -291,7 +291,7 @@ public final class WebApiDriver implements GatewayDriver {
         case LOGGED_OUT, NOT_ESTABLISHED, UNKNOWN ->
             LoginResult.of(
                 LoginResult.Kind.SESSION_NOT_OPENED,
-                "IBKR accepted the keys and opened no brokerage session: " + reading.sentence());
+                "IBKR accepted the keys but opened no brokerage session: " + reading.sentence());
       };
     } catch (LoginAbandoned e) {
       present.calls().sign(Optional.empty());

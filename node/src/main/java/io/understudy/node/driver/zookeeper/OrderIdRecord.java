@@ -61,7 +61,7 @@ final class OrderIdRecord implements OrderIdStore {
       StoredOrderIds stored = StoredOrderIds.parseFrom(bytes);
       return OrderIdMarks.atLeast(stored.getClientsMap(), stored.getOthers());
     } catch (InvalidProtocolBufferException _) {
-      LOG.warn("Ignored a damaged record, so order ids may be given again path={}", path);
+      LOG.warn("Ignored a damaged record, so order ids may be reused path={}", path);
       return OrderIdMarks.NONE;
     }
   }

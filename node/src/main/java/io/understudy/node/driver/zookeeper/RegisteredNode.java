@@ -157,7 +157,7 @@ final class RegisteredNode {
       TimeUnit.MILLISECONDS.sleep(POLL_EVERY.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw DriverException.transientError("Interrupted while the node was registered", e);
+      throw DriverException.transientError("Interrupted while registering the node", e);
     }
   }
 }

@@ -196,7 +196,7 @@ final class SnapshotReader {
       unreadableMarks.remove(gateway);
     } else if (unreadableMarks.add(gateway)) {
       LOG.warn(
-          "Cannot read the high-water marks and leaves them as they are gateway={} path={}; delete"
+          "Left the unreadable high-water marks unchanged gateway={} path={}; delete"
               + " them to start again",
           gateway,
           paths.record(gateway, RecordName.MARKS));

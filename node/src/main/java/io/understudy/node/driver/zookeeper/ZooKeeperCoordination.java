@@ -129,7 +129,7 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
         if (closed || deadline.passed() || !connection.wasLost(e)) {
           throw e;
         }
-        LOG.warn("Lost ZooKeeper during the start, and tries again reason=\"{}\"", e.getMessage());
+        LOG.warn("Lost ZooKeeper during startup, will try again reason=\"{}\"", e.getMessage());
         // Curator learns of the loss a moment later than the call.
         Uninterruptibles.sleepUninterruptibly(START_RETRY_PAUSE);
       }

@@ -83,7 +83,7 @@ final class GatewayProcessTest {
       driver.fence(FENCE);
       assertThatThrownBy(driver::kill)
           .isInstanceOf(DriverException.class)
-          .hasMessageContaining("does not run");
+          .hasMessageContaining("is not running");
     }
   }
 

@@ -267,7 +267,7 @@ final class LoginPageTest {
     "403, Access Denied. Reference #18, ADDRESS_REFUSED, refuses this machine's address",
     "403, Forbidden, ADDRESS_REFUSED, refuses this machine's address",
     "404, Access Denied, PAGE_NOT_LOADED, ips.allow",
-    "504, Gateway Timeout, PAGE_NOT_LOADED, IBKR is away",
+    "504, Gateway Timeout, PAGE_NOT_LOADED, IBKR is unavailable",
     "404, Please come back later, PAGE_NOT_LOADED, come back later",
   })
   void refusalAtTheDoorIsTakenForWhatItIs(int status, String body, Kind kind, String words)

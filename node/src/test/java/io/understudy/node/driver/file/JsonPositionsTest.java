@@ -90,7 +90,7 @@ final class JsonPositionsTest {
     }
 
     assertThat(file.holds(page + "]").read().remarks())
-        .containsExactly("IBKR answers 100 positions at a time: add the next pages");
+        .containsExactly("IBKR returns 100 positions at a time: add the next pages");
   }
 
   @ParameterizedTest

@@ -88,7 +88,7 @@ final class SymbolRowsTest {
     assertThat(file.holds(header + "U1;1;SAP;OPT;;;152,5;C\n").read().positions())
         .containsExactly(position("U1", "SAP (OPT @152.5 C)", "OPT", "1"));
     assertThat(file.holds(header + "U1;1;DAX;OPT;;;24.000;C\n").refusal())
-        .contains("'24.000' may have decimals or thousands");
+        .contains("'24.000' has a separator that could mark decimals or thousands");
   }
 
   @Test

@@ -177,7 +177,7 @@ class StartAndRestartTest {
     loggedIn("set restart-closing 8s");
     var _ = Thread.ofVirtual().start(ibkr()::restart);
 
-    // One look may come before the agent has reported the window, and one as the program ends.
+    // One poll may come before the agent has reported the window, and one as the program ends.
     assertThat(awaitEnd()).filteredOn(ProcessState.STARTING::equals).hasSizeLessThan(5);
     logIn();
 

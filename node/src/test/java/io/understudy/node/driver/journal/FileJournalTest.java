@@ -160,7 +160,7 @@ class FileJournalTest {
         .map(file -> file.getFileName().toString())
         .containsExactly("journal.2.jsonl.gz", "journal.1.jsonl.gz", "journal.jsonl.gz");
     assertThat(JournalReplay.describe(directory(), "test"))
-        .endsWith("3 lives, and every decision was the same");
+        .endsWith("3 runs, and every decision was the same");
   }
 
   @Test
@@ -172,7 +172,7 @@ class FileJournalTest {
     run();
     assertThat(directory().resolve("journal.1.jsonl")).exists();
     assertThat(JournalReplay.describe(directory(), "test"))
-        .endsWith("2 lives, and every decision was the same");
+        .endsWith("2 runs, and every decision was the same");
   }
 
   @Test
@@ -182,7 +182,7 @@ class FileJournalTest {
     assertThat(JournalFiles.inOrder(directory())).hasSize(1);
     assertThat(strictText().lines().filter(line -> line.contains("\"Begin\""))).hasSize(2);
     assertThat(JournalReplay.describe(directory(), "test"))
-        .endsWith("2 lives, and every decision was the same");
+        .endsWith("2 runs, and every decision was the same");
   }
 
   /** Fails unless the current file is a complete gzip file. */

@@ -100,10 +100,10 @@ class JournalCodecTest {
   void whatIsNotAJournalLineIsRefusedWithTheCause() {
     assertRefused("{\"type\":\"Pass\",", "not JSON");
     assertRefused("{} {}", "not JSON");
-    assertRefused("", "is no JournalLine");
-    assertRefused("{\"type\":\"Chapter\"}", "'Chapter' is no JournalLine");
+    assertRefused("", "is not a valid JournalLine");
+    assertRefused("{\"type\":\"Chapter\"}", "'Chapter' is not a valid JournalLine");
     String line = codec.encode(observed(new Observation.OperatorCodeArrived(live(), 2)));
-    assertRefused(line.replace("\"count\":2", "\"count\":\"two\""), "'two' is no Integer");
+    assertRefused(line.replace("\"count\":2", "\"count\":\"two\""), "'two' is not a valid Integer");
     assertRefused(line.replace("\"count\":2", "\"number\":2"), "unknown field 'number'");
     assertRefused(line.replace("\"live\"", "\"Live!\""), "a value is refused");
   }

@@ -82,9 +82,7 @@ class ProbedPeersTest {
     DriverException unread =
         catchThrowableOfType(
             DriverException.class, () -> peers.probe(B, "b:1", ImmutableList.of(), PATIENCE));
-    assertThat(unread)
-        .isNotNull()
-        .hasMessageContaining("answered a probe with what cannot be read");
+    assertThat(unread).isNotNull().hasMessageContaining("answered a probe with unreadable data");
     assertThat(unread.getMessage()).hasSizeLessThan(200);
   }
 

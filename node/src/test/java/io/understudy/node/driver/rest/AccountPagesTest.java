@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A look at sixteen accounts. */
+/** A poll of sixteen accounts. */
 class AccountPagesTest {
   private final OrderLists orderLists = new OrderLists(Duration.ofHours(1), _ -> {});
 

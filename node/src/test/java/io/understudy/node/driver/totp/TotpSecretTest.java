@@ -156,14 +156,15 @@ final class TotpSecretTest {
     TotpSecret secret = TotpSecret.parse(export);
 
     assertThat(secret.codeAt(STEP).reveal()).isEqualTo("081804");
-    assertThat(secret.remark()).contains("it is that of 'IBKR' out of 'IBKR paper', 'IBKR'");
+    assertThat(secret.remark())
+        .contains("it was read from the entry 'IBKR' out of 'IBKR paper', 'IBKR'");
   }
 
   @Test
   void aSecretOfSomebodyElseIsRemarked() throws Exception {
     assertThat(
             TotpSecret.parse("otpauth://totp/x?secret=%s&issuer=GitHub".formatted(BASE32)).remark())
-        .contains("it was issued by 'GitHub', as it says itself");
+        .contains("it was issued by 'GitHub', according to its label");
   }
 
   @Test

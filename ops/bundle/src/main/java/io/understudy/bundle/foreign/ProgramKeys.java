@@ -156,6 +156,6 @@ final class ProgramKeys {
   }
 
   private void refuse(Setting setting, String expected, Key<?> key) {
-    remarks.put(setting.name(), "is no " + expected + ": set " + key.path() + " yourself");
+    remarks.put(setting.name(), "is not a " + expected + ": set " + key.path() + " yourself");
   }
 }

@@ -300,7 +300,7 @@ gateways:
       # How often a leader that cannot log in may hand over. Values: 0 to 60.
       cedes-max-per-hour: 3
 
-    # Selects IBKR's maintenance windows, which silence alerts and save the last login attempt.
+    # Selects IBKR's maintenance windows, which silence some alerts and save the last login attempt.
     # cluster init writes north-america. Values: none, north-america, europe, asia-pacific.
     maintenance-region: none
 

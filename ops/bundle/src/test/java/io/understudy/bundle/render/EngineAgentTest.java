@@ -134,8 +134,8 @@ class EngineAgentTest {
                 """))
         .isEqualTo(
             """
-            error: what is 'start 1 clean x'? (expected: look, stop, or start EPOCH clean|unclean)
-            error: what is 'start $(id) clean'? (expected: look, stop, or start EPOCH clean|unclean)
+            error: unknown request 'start 1 clean x' (expected: look, stop, or start EPOCH clean|unclean)
+            error: unknown request 'start $(id) clean' (expected: look, stop, or start EPOCH clean|unclean)
             error: its state is only partly in place
             containers
             docker

@@ -120,7 +120,7 @@ class StateAgentTest {
             error: /mnt/engine/state/inner is a mount point within /mnt/engine/state; mount it elsewhere, and name both in engine.state
             error: cannot open the folder /mnt/engine/state: No such file or directory; create it, or correct engine.state
             error: /mnt/engine/state leads through a symbolic link; if /mnt/engine/more is the engine's folder, name that in engine.state
-            error: what is 'pull ../x'? (expected: observe, snapshot EPOCH TIME [final], pull NODE or place EPOCH SEQUENCE TIME)
+            error: unknown request 'pull ../x' (expected: observe, snapshot EPOCH TIME [final], pull NODE or place EPOCH SEQUENCE TIME)
             error: gamma is not another node in this host's bundle; install the newest bundle
             error: copy 9 of epoch 1 is not the newest one on this node
             seen|live 1 1 1 running|end

@@ -33,7 +33,7 @@ class TunnelAgentTest {
   void whatItDoesNotKnowIsRefusedInOneSentence() {
     assertThat(answer("dump\n"))
         .isEqualTo(
-            "error: what is 'dump'? (expected: allowed-ips, latest-handshakes or cut SECONDS)\n");
+            "error: unknown request 'dump' (expected: allowed-ips, latest-handshakes or cut SECONDS)\n");
     assertThat(answer("cut 0\n")).startsWith("error: cut '0' (expected: 1 to 300 seconds)");
     assertThat(answer("cut 301\n")).startsWith("error: cut '301'");
     assertThat(answer("cut 5; reboot\n")).startsWith("error: cut '5; reboot'");

@@ -37,7 +37,7 @@ final class TlsIdentity {
       context.init(keys.getKeyManagers(), null, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IOException(file + " is no PKCS#12 file with a key and this password", e);
+      throw new IOException(file + " is not a PKCS#12 file with a key and this password", e);
     }
   }
 

@@ -67,7 +67,7 @@ final class PacketSizeCheck implements Check {
     }
     String subject = "packets to " + peer.host();
     if (!(machine.output(command(peer.address(), mtu)) instanceof Answer.Unknown<String> lost)) {
-      return Optional.of(Finding.healthy(subject, "One of " + mtu + " bytes was answered."));
+      return Optional.of(Finding.healthy(subject, "A packet of " + mtu + " bytes was answered."));
     }
     if (lost.cause() != Answer.Cause.FAILED) {
       return unanswered(lost);

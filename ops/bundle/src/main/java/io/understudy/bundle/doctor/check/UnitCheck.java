@@ -117,7 +117,7 @@ final class UnitCheck implements Check {
               + " (on the leader this costs a login: restart the standby's first, then hand over"
               + " with understudy failover, then restart here)";
       case "understudy-zookeeper.service" ->
-          restart + " (on one host after the other, each when all others serve)";
+          restart + " (one host at a time, and only while all other servers serve)";
       case "understudy-firewall.service" ->
           "sudo systemctl reload " + unit + " (a restart would stop the daemon and ZooKeeper)";
       default -> restart;

@@ -181,7 +181,7 @@ public final class ZooKeeperEnsemble {
    * before it was there; then all begin again, and one of the others joins later.
    */
   void placeLeader(String host) {
-    checkArgument(members.getLast().equals(member(host)), "%s has not the highest id", host);
+    checkArgument(members.getLast().equals(member(host)), "%s does not have the highest id", host);
     if (leader().filter(host::equals).isPresent()) {
       return;
     }

@@ -232,7 +232,7 @@ final class DrillOperator {
     try {
       return Optional.ofNullable(JSON.readTree(ran.output()).path("drills").get(0));
     } catch (IOException e) {
-      throw new LabException("The list of drills is no JSON: " + ran.output(), e);
+      throw new LabException("The list of drills is not JSON: " + ran.output(), e);
     }
   }
 

@@ -66,7 +66,7 @@ final class ScenarioRun {
   }
 
   private Optional<String> steps(ScenarioWorld world) {
-    String current = "the first look";
+    String current = "the first check";
     try {
       Expectations expectations = new Expectations(world);
       ScenarioSteps steps = new ScenarioSteps(world, expectations);

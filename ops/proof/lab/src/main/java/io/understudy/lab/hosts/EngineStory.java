@@ -40,7 +40,7 @@ final class EngineStory {
   static ImmutableList<HostStory> chosen(HostsWorld world, List<String> names) {
     for (String name : names) {
       if (STEPS.stream().noneMatch(step -> step.belongsTo(name))) {
-        throw new LabException(name + " is no step of an engine's story; see ops/lab stories");
+        throw new LabException(name + " is not a step of an engine's story; see ops/lab stories");
       }
     }
     if (names.contains(WEEK) && names.size() > 1) {

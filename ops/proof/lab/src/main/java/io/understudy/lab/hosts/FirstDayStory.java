@@ -37,7 +37,7 @@ final class FirstDayStory {
             .collect(ImmutableList.toImmutableList());
     for (String name : names) {
       if (!isMeant(name) || steps.stream().noneMatch(step -> step.belongsTo(name))) {
-        throw new LabException(name + " is no step of " + variant + "; see ops/lab stories");
+        throw new LabException(name + " is not a step of " + variant + "; see ops/lab stories");
       }
     }
     ImmutableList<HostStory> named =

@@ -73,7 +73,7 @@ record HostEngine(HostsWorld world) {
     }
   }
 
-  /** Of all instances. */
+  /** The merged log of all instances. */
   EngineLog log() {
     return EngineLog.merged(world.nodes().stream().map(node -> get(node, "log")).toList());
   }

@@ -19,7 +19,7 @@ final class HostsScene implements AutoCloseable {
   static final String OPERATOR = "anna";
   static final String VIEWER = "watch";
 
-  /** Of the nodes, on their tunnel addresses; the default of a cluster file. */
+  /** The nodes' port on their tunnel addresses; the default of a cluster file. */
   static final int API_PORT = 7443;
 
   /** Likewise, of health and metrics. */
@@ -145,7 +145,7 @@ final class HostsScene implements AutoCloseable {
     processes.close();
   }
 
-  /** Of the only gateway. */
+  /** The relay port of the only gateway. */
   int relayPort() {
     JsonNode sockets = world.manifest(world.host("primary").id()).path("sockets");
     for (JsonNode socket : sockets) {

@@ -44,7 +44,7 @@ public final class Practice implements Callable<Integer> {
                                      systemctl start, stop and restart, of understudyd and
                                      understudy-zookeeper
         outside                      what people outside can do for you, each by: outside NAME
-        exit                         you are done: the cluster is looked at\
+        exit                         you are done: the lab checks the cluster\
       """;
 
   @Parameters(
