@@ -183,7 +183,7 @@ final class TablePositionsTest {
 
     assertThat(file.holds(text.formatted("1.200")).refusal())
         .startsWith(", line 2: '1.200' has a separator that could mark decimals or thousands");
-    assertThat(file.holds(text.formatted("-1,200")).refusal()).contains("'-1,200' may have");
+    assertThat(file.holds(text.formatted("-1,200")).refusal()).contains("'-1,200' has a separator");
     assertThat(file.holds(text.formatted("0,125")).read().positions())
         .containsExactly(position("U1", "1", "STK", "0.125"));
   }
