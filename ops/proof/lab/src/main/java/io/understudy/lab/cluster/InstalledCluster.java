@@ -2,6 +2,7 @@ package io.understudy.lab.cluster;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.Installation;
@@ -83,7 +84,8 @@ final class InstalledCluster {
   }
 
   private YamlTree clusterFile(URI broker, Path positions) {
-    ImmutableMap<Driver, YamlTree> drafts = Maps.toMap(settings.drivers(), this::init);
+    ImmutableMap<Driver, YamlTree> drafts =
+        Maps.toMap(ImmutableSet.copyOf(settings.drivers()), this::init);
     YamlTree file = YamlTree.parse(drafts.values().asList().getFirst().text());
     for (int i = 0; i < settings.gateways(); i++) {
       Driver driver = settings.drivers().get(i);

@@ -90,7 +90,7 @@ record LoadRun(LabCluster cluster, FigureTable table) {
         .orElse(JSON.missingNode());
   }
 
-  /** Waits until so many gateways are as wished. */
+  /** Waits until this many gateways match. */
   private void awaitCount(int count, Predicate<JsonNode> wished) {
     boolean reached =
         Waiting.until(
@@ -100,7 +100,7 @@ record LoadRun(LabCluster cluster, FigureTable table) {
               return count(wished) >= count;
             });
     if (!reached) {
-      throw new LabException("Not " + count + " gateways came so far within " + LIMIT);
+      throw new LabException("Fewer than " + count + " gateways were ready within " + LIMIT);
     }
   }
 
@@ -113,7 +113,7 @@ record LoadRun(LabCluster cluster, FigureTable table) {
     try {
       return JSON.readTree(printed).path("gateways");
     } catch (JsonProcessingException e) {
-      throw new LabException("The command line printed something else than JSON: " + printed, e);
+      throw new LabException("The command line printed something other than JSON: " + printed, e);
     }
   }
 }
