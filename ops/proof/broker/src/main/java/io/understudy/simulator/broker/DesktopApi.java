@@ -211,7 +211,9 @@ final class DesktopApi {
     Optional<ObjectNode> order =
         OrderRows.find(desktop.session().user().holdings().orders(), body.path("orderId").asInt());
     boolean works =
-        desktop.holds() && connected(desktop) && order.filter(OrderRows::works).isPresent();
+        desktop.holds()
+            && connected(desktop)
+            && order.filter(OrderRows::canBeCancelled).isPresent();
     if (works) {
       OrderRows.cancel(order.orElseThrow());
     }

@@ -55,6 +55,12 @@ final class Fault {
     SMALL_PAGES,
     /** Each order is answered with a question first. */
     ORDER_QUESTION,
+    /** Confirming a question also places the orders of the void questions before it. */
+    REVIVED_QUESTIONS,
+    /** The list of orders is empty and marked as loaded; of {@code account}, or of all. */
+    BLANK_ORDER_LIST,
+    /** The list of orders is that of the selected account, whichever one the call names. */
+    SELECTED_ORDER_LIST,
     /**
      * A brokerage session knows of earlier ones only the orders that still work, and accepts their
      * {@code cOID} again.
@@ -81,6 +87,7 @@ final class Fault {
   private final String path;
   private final String source;
   private final String user;
+  private final String account;
   private final int status;
   private final String body;
   private final Duration delay;
@@ -95,6 +102,7 @@ final class Fault {
     path = node.path("path").asText("");
     source = node.path("source").asText("");
     user = node.path("user").asText("");
+    account = node.path("account").asText("");
     status = node.path("status").asInt(503);
     body = node.path("body").asText("");
     delay = Json.duration(node.path("delay").asText("0s"));
@@ -151,6 +159,10 @@ final class Fault {
 
   boolean concernsUser(String name) {
     return user.isEmpty() || user.equals(name);
+  }
+
+  boolean concernsAccount(String id) {
+    return account.isEmpty() || account.equals(id);
   }
 
   /** Whether the path, with or without its prefix /v1/api or /v1/portal, is meant. */

@@ -48,6 +48,10 @@ final class Faults {
     return find(fault -> fault.kind() == kind && fault.concernsUser(user)).isPresent();
   }
 
+  boolean activeForAccount(Fault.Kind kind, String account) {
+    return find(fault -> fault.kind() == kind && fault.concernsAccount(account)).isPresent();
+  }
+
   Optional<Fault> find(Fault.Kind kind) {
     return find(fault -> fault.kind() == kind);
   }

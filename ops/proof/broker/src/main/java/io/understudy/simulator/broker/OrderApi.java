@@ -7,6 +7,7 @@ import io.understudy.simulator.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Placing, changing and cancelling orders. An order rests until the control API fills it.
@@ -18,6 +19,14 @@ final class OrderApi {
   private static final String QUESTION = "o163";
 
   private static final int SUPPRESSED_MAX = 51;
+
+  /** IBKR does not say which orders it leaves out; here they are the newest. */
+  private static final int LISTED_MAX = 1_000;
+
+  /** Every spread counts as one of futures, since legs are not played. */
+  private static final Set<String> FUTURES = Set.of("FUT", "FOP", "BAG");
+
+  private static final List<String> FUTURES_FIELDS = List.of("manualIndicator", "extOperator");
 
   private final Faults faults;
   private final Judge judge;
@@ -42,7 +51,7 @@ final class OrderApi {
       case "suppress" -> Optional.of(suppress(call, session));
       case "reset" -> Optional.of(resetSuppressed(session));
       case "change" -> Optional.of(change(call, session, parts.get(2), parts.get(4)));
-      case "cancel" -> Optional.of(cancel(session, parts.get(2), parts.get(4)));
+      case "cancel" -> Optional.of(cancel(call, session, parts.get(2), parts.get(4)));
       case "status" -> Optional.of(status(session, parts.get(4)));
       default -> Optional.empty();
     };
@@ -101,18 +110,22 @@ final class OrderApi {
   private HttpResponse list(Call call, SsoSession session) {
     User user = session.user();
     Map<String, String> query = call.request().query();
-    String account = query.getOrDefault("accountId", session.view().selected(user));
+    String selected = session.view().selected(user);
+    String account =
+        faults.active(Fault.Kind.SELECTED_ORDER_LIST)
+            ? selected
+            : query.getOrDefault("accountId", selected);
     if (!user.accounts().contains(account)) {
       return error(400, "Bad Request: unknown account");
     }
     AccountView.OrderList state = session.view().nextOrderList(user.holdings().coldOrderLists());
     boolean forced = query.getOrDefault("force", "").equals("true");
     ObjectNode node = Json.object();
-    node.set(
-        "orders",
-        forced || state == AccountView.OrderList.COLD
-            ? Json.array()
-            : OrderRows.ofAccount(known(session, faults), account));
+    boolean blank = faults.activeForAccount(Fault.Kind.BLANK_ORDER_LIST, account);
+    OrderRows.ofAccount(known(session, faults), account)
+        .valueStream()
+        .limit(forced || blank || state == AccountView.OrderList.COLD ? 0 : LISTED_MAX)
+        .forEach(node.putArray("orders")::add);
     node.put("snapshot", !forced && state == AccountView.OrderList.LOADED);
     return HttpResponse.json(200, node);
   }
@@ -125,23 +138,23 @@ final class OrderApi {
     if (!orders.isArray() || orders.isEmpty()) {
       return error(400, "Bad Request: orders");
     }
-    for (JsonNode order : orders) {
-      String own = order.path("cOID").asText("");
-      if (!own.isEmpty() && isRegistered(session, own)) {
-        return HttpResponse.json(
-            200,
-            Json.object()
-                .put(
-                    "error",
-                    "Order couldn't be submitted: Local order ID="
-                        + own
-                        + " is already registered."));
-      }
-    }
-    if (faults.active(Fault.Kind.ORDER_QUESTION) && !session.questions().isSuppressed(QUESTION)) {
-      return ask(session, account, orders);
-    }
-    return accept(call, session, account, orders);
+    boolean asks =
+        faults.active(Fault.Kind.ORDER_QUESTION) && !session.questions().isSuppressed(QUESTION);
+    return repetition(session, orders)
+        .orElseGet(
+            () -> asks ? ask(session, account, orders) : accept(call, session, account, orders));
+  }
+
+  /** The refusal of orders of which one has an id that IBKR knows. */
+  private Optional<HttpResponse> repetition(SsoSession session, JsonNode orders) {
+    return orders
+        .valueStream()
+        .map(order -> order.path("cOID").asText(""))
+        .filter(own -> !own.isEmpty() && isRegistered(session, own))
+        .findFirst()
+        .map(own ->
+            refusal(
+                "Order couldn't be submitted: Local order ID=" + own + " is already registered."));
   }
 
   private boolean isRegistered(SsoSession session, String ownId) {
@@ -177,9 +190,18 @@ final class OrderApi {
     if (question.isEmpty()) {
       return HttpResponse.json(200, Json.object().put("error", "reply id not found: '" + id + "'"));
     }
-    return confirmed.asBoolean()
-        ? accept(call, session, question.get().account(), question.get().orders())
-        : HttpResponse.json(200, Json.array());
+    if (!confirmed.asBoolean()) {
+      return HttpResponse.json(200, Json.array());
+    }
+    if (faults.active(Fault.Kind.REVIVED_QUESTIONS)) {
+      session.questions().takeVoid().forEach(earlier -> confirm(call, session, earlier));
+    }
+    return confirm(call, session, question.get());
+  }
+
+  private HttpResponse confirm(Call call, SsoSession session, OrderQuestions.Question question) {
+    return repetition(session, question.orders())
+        .orElseGet(() -> accept(call, session, question.account(), question.orders()));
   }
 
   private HttpResponse accept(Call call, SsoSession session, String account, JsonNode orders) {
@@ -219,7 +241,11 @@ final class OrderApi {
   }
 
   private static HttpResponse unknownOrder(String id) {
-    return HttpResponse.json(200, Json.object().put("error", "OrderID " + id + " doesn't exist"));
+    return refusal("OrderID " + id + " doesn't exist");
+  }
+
+  private static HttpResponse refusal(String text) {
+    return HttpResponse.json(200, Json.object().put("error", text));
   }
 
   private static HttpResponse suppress(Call call, SsoSession session) {
@@ -241,13 +267,19 @@ final class OrderApi {
   }
 
   /** What was cancelled stays in the list of the day. */
-  private static HttpResponse cancel(SsoSession session, String account, String id) {
+  private static HttpResponse cancel(Call call, SsoSession session, String account, String id) {
     boolean all = id.equals("-1");
+    boolean signed = call.request().query().keySet().containsAll(FUTURES_FIELDS);
     int cancelled = 0;
     for (JsonNode order : OrderRows.ofAccount(session.user().holdings().orders(), account)) {
-      if ((all || order.path("orderId").asText().equals(id)) && OrderRows.works(order)) {
+      if (!(all || order.path("orderId").asText().equals(id)) || !OrderRows.canBeCancelled(order)) {
+        continue;
+      }
+      if (signed || !FUTURES.contains(order.path("secType").asText())) {
         OrderRows.cancel((ObjectNode) order);
         cancelled++;
+      } else if (!all) {
+        return refusal("futures need " + FUTURES_FIELDS);
       }
     }
     if (cancelled == 0 && !all) {

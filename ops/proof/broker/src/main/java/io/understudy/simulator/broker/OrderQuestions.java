@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +21,7 @@ final class OrderQuestions {
 
   private final Set<String> suppressed = new HashSet<>();
   private final Deque<String> voided = new ArrayDeque<>();
+  private final Deque<Question> unplaced = new ArrayDeque<>();
   private Optional<Question> open = Optional.empty();
 
   /** Opens a question and returns its id. */
@@ -37,7 +39,11 @@ final class OrderQuestions {
     if (voided.size() >= VOIDED_MAX) {
       voided.removeFirst();
     }
+    if (unplaced.size() >= VOIDED_MAX) {
+      unplaced.removeFirst();
+    }
     voided.addLast(open.get().id());
+    unplaced.addLast(open.get());
     open = Optional.empty();
     return true;
   }
@@ -48,6 +54,13 @@ final class OrderQuestions {
     if (taken.isPresent()) {
       open = Optional.empty();
     }
+    return taken;
+  }
+
+  /** The questions that have become void since this was last asked. */
+  List<Question> takeVoid() {
+    List<Question> taken = List.copyOf(unplaced);
+    unplaced.clear();
     return taken;
   }
 

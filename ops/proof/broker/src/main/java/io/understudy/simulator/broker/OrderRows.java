@@ -91,6 +91,11 @@ final class OrderRows {
     return !ENDED.contains(order.path("status").asText());
   }
 
+  /** The users file can mark an order, such as an inactive one that was rejected. */
+  static boolean canBeCancelled(JsonNode order) {
+    return works(order) && !order.path("cannot_cancel_order").asBoolean();
+  }
+
   static ArrayNode ofAccount(ArrayNode orders, String account) {
     ArrayNode rows = Json.array();
     orders
@@ -118,7 +123,7 @@ final class OrderRows {
     node.put("price", order.path("price").asText());
     node.put("tif", order.path("timeInForce").asText());
     node.put("sec_type", order.path("secType").asText());
-    node.put("cannot_cancel_order", !works(order));
+    node.put("cannot_cancel_order", !canBeCancelled(order));
     node.put("order_clearing_account", order.path("account").asText());
     return node;
   }

@@ -171,7 +171,7 @@ final class ApiClient {
 
   private void openOrders(Book book, boolean all) {
     for (Book.Order order : book.orders()) {
-      if (order.works() && (all || order.clientId() == clientId)) {
+      if (order.isListed() && (all || order.clientId() == clientId)) {
         openOrder(order, Optional.empty());
       }
     }
@@ -181,7 +181,7 @@ final class ApiClient {
   private void completedOrders(boolean apiOnly) throws IOException {
     Book book = server.read("reqCompletedOrders");
     for (Book.Order order : book.orders()) {
-      if (!order.works() && (!apiOnly || order.orderId() != 0)) {
+      if (!order.isListed() && (!apiOnly || order.orderId() != 0)) {
         Instant at =
             book.executions().reversed().stream()
                 .filter(execution -> execution.permId() == order.permId())

@@ -70,6 +70,11 @@ public record Book(
       return !status.equals("Filled") && !status.equals("Cancelled") && !status.equals("Inactive");
     }
 
+    /** From version 10.48 on, the open orders include the inactive ones. */
+    boolean isListed() {
+      return works() || status.equals("Inactive");
+    }
+
     /** As it stood when it had just been placed. */
     Order fresh() {
       return new Order(

@@ -206,7 +206,7 @@ final class OrderHandler {
   void cancelAll() throws IOException {
     untransmitted.clear();
     for (Book.Order order : server.read("reqGlobalCancel").orders()) {
-      if (order.works()) {
+      if (order.isListed()) {
         var _ = desk.cancel(order.permId());
       }
     }

@@ -99,7 +99,9 @@ final class Subscriptions {
     feeds.remove(request.getFirst() + field(request, 2));
   }
 
+  /** A summary does not outlast an outage, although notice 1102 says that no data was lost. */
   void update(Book book) {
+    feeds.keySet().removeIf(key -> key.startsWith("63") && !book.connected());
     feeds.replaceAll((_, feed) -> sendChanges(feed, book));
   }
 
