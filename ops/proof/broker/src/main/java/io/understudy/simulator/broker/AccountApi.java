@@ -249,7 +249,7 @@ final class AccountApi {
   /** The first answer of a session is empty, whatever was traded. */
   private static HttpResponse trades(SsoSession session) {
     boolean loaded = session.view().askTrades();
-    return HttpResponse.json(200, loaded ? session.user().holdings().trades() : Json.array());
+    return HttpResponse.json(200, loaded ? session.user().holdings().listedTrades() : Json.array());
   }
 
   private static HttpResponse select(Call call, SsoSession session) {

@@ -158,7 +158,7 @@ public final class Broker implements AutoCloseable {
   }
 
   private synchronized boolean isAway() {
-    return faults.away();
+    return faults.seenAway();
   }
 
   private void limitExceeded(Breach breach) {
@@ -248,6 +248,7 @@ public final class Broker implements AutoCloseable {
   }
 
   private Answer dispatch(HttpRequest request) {
+    users.values().forEach(user -> user.holdings().remember(clock.instant(), faults.lag()));
     String path = request.path();
     if (path.equals("/simulator/presence")) {
       return presence.accept(Sources.of(request, Optional.empty()));

@@ -84,7 +84,7 @@ final class ControlApi {
       case "POST third-party-login" ->
           done(() ->
               desk.takeByHuman(user(parts, 1), body.path("kind").asText("tws"), clock.instant()));
-      case "POST third-party-logout" -> done(() -> desk.drop(user(parts, 1)));
+      case "POST third-party-logout" -> done(() -> logOutThirdParty(user(parts, 1), body));
       case "GET book" -> Optional.of(HttpResponse.json(200, MarketControl.book(holdings(parts))));
       case "POST fills" -> done(() -> MarketControl.fill(holdings(parts), body, clock.instant()));
       case "POST manual-trades" ->
@@ -133,6 +133,13 @@ final class ControlApi {
     ObjectNode body =
         Json.parseObject(text.startsWith("[") ? "{\"positions\":" + text + "}" : text);
     user.holdings().setPositions(account, body.path("positions"));
+  }
+
+  private void logOutThirdParty(User user, ObjectNode body) {
+    boolean held = user.holder().orElse(null) instanceof Holder.Human;
+    if (held || !body.path("ifHeld").asBoolean(false)) {
+      desk.drop(user);
+    }
   }
 
   private void addFault(ObjectNode body) {

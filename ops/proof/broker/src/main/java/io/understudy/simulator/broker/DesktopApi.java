@@ -162,7 +162,7 @@ final class DesktopApi {
     User user = desktop.session().user();
     ObjectNode answer = sessions.toJson(desktop);
     answer.put("connected", connected(desktop));
-    answer.put("time", now.toEpochMilli());
+    answer.put("time", now.toEpochMilli()).put("lag", faults.lag().toMillis());
     answer.put("user", user.name()).put("paper", user.paper());
     ObjectNode owned = user.holdings().snapshot();
     if (!owned.path("revision").equals(body.path("revision"))) {

@@ -37,6 +37,8 @@ final class Fault {
     MAINTENANCE,
     /** A long absence, see {@link Outage}: every login has ended, and no new one comes about. */
     OUTAGE,
+    /** Lists of orders, executions and positions are up to {@code delay} old. */
+    LAGGING_LISTS,
     /** More than {@code perSecond} calls of a source shut its address out. */
     PACING,
     /** The holder that was kicked sees authenticated, connected and competing all true. */
@@ -93,6 +95,7 @@ final class Fault {
   private final Duration delay;
   private final String variant;
   private final int perSecond;
+  private final boolean unseen;
   private final Instant since;
   private final Instant until;
   private int remaining;
@@ -108,6 +111,7 @@ final class Fault {
     delay = Json.duration(node.path("delay").asText("0s"));
     variant = node.path("variant").asText("");
     perSecond = node.path("perSecond").asInt(10);
+    unseen = node.path("unseen").asBoolean(false);
     remaining = node.path("count").asInt(countOf(kind, variant));
     since = now;
     until = node.has("for") ? now.plus(Json.duration(node.get("for").asText())) : Instant.MAX;
@@ -145,6 +149,11 @@ final class Fault {
     return perSecond;
   }
 
+  /** Whether an outage shows only to those who try to log in. */
+  boolean unseen() {
+    return unseen;
+  }
+
   Instant since() {
     return since;
   }
@@ -153,8 +162,9 @@ final class Fault {
     return remaining <= 0 || !now.isBefore(until);
   }
 
+  /** A caller that has no name yet is known by its address and its program; the first suffices. */
   boolean concerns(String fromSource) {
-    return source.isEmpty() || source.equals(fromSource);
+    return source.isEmpty() || source.equals(fromSource) || fromSource.startsWith(source + " ");
   }
 
   boolean concernsUser(String name) {

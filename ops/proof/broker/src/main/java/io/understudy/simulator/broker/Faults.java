@@ -2,6 +2,7 @@ package io.understudy.simulator.broker;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,17 @@ final class Faults {
   /** Whether IBKR takes no logins, because of a reset or an outage. */
   boolean away() {
     return active(Fault.Kind.MAINTENANCE) || active(Fault.Kind.OUTAGE);
+  }
+
+  /** Whether a probe without credentials finds IBKR away. */
+  boolean seenAway() {
+    return active(Fault.Kind.MAINTENANCE)
+        || find(fault -> fault.kind() == Fault.Kind.OUTAGE && !fault.unseen()).isPresent();
+  }
+
+  /** How old a list may be. */
+  Duration lag() {
+    return find(Fault.Kind.LAGGING_LISTS).map(Fault::delay).orElse(Duration.ZERO);
   }
 
   boolean activeFor(Fault.Kind kind, String user) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ final class Holdings {
   private final Contracts contracts = new Contracts();
   private ObjectNode snapshot = Json.object();
   private int revision;
+  private final LaggingLists<ObjectNode> past = new LaggingLists<>();
+  private Instant lastCall = Instant.EPOCH;
 
   Holdings(String owner) {
     this.owner = owner;
@@ -127,6 +131,29 @@ final class Holdings {
     return snapshot;
   }
 
+  /** Keeps the present state for lists that lag by up to that much. */
+  void remember(Instant at, Duration lagMax) {
+    lastCall = at;
+    past.remember(at, lagMax, this::snapshot);
+  }
+
+  /** The orders as the Web API lists them, which may be late. */
+  ArrayNode listedOrders() {
+    return listed("/orders", orders);
+  }
+
+  ArrayNode listedTrades() {
+    return listed("/trades", trades);
+  }
+
+  ArrayNode listedPositions(String account) {
+    return listed("/positions/" + account, positions(account));
+  }
+
+  private ArrayNode listed(String part, ArrayNode present) {
+    return past.shown(part, lastCall).map(state -> (ArrayNode) state.at(part)).orElse(present);
+  }
+
   List<String> accounts() {
     return accounts;
   }
@@ -151,7 +178,7 @@ final class Holdings {
 
   /** Positions as of the last invalidation, or of the first question. */
   ArrayNode cachedPositions(String account) {
-    return cachedPositions.computeIfAbsent(account, key -> positions(key).deepCopy());
+    return cachedPositions.computeIfAbsent(account, key -> listedPositions(key).deepCopy());
   }
 
   void invalidatePositions(String account) {

@@ -94,7 +94,7 @@ final class OrderApi {
     session
         .user()
         .holdings()
-        .orders()
+        .listedOrders()
         .valueStream()
         .filter(order -> OrderRows.works(order) || remembers(session, order, faults))
         .forEach(rows::add);

@@ -10,7 +10,8 @@ import java.util.Optional;
  * and {@link LoginService} refuses what it submits.
  *
  * <p>The texts are reported by users; their order in a real outage is not known. This one is hard
- * on a cluster: it first learns that its login has ended, and then cannot get another.
+ * on a cluster: it first learns that its login has ended, and then cannot get another. In an outage
+ * that is {@code unseen}, that is all it ever learns.
  */
 final class Outage {
   /** For this long after its beginning, calls are told that their login has ended. */
@@ -24,7 +25,9 @@ final class Outage {
     if (path.equals(OAuthService.PATH) || path.equals(BearerTokenService.TOKEN_PATH)) {
       return Optional.of(new Answer.Drop());
     }
-    if (path.startsWith("/sso/") || call.at().isBefore(outage.since().plus(SIGNING_OFF))) {
+    if (outage.unseen()
+        || path.startsWith("/sso/")
+        || call.at().isBefore(outage.since().plus(SIGNING_OFF))) {
       return Optional.empty();
     }
     return Optional.of(HttpResponse.json(503, Json.object().put("error", "servers not ready")));

@@ -104,7 +104,7 @@ final class PositionRows {
   static ArrayNode fresh(User user, String account, long at) {
     ArrayNode rows = Json.array();
     user.holdings()
-        .positions(account)
+        .listedPositions(account)
         .forEach(position -> rows.add(freshRow(position).put("timestamp", at)));
     return rows;
   }

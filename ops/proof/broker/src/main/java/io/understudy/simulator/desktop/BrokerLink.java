@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.understudy.simulator.broker.LaggingLists;
 import io.understudy.simulator.http.Headers;
 import io.understudy.simulator.http.HttpCaller;
 import io.understudy.simulator.http.HttpResponse;
@@ -16,8 +17,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +36,9 @@ public final class BrokerLink implements TradingBackend {
   /** After this time the real program gives a login up. */
   static final Duration ANSWER_MAX = Duration.ofSeconds(20);
 
+  /** After this time without a state from IBKR, the program counts as disconnected. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(4);
+
   private static final ObjectMapper JSON = JsonMapper.builder().build();
 
   private final HttpCaller caller;
@@ -37,6 +48,8 @@ public final class BrokerLink implements TradingBackend {
   private volatile int loginPort;
   private volatile String session = "";
   private volatile Book lastBook = Book.EMPTY;
+  private volatile Future<?> overdue = CompletableFuture.completedFuture(null);
+  private final LaggingLists<Book> past = new LaggingLists<>();
 
   /**
    * Prepares the link.
@@ -117,18 +130,36 @@ public final class BrokerLink implements TradingBackend {
     return !session.isEmpty();
   }
 
-  /** Without an answer everything stays as it was, but for the connection. */
+  /**
+   * Without an answer everything stays as it was, but for the connection. Only one reading waits
+   * for a silent IBKR, since the real program keeps answering its clients meanwhile.
+   */
   @Override
   public Book read(String use) {
     Book before = lastBook;
-    try {
-      ObjectNode body = JSON.createObjectNode().put("use", use).put("revision", before.revision());
-      Book book = BookReader.read(call("sync", body), before);
-      lastBook = book;
-      return book;
-    } catch (IOException e) {
+    if (!overdue.isDone()) {
       return before.at(before.time(), false);
     }
+    ObjectNode body = JSON.createObjectNode().put("use", use).put("revision", before.revision());
+    FutureTask<JsonNode> reading = new FutureTask<>(() -> call("sync", body));
+    var _ = Thread.ofVirtual().name("sync").start(reading);
+    try {
+      JsonNode synced = reading.get(SILENCE_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      Book book = BookReader.read(synced, before);
+      lastBook = book;
+      past.remember(Instant.now(), Duration.ofMillis(synced.path("lag").asLong()), () -> book);
+      return book;
+    } catch (TimeoutException | ExecutionException _) {
+      overdue = reading;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return before.at(before.time(), false);
+  }
+
+  @Override
+  public Book listed(String list, Book present) {
+    return past.shown(list, Instant.now()).orElse(present);
   }
 
   @Override
@@ -146,8 +177,9 @@ public final class BrokerLink implements TradingBackend {
 
   @Override
   public boolean cancel(int permId) throws IOException {
-    return call("cancel", JSON.createObjectNode().put("orderId", permId))
-        .path("cancelled")
-        .asBoolean();
+    return overdue.isDone()
+        && call("cancel", JSON.createObjectNode().put("orderId", permId))
+            .path("cancelled")
+            .asBoolean();
   }
 }

@@ -3,6 +3,7 @@ package io.understudy.simulator.desktop;
 import io.understudy.simulator.desktop.Scenario.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -14,6 +15,7 @@ import javax.swing.SwingUtilities;
  * <ul>
  *   <li>{@code show WINDOW} opens one of {@code windows.txt}, and logs its answer; {@code ask
  *       WINDOW} at the beginning of a login also holds the login up until a button is pressed
+ *   <li>{@code at-login ORDER} carries that out at each later login of this process
  *   <li>{@code hang} stops the event thread and the API, {@code freeze} the event thread alone;
  *       {@code resume} ends both
  *   <li>{@code exit N}, {@code stubborn}: ends at once; ignores SIGTERM
@@ -25,6 +27,7 @@ final class Orders {
   private final NoticeTable notices;
   private final Predicate<List<String>> session;
   private final LauncherLog log;
+  private final List<String> atLogin = new CopyOnWriteArrayList<>();
   private volatile CountDownLatch frozen = new CountDownLatch(0);
 
   /** {@code session} carries out what concerns the session or the API. */
@@ -37,6 +40,9 @@ final class Orders {
 
   /** Carries out what the scenario wants at that moment; waits only for an {@code ask}. */
   void schedule(Moment moment) throws InterruptedException {
+    if (moment == Moment.LOGIN) {
+      atLogin.forEach(this::obey);
+    }
     for (Scenario.Timed timed : scenario.orders(moment)) {
       if (timed.after().isZero()) {
         obey(timed.order());
@@ -60,6 +66,7 @@ final class Orders {
         var _ = show(argument);
       }
       case "ask" -> show(argument).ifPresent(Orders::await);
+      case "at-login" -> atLogin.add(order.substring(words.getFirst().length()).strip());
       case "freeze" -> freeze();
       case "hang" -> {
         freeze();

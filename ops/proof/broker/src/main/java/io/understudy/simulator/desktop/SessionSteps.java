@@ -180,8 +180,8 @@ final class SessionSteps {
   /**
    * Carries out an order; returns whether it was one of these: {@code api FAULT} (see {@link
    * ApiFault}), {@code notice CODE TEXT} to all API clients, {@code deaf} closes the API's port,
-   * {@code lose-connection} asks for a new login without any other one, {@code restart} is the
-   * daily restart.
+   * {@code lose-answer} leaves the next order without one, {@code lose-connection} asks for a new
+   * login without any other one, {@code restart} is the daily restart.
    */
   boolean obey(List<String> words) {
     String argument = words.size() > 1 ? words.get(1) : "";
@@ -194,6 +194,10 @@ final class SessionSteps {
       case "notice" -> {
         String text = words.size() > 2 ? words.get(2) : "";
         api.ifPresent(open -> open.notice(Integer.parseInt(argument), text));
+        yield true;
+      }
+      case "lose-answer" -> {
+        api.ifPresent(ApiServer::loseAnswer);
         yield true;
       }
       case "deaf" -> {

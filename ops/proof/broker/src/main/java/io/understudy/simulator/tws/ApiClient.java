@@ -24,10 +24,14 @@ final class ApiClient {
   /** What a gateway in read-only mode refuses. */
   private static final Set<String> CHANGING = Set.of("3", "4", "8", "58");
 
+  /** The requests for lists of orders and executions. */
+  private static final Set<String> LISTING = Set.of("5", "7", "16", "99");
+
   private final ApiServer server;
   private final Socket socket;
   private volatile Messages messages = new Messages(0);
   private volatile int clientId = -1;
+  private volatile boolean unanswered;
   private int version;
   private Subscriptions subscriptions = new Subscriptions(messages, this::sendTogether);
   private long timeAgainAt = System.nanoTime();
@@ -98,12 +102,22 @@ final class ApiClient {
       error(-1, 321, Notices.READ_ONLY);
       return true;
     }
+    if (server.fault() == ApiFault.NO_LISTS && id.equals("61")) {
+      error(-1, 2151, Notices.NO_POSITIONS);
+      return true;
+    }
+    if (server.fault() == ApiFault.NO_LISTS && LISTING.contains(id)) {
+      return true;
+    }
     try {
       synchronized (server) {
+        unanswered = (id.equals("3") || id.equals("4")) && server.losesAnswer();
         carryOut(request);
       }
     } catch (IllegalArgumentException e) {
       error(-1, 320, "Error reading request. " + e.getMessage());
+    } finally {
+      unanswered = false;
     }
     return true;
   }
@@ -113,16 +127,16 @@ final class ApiClient {
       case "1" -> subscriptions.marketData(request, server.read("reqMktData"));
       case "3" -> server.orders().place(this, OrderRequest.parse(request, version, clientId));
       case "4" -> server.orders().cancel(this, number(request, version < 192 ? 2 : 1));
-      case "5" -> openOrders(server.read("reqOpenOrders"), false);
+      case "5" -> openOrders(server.list("reqOpenOrders"), false);
       case "6" -> subscriptions.accountUpdates(request, server.read("reqAccountUpdates"));
       case "7" -> executions(number(request, 2), ExecutionFilter.parse(request));
       case "8" -> send(messages.nextId(server.orders().nextId(clientId)));
       case "9" -> contractDetails(number(request, 2), Contract.parse(request, 3));
-      case "16" -> openOrders(server.read("reqAllOpenOrders"), true);
+      case "16" -> openOrders(server.list("reqAllOpenOrders"), true);
       case "17" -> send(messages.accounts(server.read("").accounts()));
       case "49" -> time();
       case "58" -> server.orders().cancelAll();
-      case "61" -> subscriptions.positions(server.read("reqPositions"));
+      case "61" -> subscriptions.positions(server.list("reqPositions"));
       case "62" -> subscriptions.summary(request, server.read("reqAccountSummary"));
       case "76" -> subscriptions.accountValues(request, server.read("reqAccountUpdates"));
       case "99" -> completedOrders(NumberFormats.isOn(field(request, 1)));
@@ -195,7 +209,7 @@ final class ApiClient {
   }
 
   private void executions(int request, ExecutionFilter filter) throws IOException {
-    Book book = server.read("reqExecutions");
+    Book book = server.list("reqExecutions");
     for (Book.Execution execution : book.executions()) {
       book.order(execution.permId())
           .filter(order -> server.shows(order, clientId) && filter.admits(order, execution))
@@ -259,6 +273,9 @@ final class ApiClient {
 
   /** Messages that belong together go out in one piece, as the real program was seen to do. */
   private synchronized void sendTogether(List<List<String>> all) {
+    if (unanswered) {
+      return;
+    }
     ByteArrayOutputStream together = new ByteArrayOutputStream();
     all.forEach(message -> together.writeBytes(Frames.write(message)));
     byte[] bytes = together.toByteArray();

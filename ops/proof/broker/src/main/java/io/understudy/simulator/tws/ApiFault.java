@@ -13,6 +13,8 @@ public enum ApiFault {
   HELLO_ONLY,
   /** Everything but the question for the time is answered. */
   NO_TIME,
+  /** Positions get notice 2151 and nothing else; lists of orders and executions get no answer. */
+  NO_LISTS,
   /** Every answer is noise. */
   GARBAGE,
   /** Connections are closed at once, as where too many clients are connected. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
@@ -53,6 +54,7 @@ public final class ApiServer implements AutoCloseable {
   private volatile OrderPolicy policy = OrderPolicy.NONE;
   private volatile ApiFault fault = ApiFault.NONE;
   private volatile boolean wedged;
+  private final AtomicBoolean answerToLose = new AtomicBoolean();
   private volatile long lostSaid = System.nanoTime();
 
   /** What clients were told last. Guarded by this object's lock. */
@@ -90,6 +92,15 @@ public final class ApiServer implements AutoCloseable {
   public void setFault(ApiFault wanted) {
     fault = wanted;
     wedged = false;
+  }
+
+  /** The next order, change or cancellation is carried out, and its client gets no answer. */
+  public void loseAnswer() {
+    answerToLose.set(true);
+  }
+
+  boolean losesAnswer() {
+    return answerToLose.getAndSet(false);
   }
 
   /** Sends all clients a notice that concerns none of their requests. */
@@ -163,6 +174,11 @@ public final class ApiServer implements AutoCloseable {
     Book now = desk.read(use);
     tell(now);
     return now;
+  }
+
+  /** The same for a list, which may lag. */
+  Book list(String use) throws IOException {
+    return desk.listed(use, read(use));
   }
 
   private void tell(Book now) {

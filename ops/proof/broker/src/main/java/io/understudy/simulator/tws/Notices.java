@@ -2,6 +2,7 @@ package io.understudy.simulator.tws;
 
 /** Texts that the real program was recorded or reported with. */
 final class Notices {
+  static final String NO_POSITIONS = "Positions info is not available yet.";
   static final String LOST = "Connectivity between IBKR and Trader Workstation has been lost.";
   static final String RESTORED =
       "Connectivity between IBKR and Trader Workstation has been restored - data maintained."

@@ -11,6 +11,11 @@ public interface TradingBackend {
    */
   Book read(String use) throws IOException;
 
+  /** The state that the list of that name shows, which may be older than the present one. */
+  default Book listed(String list, Book present) {
+    return present;
+  }
+
   /**
    * Places an order; returns IBKR's number for it.
    *

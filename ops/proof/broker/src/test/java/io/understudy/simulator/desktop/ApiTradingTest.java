@@ -2,6 +2,7 @@ package io.understudy.simulator.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.simulator.tws.ApiFault;
 import io.understudy.simulator.tws.ApiServer;
 import io.understudy.simulator.tws.OrderIds;
 import io.understudy.simulator.tws.OrderPolicy;
@@ -150,6 +151,28 @@ final class ApiTradingTest {
 
       world.noFaults();
       assertThat(ids(ask(client))).containsSubsequence("4", "11", "5", "3", "59");
+    }
+  }
+
+  @Test
+  void aGatewayWithoutListsStillTakesOrders() throws IOException {
+    server.setFault(ApiFault.NO_LISTS);
+    try (ApiTalk client = connect(server, 7)) {
+      assertThat(ask(client, "61|1|", "5|1|", EXECUTIONS))
+          .singleElement()
+          .asString()
+          .startsWith("4|2|-1|2151|");
+      assertThat(ids(ask(client, buy(1, 10, "mine")))).contains("5");
+    }
+  }
+
+  @Test
+  void anOrderWhoseAnswerIsLostIsPlaced() throws IOException {
+    try (ApiTalk client = connect(server, 7)) {
+      server.loseAnswer();
+
+      assertThat(ask(client, buy(1, 10, "mine"))).isEmpty();
+      assertThat(ids(ask(client, "5|1|"))).containsExactly("5", "3", "53");
     }
   }
 

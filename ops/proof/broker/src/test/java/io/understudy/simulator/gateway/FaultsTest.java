@@ -133,6 +133,17 @@ final class FaultsTest {
   }
 
   @Test
+  void anUnseenOutageShowsOnlyToALogin() throws Exception {
+    World.Gateway gateway = world.gateway("a");
+    gateway.logIn();
+    fault("{\"kind\": \"outage\", \"unseen\": true}");
+    world.control("POST", "clock", "{\"offset\": \"21s\"}");
+
+    assertThat(gateway.get("/v1/api/iserver/auth/status").status()).isEqualTo(401);
+    assertThat(gateway.submitCredentials(PASSWORD).path("text").asText()).contains("reach server");
+  }
+
+  @Test
   void aResetWindowDropsTheSessionAndRefusesLoginsWithoutCountingThem() throws Exception {
     World.Gateway gateway = world.gateway("a");
     gateway.logIn();

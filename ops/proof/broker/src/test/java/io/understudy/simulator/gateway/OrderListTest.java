@@ -56,6 +56,18 @@ final class OrderListTest {
   }
 
   @Test
+  void aListThatLagsShowsAnOrderLate() {
+    list(gateway, "");
+    world.control("POST", "faults", "{\"kind\": \"lagging-lists\", \"delay\": \"5000m\"}");
+    world.control("POST", "clock", "{\"offset\": \"1s\"}");
+    String id = place(gateway, ACCOUNT);
+
+    assertThat(list(gateway, "").path("orders")).isEmpty();
+    world.control("DELETE", "faults", "");
+    assertThat(list(gateway, "").findValuesAsText("orderId")).containsExactly(id);
+  }
+
+  @Test
   void aNewSessionLoadsTheListBeforeItTellsIt() {
     place(gateway, ACCOUNT);
 

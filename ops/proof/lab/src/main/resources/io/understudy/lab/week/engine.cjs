@@ -1,10 +1,13 @@
 // A small trading engine: node engine.cjs SETTINGS.json
 //
 // It keeps a few limit orders resting, changes and cancels them, books their fills, and follows docs/connect/trading.md when it loses its
-// connection. It prints one line of JSON for everything that it does. SIGUSR2 makes it move to the next relay.
+// connection. It prints one line of JSON for everything that it does. SIGUSR2 makes it move to the next relay. After SIGHUP it sends nothing
+// new, and prints which orders it takes to be resting.
 //
 // With `state` in its settings it follows the leader: it keeps its books in that file, which may be old after a crash, and learns
 // the rest from IBKR.
+//
+// With `lot`, its orders are multiples of that, and some are brackets. Several programs of one account differ in `program`.
 //
 // A connection (rest.cjs, tws.cjs) has the methods open, openOrders, executions, place, change, cancel and close. They throw when
 // the connection is lost, and an error with `refused` when only that request failed.
@@ -14,10 +17,15 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const settings = JSON.parse(fs.readFileSync(process.argv[2], 'utf8'));
 const Connection = require(`./${settings.api}.cjs`);
 
-const RESTING_MIN = 4;
-const RESTING_MAX = 6;
+const RESTING_MIN = settings.resting ?? 4;
+const RESTING_MAX = RESTING_MIN + 2;
 const SHARES_MIN = settings.shares ?? 100;
-const SHARE = { conid: 265598, symbol: 'AAPL' };
+const INSTRUMENTS = settings.instruments ?? [{ conid: 265598, symbol: 'AAPL' }];
+const PROGRAM = settings.program ?? 0;
+/** Begins each reference. */
+const PREFIX = `week${PROGRAM || ''}-`;
+/** After this time, IBKR's lists show what has happened. */
+const LIST_LAG = 6000;
 
 const saved = settings.state && fs.existsSync(settings.state) ? JSON.parse(fs.readFileSync(settings.state, 'utf8')) : settings;
 /** Ends each reference, for the broker's judge. */
@@ -25,14 +33,15 @@ const instance = settings.state ? `@${settings.nodes[0].name}.${process.env.UNDE
 
 const books = new Map(saved.books.map(row => [Number(row.instrument), { ...row, quantity: Number(row.quantity) }]));
 const booked = new Set(saved.booked);
-/** The orders that may be working, by our own reference. One without an `id` has had no answer. */
+/** The orders that may be working, by our own reference. `wanted` is a request about one that has had no answer. */
 const orders = new Map();
-let references = 0;
+const named = new Set();
 let connection;
 let moving = false;
+let idle = false;
 
 function say(event, more) {
-  console.log(JSON.stringify({ at: Date.now(), event, ...more }));
+  console.log(JSON.stringify({ at: Date.now(), program: PROGRAM, event, ...more }));
 }
 
 let state = settings.seed % 2147483646 + 1;
@@ -55,7 +64,7 @@ function writeBooks() {
 }
 
 function book(execution) {
-  if (booked.has(execution.id) || !execution.reference?.startsWith('week-')) return;
+  if (booked.has(execution.id) || !(execution.reference?.startsWith(PREFIX) || named.has(execution.reference))) return;
   booked.add(execution.id);
   books.get(execution.conid).quantity += execution.quantity;
   const order = orders.get(execution.reference);
@@ -92,59 +101,110 @@ async function serving(node) {
 
 const price = () => 180 + random(1000) / 100;
 
-async function place(order) {
-  order.id = await connection.place(order);
-  say('placed', { reference: order.reference });
+function draft(fields) {
+  const reference = fields.parent && connection.childName ? connection.childName(fields) : `${PREFIX}${named.size + 1}${instance}`;
+  const order = { ...fields, reference, filled: 0 };
+  named.add(reference);
+  orders.set(reference, order);
+  return order;
 }
 
-async function step() {
-  const resting = [...orders.values()];
-  if (resting.length < RESTING_MIN || (resting.length < RESTING_MAX && random(3) === 0)) {
-    const side = random(2) ? 'BUY' : 'SELL';
-    const order = { ...SHARE, reference: `week-${++references}${instance}`, side, quantity: SHARES_MIN + 5 * random(20), filled: 0, price: price() };
-    orders.set(order.reference, order);
-    return place(order);
+/** An order, or the parent of a bracket. The children's prices are their own, since they may be known by nothing else. */
+function newOrder() {
+  const [side, back] = random(2) ? ['BUY', 'SELL'] : ['SELL', 'BUY'];
+  const quantity = settings.lot ? settings.lot * (1 + random(3)) : SHARES_MIN + 5 * random(20);
+  const terms = { ...INSTRUMENTS[random(INSTRUMENTS.length)], quantity };
+  const order = draft({ ...terms, side, type: 'LMT', price: price(), wanted: 'place' });
+  const child = type => {
+    const cents = 2 * named.size + PROGRAM % 2;
+    return draft({ ...terms, side: back, type, parent: order.reference, price: ((type === 'LMT') === (back === 'SELL') ? 19000 + cents : 18000 - cents) / 100 });
+  };
+  order.children = settings.lot && random(6) === 0 ? ['LMT', 'STP'].map(child) : [];
+  return order;
+}
+
+function confirm(order) {
+  order.wanted = undefined;
+  [order, ...order.children].forEach(each => { each.confirmedAt = Date.now(); });
+}
+
+/** Sends what is wanted of the order. Without an answer, it stays wanted. */
+async function send(order) {
+  const { reference, wanted } = order;
+  const sent = Date.now();
+  say('sent', { reference, request: wanted.price ? 'change' : wanted });
+  if (wanted === 'place') {
+    order.id = await connection.place(order);
+    confirm(order);
+    return say('placed', { reference, sent });
   }
-  const order = resting[random(resting.length)];
   try {
-    if (resting.length > RESTING_MIN && random(3) === 0) {
+    if (wanted === 'cancel') {
       await connection.cancel(order);
-      orders.delete(order.reference);
-      return say('cancelled', { reference: order.reference });
+      orders.delete(reference);
+      say('cancelled', { reference, sent });
+    } else {
+      await connection.change({ ...order, ...wanted });
+      Object.assign(order, wanted);
+      say('changed', { reference, sent });
     }
-    order.price = price();
-    await connection.change(order);
-    return say('changed', { reference: order.reference });
   } catch (problem) {
     if (!problem.refused) throw problem;
-    // It was filled a moment ago, and its execution will end it.
-    return say('refused', { reference: order.reference, why: problem.message });
+    // It was filled a moment ago, and its execution will end it. Or it was cancelled without an answer, and the list was late.
+    if (wanted === 'cancel' && order.repeated) orders.delete(reference);
+    say('refused', { reference, why: problem.message });
   }
+  order.wanted = order.repeated = undefined;
+}
+
+function step() {
+  if (idle) return say('resting', { orders: [...orders.values()].map(order => ({ ...order, children: undefined })) });
+  // Brackets are left to the market.
+  const single = [...orders.values()].filter(order => order.children?.length === 0);
+  if (single.length < 2 || orders.size < RESTING_MIN || (orders.size < RESTING_MAX && random(3) === 0)) return send(newOrder());
+  const order = single[random(single.length)];
+  order.wanted = orders.size > RESTING_MIN && random(3) === 0 ? 'cancel' : { price: price() };
+  return send(order);
+}
+
+async function readLists() {
+  const open = await connection.openOrders();
+  (await connection.executions()).forEach(book);
+  return open;
 }
 
 /** Learns what became of the orders while there was no connection. An order is sent again only if IBKR shows no trace of it. */
 async function catchUp() {
-  const open = await connection.openOrders();
-  (await connection.executions()).forEach(book);
+  const known = [...orders.values()];
+  const listed = Date.now() - LIST_LAG;
+  let open = await readLists();
+  const mayBeLate = order => (order.confirmedAt ? order.confirmedAt > listed : !connection.placesOnce);
+  if ([...orders.values()].some(order => !open.has(order.reference) && mayBeLate(order))) {
+    await sleep(LIST_LAG);
+    open = await readLists();
+  }
   for (const [reference, id] of open) {
     // An earlier instance has left it. It may just have been filled.
     if (instance && !reference.endsWith(instance)) await connection.cancel({ id }).catch(problem => { if (!problem.refused) throw problem; });
   }
-  for (const order of [...orders.values()]) {
-    if (open.has(order.reference)) {
-      order.id = open.get(order.reference);
-    } else if (order.id !== undefined || order.filled > 0) {
-      orders.delete(order.reference);
-    } else {
-      await place(order);
-    }
+  const hasTrace = order => open.has(order.reference) || order.filled > 0;
+  for (const order of known) {
+    order.id = open.get(order.reference) ?? order.id;
+    if (order.wanted === 'place' && [order, ...order.children].some(hasTrace)) confirm(order);
+  }
+  for (const { reference, confirmedAt } of known) {
+    if (confirmedAt && !open.has(reference) && orders.delete(reference)) say('ended', { reference });
+  }
+  for (const order of known.filter(each => each.wanted && orders.has(each.reference))) {
+    order.repeated = order.wanted === 'cancel';
+    await send(order);
   }
 }
 
 async function trade() {
   for (let turn = 0; ; turn++) {
     const node = settings.nodes[turn % settings.nodes.length];
-    connection = new Connection(node, settings, { book, say });
+    connection = new Connection(node, settings, { book, say, LIST_LAG });
     try {
       await connection.open();
       await catchUp();
@@ -160,6 +220,7 @@ async function trade() {
 }
 
 process.on('SIGUSR2', () => { moving = true; });
+process.on('SIGHUP', () => { idle = true; });
 writeBooks();
-deliverBooks();
+if (settings.nodes[0].books) deliverBooks();
 trade();

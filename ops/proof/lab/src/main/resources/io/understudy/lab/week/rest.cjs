@@ -11,7 +11,15 @@ const ENDED = ['Filled', 'Cancelled'];
 
 const refusal = answer => Object.assign(new Error(JSON.stringify(answer)), { refused: true });
 
+/** IBKR wants no cOID for the child of a bracket, so its lists show none. */
+const childName = ({ conid, side, price }) => `${conid} ${side.startsWith('B') ? 'BUY' : 'SELL'} ${Number(price).toFixed(2)}`;
+const name = row => row.order_ref || childName(row);
+
 module.exports = class {
+  /** With its cOID, the endpoint places an order once, however often it is sent. */
+  placesOnce = true;
+  childName = childName;
+
   constructor(node, settings, engine) {
     this.node = node;
     this.account = settings.account;
@@ -38,20 +46,20 @@ module.exports = class {
     for (;;) {
       const { orders, snapshot } = await this.ask('GET', '/iserver/account/orders');
       if (snapshot || orders.length > 0) {
-        return new Map(orders.filter(row => !ENDED.includes(row.status)).map(row => [row.order_ref, row.orderId]));
+        return new Map(orders.filter(row => !ENDED.includes(row.status)).map(row => [name(row), row.orderId]));
       }
     }
   }
 
   async executions() {
     return (await this.ask('GET', '/iserver/account/trades')).map(row => ({
-      id: row.execution_id, reference: row.order_ref, conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
+      id: row.execution_id, reference: name(row), conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
     }));
   }
 
-  /** With its cOID, the endpoint places an order once, however often it is sent. */
   async place(order) {
-    const answer = await this.ask('POST', `/iserver/account/${this.account}/orders`, { orders: [{ ...this.fields(order), cOID: order.reference }] });
+    const orders = [{ ...this.fields(order), cOID: order.reference }, ...order.children.map(child => ({ ...this.fields(child), parentId: order.reference }))];
+    const answer = await this.ask('POST', `/iserver/account/${this.account}/orders`, { orders });
     if (!answer[0]?.order_id) throw refusal(answer);
     return answer[0].order_id;
   }
@@ -71,8 +79,8 @@ module.exports = class {
     this.agent.destroy();
   }
 
-  fields({ conid, side, quantity, price }) {
-    return { acctId: this.account, conid, side, quantity, price, orderType: 'LMT', tif: 'GTC' };
+  fields({ conid, side, quantity, price, type }) {
+    return { acctId: this.account, conid, side, quantity, price, orderType: type, tif: 'GTC' };
   }
 
   ask(method, page, body) {

@@ -11,6 +11,8 @@ const REQUEST = 2000000000;
 
 const contract = ({ conid, symbol }) => ({ conId: conid, symbol, secType: 'STK', exchange: 'SMART', currency: 'USD' });
 
+const priceField = order => (order.type === 'STP' ? 'auxPrice' : 'lmtPrice');
+
 const execution = ({ conId }, { execId, orderRef, side, shares }) =>
   ({ id: execId, reference: orderRef, conid: conId, quantity: side === 'BOT' ? shares : -shares });
 
@@ -18,7 +20,7 @@ module.exports = class {
   constructor(node, settings, engine) {
     this.account = settings.account;
     this.engine = engine;
-    this.ib = new IBApi({ host: node.host, port: node.port, clientId: CLIENT_ID });
+    this.ib = new IBApi({ host: node.host, port: node.port, clientId: CLIENT_ID + (settings.program ?? 0) });
     this.ib.on(EventName.disconnected, () => this.lose('disconnected'));
     this.ib.on(EventName.info, (text, code) => {
       if (code === ID_IN_USE || code === IBKR_LOST) this.lose(`${code} ${text}`);
@@ -41,6 +43,8 @@ module.exports = class {
   async open() {
     await this.ask(() => this.ib.connect(), EventName.nextValidId);
     this.ib.reqMktData(REQUEST + 1, contract({ conid: 265598, symbol: 'AAPL' }), '', false, false);
+    // A list that is late lacks the last fills before the connection, and no event reports them.
+    this.lateFills = setTimeout(() => this.lost || this.ib.reqExecutions(REQUEST + 2, {}), this.engine.LIST_LAG);
   }
 
   async openOrders() {
@@ -54,25 +58,31 @@ module.exports = class {
 
   async executions() {
     this.listed = [];
-    await this.ask(() => this.ib.reqExecutions(REQUEST, {}), EventName.execDetailsEnd);
+    await this.ask(() => this.ib.reqExecutions(REQUEST, {}), EventName.execDetailsEnd, REQUEST, request => request === REQUEST);
     return this.listed;
   }
 
+  /** The gateway holds the parts of a bracket back until the last one comes. */
   async place(order) {
     if (this.lost) throw this.lost;
-    const id = this.nextId++;
-    this.engine.say('numbered', { reference: order.reference, id });
-    await this.change({ ...order, id });
-    return id;
+    const parts = [order, ...order.children].map(part => ({ ...part, id: this.nextId++ }));
+    parts.forEach(({ reference, id }) => this.engine.say('numbered', { reference, id }));
+    parts.slice(1).forEach(child => { child.parentId = parts[0].id; });
+    parts.slice(0, -1).forEach(part => this.send(part, false));
+    await this.change(parts.at(-1));
+    return parts[0].id;
   }
 
   change(order) {
-    const fields = {
+    const fits = (id, _, shown) => id === order.id && Math.abs(shown[priceField(order)] - order.price) < 0.001;
+    return this.ask(() => this.send(order, true), EventName.openOrder, order.id, fits);
+  }
+
+  send(order, transmit) {
+    this.ib.placeOrder(order.id, contract(order), {
       account: this.account, orderRef: order.reference, action: order.side, totalQuantity: order.quantity,
-      orderType: 'LMT', lmtPrice: order.price, tif: 'GTC', transmit: true,
-    };
-    const send = () => this.ib.placeOrder(order.id, contract(order), fields);
-    return this.ask(send, EventName.openOrder, order.id, (id, _, shown) => id === order.id && Math.abs(shown.lmtPrice - order.price) < 0.001);
+      orderType: order.type, [priceField(order)]: order.price, tif: 'GTC', parentId: order.parentId, transmit,
+    });
   }
 
   cancel(order) {
@@ -80,6 +90,7 @@ module.exports = class {
   }
 
   close() {
+    clearTimeout(this.lateFills);
     this.ib.disconnect();
   }
 
