@@ -10,10 +10,12 @@ import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.TermResults.Compared;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
@@ -21,6 +23,8 @@ import io.understudy.node.status.GatewayView;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import io.understudy.v1.Result.Outcome;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -280,26 +284,41 @@ final class Goals {
   }
 
   private static Verdict unlock(Facts facts) {
-    boolean unlocked =
+    Optional<LoginLedger> unlocked =
         facts
             .now()
             .records()
             .map(records -> records.ledger().value())
-            .filter(ledger -> ledger.lockedUntil().isEmpty())
-            .filter(ledger -> ledger.failuresInRow() == 0 || isNextLogin(ledger))
-            .isPresent();
-    return facts.visible() && unlocked
-        ? new Reached(
-            ending(Outcome.OUTCOME_DONE, facts, "Logins of " + facts.gateway() + " are unlocked"))
-        : countermanded(facts);
+            .filter(ledger -> ledger.lockedUntil().isEmpty() && ledger.failuresInRow() == 0);
+    if (!facts.visible() || unlocked.isEmpty()) {
+      return countermanded(facts);
+    }
+    Optional<Instant> given =
+        facts
+            .now()
+            .records()
+            .flatMap(records ->
+                records.directives().value().request(facts.accepted().command().meta().requestId()))
+            .map(Directives.CompletedRequest::at);
+    String capped =
+        unlocked
+            .filter(ledger -> !isUnderWay(ledger))
+            .flatMap(ledger -> given.flatMap(at -> LoginPauses.cappedUntil(ledger, at)))
+            .map(end ->
+                ", but the next one waits until %s: at another failure IBKR could lock the user;"
+                        .formatted(end.truncatedTo(ChronoUnit.SECONDS))
+                    + " 'understudy unlock --force' allows one now")
+            .orElse("");
+    return new Reached(
+        ending(
+            Outcome.OUTCOME_DONE,
+            facts,
+            "Logins of " + facts.gateway() + " are unlocked" + capped));
   }
 
-  /**
-   * After an unlock, the next login counts as a failure from its permit until its verdict. One that
-   * has already failed starts a new series, which is reported.
-   */
-  private static boolean isNextLogin(LoginLedger ledger) {
-    return ledger.failuresInRow() == 1
+  /** The next login counts against the cap from its permit on. */
+  private static boolean isUnderWay(LoginLedger ledger) {
+    return !ledger.attempts().isEmpty()
         && ledger.attempts().getLast().verdict() == LoginAttempt.Verdict.OPEN;
   }
 

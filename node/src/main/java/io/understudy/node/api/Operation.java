@@ -261,7 +261,7 @@ final class Operation {
       case Command.SetAutomation automation -> new Command.SetAutomation(meta, automation.paused());
       case Command.HaltTrading _ -> new Command.HaltTrading(meta);
       case Command.ResumeTrading _ -> new Command.ResumeTrading(meta);
-      case Command.UnlockLogins _ -> new Command.UnlockLogins(meta);
+      case Command.UnlockLogins unlock -> new Command.UnlockLogins(meta, unlock.force());
       case Command.StartEngine _ -> new Command.StartEngine(meta);
       case Command.PlanDrill plan -> new Command.PlanDrill(meta, plan.plan(), ImmutableList.of());
       case Command.StartDrill start ->

@@ -58,7 +58,8 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
   }
 
   Command unlockLogins(MutationRequest request, ApiCaller caller) throws RefusedException {
-    return new Command.UnlockLogins(meta(request, caller, ReasonRule.REQUIRED));
+    return new Command.UnlockLogins(
+        meta(request, caller, ReasonRule.REQUIRED), request.getBeyondCap());
   }
 
   Command startEngine(MutationRequest request, ApiCaller caller) throws RefusedException {

@@ -182,8 +182,6 @@ public final class RestartDesk {
     if (ledger.lockedUntil().filter(now.at()::isBefore).isPresent()) {
       return Optional.of(ledger.lockSentence());
     }
-    return ledger.inVain()
-        ? Optional.of("another login so soon would lock the logins; wait a minute")
-        : Optional.empty();
+    return Optional.empty();
   }
 }

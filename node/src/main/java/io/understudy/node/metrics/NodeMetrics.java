@@ -30,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 
 /**
  * The node's meters. Gauges read the published status at each scrape; {@link StatusCounters} counts
@@ -38,6 +39,9 @@ import java.util.function.ToLongFunction;
  */
 public final class NodeMetrics implements AutoCloseable {
   static final CharMatcher BREAKS = CharMatcher.javaIsoControl().or(CharMatcher.whitespace());
+
+  /** Each new time in a label would begin a new series. */
+  private static final Pattern NEXT_LOGIN = Pattern.compile("; (next login.*|trying again)$");
 
   private final Meters meters = new Meters();
   private final JvmGcMetrics gc = new JvmGcMetrics();
@@ -152,7 +156,8 @@ public final class NodeMetrics implements AutoCloseable {
   private void addReasons(Meters.Points points, Predicate<CellRecord> wanted) {
     for (CellRecord cell : control.status().self().cells()) {
       if (wanted.test(cell)) {
-        points.add(1, cell.gateway().value(), BREAKS.collapseFrom(cell.reason().sentence(), ' '));
+        String cause = NEXT_LOGIN.matcher(cell.reason().sentence()).replaceFirst("");
+        points.add(1, cell.gateway().value(), BREAKS.collapseFrom(cause, ' '));
       }
     }
   }

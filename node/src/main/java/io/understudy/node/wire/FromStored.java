@@ -54,6 +54,7 @@ import io.understudy.v1.StoredSwitchover;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * From the messages of {@code stored.proto} to the core's records. Throws {@link
@@ -251,7 +252,7 @@ final class FromStored {
     expectKnownFormat(message.getFormat());
     return new LoginLedger(
         message.getAttemptsList().stream().map(FromStored::attempt).collect(toImmutableList()),
-        message.hasLastStep() ? Optional.of(new TotpStep(message.getLastStep())) : Optional.empty(),
+        steps(message),
         message.hasLockedUntil()
             ? Optional.of(WireTimes.instant(message.getLockedUntil()))
             : Optional.empty(),
@@ -267,6 +268,15 @@ final class FromStored {
             .limit(LoginLedger.SECRETS_MAX)
             .map(FromStored::secretMark)
             .collect(toImmutableList()));
+  }
+
+  private static ImmutableList<TotpStep> steps(StoredLedger message) {
+    return Stream.concat(
+            message.getEarlierStepsList().stream().limit(LoginLedger.STEPS_MAX - 1),
+            Stream.of(message.getLastStep()).filter(_ -> message.hasLastStep()))
+        .map(TotpStep::new)
+        .sorted()
+        .collect(toImmutableList());
   }
 
   private static SecretMark secretMark(StoredSecretMark message) {
@@ -297,7 +307,8 @@ final class FromStored {
         verdict(message.getVerdict()),
         message.getUnproven(),
         message.getIbkrFault(),
-        message.getSecondCode());
+        message.getSecondCode(),
+        message.getOverruled());
   }
 
   static Directives directives(StoredDirectives message) {

@@ -95,6 +95,10 @@ final class ToStored {
     StoredLedger.Builder message = StoredLedger.newBuilder().setLockReason(ledger.lockReason());
     ledger.attempts().stream().map(ToStored::attempt).forEach(message::addAttempts);
     ledger.lastStep().map(TotpStep::number).ifPresent(message::setLastStep);
+    ledger.steps().stream()
+        .map(TotpStep::number)
+        .filter(step -> step < message.getLastStep())
+        .forEach(message::addEarlierSteps);
     ledger.lockedUntil().map(WireTimes::timestamp).ifPresent(message::setLockedUntil);
     ledger.lastSuccess().map(WireTimes::timestamp).ifPresent(message::setLastSuccess);
     ledger.logins().stream().map(ToStored::nodeLogin).forEach(message::addLogins);
@@ -128,6 +132,7 @@ final class ToStored {
         .setUnproven(attempt.unproven())
         .setIbkrFault(attempt.ibkrFault())
         .setSecondCode(attempt.secondCode())
+        .setOverruled(attempt.overruled())
         .build();
   }
 

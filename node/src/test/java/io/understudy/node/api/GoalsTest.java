@@ -346,11 +346,28 @@ class GoalsTest {
   void anUnlockThatIsAskedForAgainAfterMoreFailuresIsNotDone() {
     Command unlock = new Command.UnlockLogins(META);
     LoginAttempt former =
-        new LoginAttempt("former", A, new Epoch(7), cluster.now(), LoginAttempt.Verdict.UNKNOWN);
+        new LoginAttempt("former", A, new Epoch(7), cluster.now(), LoginAttempt.Verdict.REFUSED);
     LoginAttempt last =
         new LoginAttempt("last", A, new Epoch(7), cluster.now(), LoginAttempt.Verdict.OPEN);
     cluster.accepted("r1").ledger(LoginLedger.EMPTY.withAttempt(former).withAttempt(last));
     assertThat(settling(judge(unlock, 0)).outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
+  }
+
+  @Test
+  void anUnlockSaysThatTheCapForADayStillHolds() {
+    LoginLedger ledger = LoginLedger.EMPTY;
+    for (int i = 0; i < 9; i++) {
+      ledger =
+          ledger.withAttempt(
+              new LoginAttempt(
+                  "" + i, A, new Epoch(7), cluster.now(), LoginAttempt.Verdict.FORGIVEN));
+    }
+    cluster.accepted("r1").ledger(ledger);
+    assertThat(reached(judge(new Command.UnlockLogins(META), 0)).sentence())
+        .contains("the next one waits until", "unlock --force");
+    cluster.ledger(ledger.overruled(cluster.now()));
+    assertThat(reached(judge(new Command.UnlockLogins(META, true), 0)).sentence())
+        .isEqualTo("Logins of live are unlocked");
   }
 
   // ---- with an engine

@@ -112,7 +112,7 @@ class NodeMetricsTest {
     publish();
     assertThat(series(name)).isEmpty();
 
-    cluster.notReady(A, "IbkrAway", "servers not ready");
+    cluster.notReady(A, "IbkrAway", "servers not ready; next login by 2026-11-20T12:01:30Z");
     publish();
     assertThat(series(name))
         .containsExactly(name + "{gateway=\"live\",message=\"servers not ready\"} 1.0");
@@ -255,7 +255,8 @@ class NodeMetricsTest {
     cluster.ledger(
         LoginLedger.EMPTY
             .withAttempt(attempt("a1", A, Verdict.REFUSED))
-            .withAttempt(attempt("b1", B, Verdict.UNKNOWN)));
+            .withAttempt(attempt("a2", A, Verdict.UNKNOWN))
+            .withAttempt(attempt("b1", B, Verdict.REFUSED)));
     publish();
     shows("understudy_login_budget_left{gateway=\"live\"} 1.0");
     cluster.ledger(cluster.ledger().locked(cluster.now().plusSeconds(60), "too many"));

@@ -1,9 +1,11 @@
 package io.understudy.node.sim;
 
 import io.understudy.node.core.failover.Decision;
+import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.Signal;
 import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -26,7 +28,6 @@ final class Judge {
 
   private final World world;
   private final Cluster cluster;
-  private final Map<GatewayId, Integer> failures = new HashMap<>();
   private final Map<Place, Epoch> stoppedFor = new HashMap<>();
   private boolean ticketsGetLost;
   private long passes;
@@ -171,11 +172,6 @@ final class Judge {
                 && e.getValue().equals(epoch));
   }
 
-  /** An operator has ended the count of failures. */
-  void unlocked(GatewayId gateway) {
-    failures.put(gateway, 0);
-  }
-
   void exited(Daemon daemon) {
     for (GatewayId gateway : daemon.machine().programs().keySet()) {
       mustBeStopped(daemon.id(), gateway, "the daemon exited");
@@ -258,24 +254,26 @@ final class Judge {
     world.note(() -> daemon.id() + " " + action + " because its clock stood still");
   }
 
+  /** A password leaves a node. Operators may have typed anything but a forced unlock. */
   void attempted(GatewayId gateway) {
     checks(Promise.LOGIN_BUDGET);
-    if (failures.getOrDefault(gateway, 0) >= cluster.cell(gateway).loginBudget().failuresMax()) {
-      throw new PromiseBroken(
-          Promise.LOGIN_BUDGET, "credentials of " + gateway + " submitted beyond the budget");
-    }
-    if (Objects.requireNonNull(cluster.usernames().get(gateway)).nearlyLockedByFaults()) {
+    long atIbkr = Objects.requireNonNull(cluster.usernames().get(gateway)).submits();
+    if (atIbkr >= Username.LOCK_AFTER) {
       throw new PromiseBroken(
           Promise.LOGIN_BUDGET, "credentials of " + gateway + " could be IBKR's tenth failure");
     }
+    // Few runs come near the cap, so the way to it is checked too.
+    int counted =
+        LoginPauses.failuresOfTheDay(cluster.ensemble().ledger(gateway), world.wall()).size();
+    if (counted < atIbkr) {
+      throw new PromiseBroken(
+          Promise.LOGIN_BUDGET, gateway + " counts " + counted + " of " + atIbkr + " passwords");
+    }
   }
 
-  void refused(GatewayId gateway) {
-    failures.merge(gateway, 1, Integer::sum);
-  }
-
-  void succeeded(GatewayId gateway) {
-    failures.put(gateway, 0);
+  /** The node has heard that IBKR refuses this login. */
+  void refused(Effect.Login login) {
+    records.refused(login.gateway(), login.permit().attemptId());
   }
 
   void code(Daemon daemon, Username username, TotpStep step) {

@@ -53,7 +53,9 @@ final class LoginRun {
   private void finish(LoginResult.Kind kind) {
     if (!over) {
       over = true;
-      end.accept(LoginResult.of(kind, "simulated " + kind));
+      // As with the real drivers, a login that is abandoned after its password has no answer.
+      boolean doubtful = submitted && kind == LoginResult.Kind.ABANDONED;
+      end.accept(LoginResult.of(doubtful ? LoginResult.Kind.NO_ANSWER : kind, "simulated " + kind));
     }
   }
 
@@ -105,8 +107,14 @@ final class LoginRun {
     Username username = program.username();
     username.passwordsJudged += username.serversFail ? 0 : 1;
     if (username.serversFail) {
-      username.serverFault();
-      then(chance.millis(50, 900), () -> finish(LoginResult.Kind.SERVER_FAULT));
+      username.failed();
+      then(
+          chance.millis(50, 900),
+          () ->
+              finish(
+                  username.failsSilently
+                      ? LoginResult.Kind.NO_ANSWER
+                      : LoginResult.Kind.SERVER_FAULT));
     } else if (!username.up || program.wedged) {
       then(chance.millis(500, 8_000), () -> finish(LoginResult.Kind.NO_ANSWER));
     } else if (username.formReturns) {
@@ -128,9 +136,15 @@ final class LoginRun {
 
   private void refused(LoginResult.Kind kind) {
     program.username().failed();
-    cluster.judge().refused(login.gateway());
     boolean answered = !chance.of(0.1);
-    then(1, () -> finish(answered ? kind : LoginResult.Kind.NO_ANSWER));
+    then(
+        1,
+        () -> {
+          if (answered) {
+            cluster.judge().refused(login);
+          }
+          finish(answered ? kind : LoginResult.Kind.NO_ANSWER);
+        });
   }
 
   private void secondFactor(SecondFactorKind kind) {
@@ -218,7 +232,6 @@ final class LoginRun {
       return;
     }
     program.username().succeeded();
-    cluster.judge().succeeded(login.gateway());
     boolean answered = !chance.of(0.03);
     if (answered || chance.of(0.5)) {
       signOn();
@@ -239,8 +252,6 @@ final class LoginRun {
 
   /** The fence cuts it short. */
   void cut() {
-    then(
-        chance.millis(0, 50),
-        () -> finish(submitted ? LoginResult.Kind.NO_ANSWER : LoginResult.Kind.ABANDONED));
+    then(chance.millis(0, 50), () -> finish(LoginResult.Kind.ABANDONED));
   }
 }

@@ -180,8 +180,9 @@ final class Operators {
   }
 
   /** Wants a login now, whatever the status says. */
-  void insist(GatewayId gateway) {
-    Command login = new Command.Login(meta(gateway, Epoch.NONE, false));
+  void insist(GatewayId gateway, boolean unlocks) {
+    Command.Meta meta = meta(gateway, Epoch.NONE, false);
+    Command login = unlocks ? new Command.UnlockLogins(meta) : new Command.Login(meta);
     elected(login).flatMap(Machine::daemon).ifPresent(daemon -> ask(daemon, login));
   }
 

@@ -17,7 +17,6 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,8 +32,14 @@ final class RecordJudge {
   /** Clocks of machines run at different speeds. */
   private static final long STABLE_MIN = 45 * World.SECOND;
 
+  private static final Duration IN_VAIN_PAUSE_MIN = Duration.ofSeconds(9);
+
   private record Place(NodeId node, GatewayId gateway) {}
 
+  private record Login(GatewayId gateway, String attempt) {}
+
+  private final Map<Login, Long> permitted = new HashMap<>();
+  private final Set<Login> refusals = new HashSet<>();
   private final Map<Place, Long> servingSince = new HashMap<>();
   private final Set<Place> served = new HashSet<>();
   private final World world;
@@ -167,12 +172,8 @@ final class RecordJudge {
       GatewayRecords before,
       GatewayRecords after,
       LoginLedger ledger) {
-    Optional<String> command = command(before, after);
-    if (command.isPresent()) {
+    if (command(before, after).isPresent()) {
       // A requested login, or an operator's check, ends the count. It is no permit.
-      if (command.orElseThrow().equals("unlock")) {
-        judge.unlocked(write.gateway());
-      }
       return;
     }
     judge.checks(Promise.LOGIN_BUDGET);
@@ -197,9 +198,13 @@ final class RecordJudge {
         throw new PromiseBroken(
             Promise.LOGIN_BUDGET, node + " writes a permit although logins are locked");
       }
-      if (permit && inVain(old)) {
-        throw new PromiseBroken(
-            Promise.LOGIN_BUDGET, node + " writes a permit although the last logins were in vain");
+      if (permit) {
+        paced(node, write.gateway(), old, attempt);
+      }
+      if (attempt.verdict() == LoginAttempt.Verdict.UNKNOWN
+          && attempt.ibkrFault()
+          && refusals.contains(new Login(write.gateway(), attempt.id()))) {
+        throw new PromiseBroken(Promise.LOGIN_BUDGET, node + " records a refusal as IBKR's fault");
       }
       if (!known.contains(attempt) && !attempt.epoch().equals(epoch)) {
         throw new PromiseBroken(
@@ -215,37 +220,41 @@ final class RecordJudge {
     }
   }
 
-  /**
-   * Counted independently, from the design: everything that is not known to be harmless is a
-   * failure.
-   */
+  void refused(GatewayId gateway, String attempt) {
+    refusals.add(new Login(gateway, attempt));
+  }
+
+  /** Counted independently, from the design: the budget is for refusals. */
   private static int failuresInRow(LoginLedger ledger) {
     int failures = 0;
     for (LoginAttempt attempt : ledger.attempts()) {
       switch (attempt.verdict()) {
         case SUCCEEDED -> failures = 0;
-        case OPEN, REFUSED -> failures++;
-        case UNKNOWN -> failures += attempt.ibkrFault() ? 0 : 1;
-        case NOT_SUBMITTED, FORGIVEN -> {}
+        case REFUSED -> failures++;
+        case OPEN, UNKNOWN, NOT_SUBMITTED, FORGIVEN -> {}
       }
     }
     return failures;
   }
 
-  /**
-   * Counted independently: three successful logins within ten minutes, and no stable service since.
-   */
-  private static boolean inVain(LoginLedger ledger) {
-    List<Instant> row = new ArrayList<>();
-    for (LoginAttempt attempt : ledger.attempts()) {
-      if (attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED
-          && attempt.unproven()
-          && !attempt.ibkrFault()) {
-        row.add(attempt.at());
-      }
+  /** After three successful logins without a stable service, the next does not follow at once. */
+  private void paced(NodeId node, GatewayId gateway, LoginLedger old, LoginAttempt next) {
+    judge.checks(Promise.ALLOWED_PACE);
+    permitted.put(new Login(gateway, next.id()), world.now());
+    List<LoginAttempt> row =
+        old.attempts().stream()
+            .filter(login -> login.verdict() == LoginAttempt.Verdict.SUCCEEDED && login.unproven())
+            .toList();
+    if (row.size() < 3) {
+      return;
     }
-    return row.size() > 2
-        && Duration.between(row.get(row.size() - 3), row.getLast()).abs().toSeconds() <= 600;
+    // It is too soon only if both the true time and the nodes' clocks say so.
+    long passed = world.now() - permitted.getOrDefault(new Login(gateway, row.getLast().id()), 0L);
+    Duration shown = Duration.between(row.getLast().at(), next.at());
+    if (passed < IN_VAIN_PAUSE_MIN.toNanos() && shown.abs().compareTo(IN_VAIN_PAUSE_MIN) < 0) {
+      throw new PromiseBroken(
+          Promise.ALLOWED_PACE, node + " logs in at once although the last logins were in vain");
+    }
   }
 
   /**

@@ -17,7 +17,7 @@ import java.util.Set;
  * once; a lock after too many failures; and faults.
  */
 final class Username {
-  private static final int LOCK_AFTER = 10;
+  static final int LOCK_AFTER = 10;
 
   private final World world;
   final GatewayId gateway;
@@ -26,13 +26,18 @@ final class Username {
   private Optional<GatewayProgram> holder = Optional.empty();
   private boolean human;
   private final List<Instant> failures = new ArrayList<>();
-  private boolean faultsAmongFailures;
+
+  /** The passwords since the last success. It is not known which of them IBKR counts as failed. */
+  private final List<Instant> submitted = new ArrayList<>();
 
   /** How long IBKR's clock lags behind true time never matters to us: it is true time. */
   boolean up = true;
 
   /** IBKR answers each password with a server fault, and counts it towards its lock. */
   boolean serversFail;
+
+  /** While its servers fail, IBKR gives no answer at all. */
+  boolean failsSilently;
 
   /** What a probe finds instead of the truth. */
   Optional<Reach> probeLies = Optional.empty();
@@ -86,22 +91,18 @@ final class Username {
 
   void succeeded() {
     failures.clear();
-    faultsAmongFailures = false;
+    submitted.clear();
   }
 
-  void serverFault() {
-    faultsAmongFailures = true;
-    failed();
+  /** Returns how many passwords without a success that makes within a day. */
+  long submits() {
+    submitted.add(wall());
+    return submitted.stream().filter(wall().minus(Duration.ofDays(1))::isBefore).count();
   }
 
   /** Failed logins in a row within that time before now. */
   long failuresWithin(Duration time) {
     return failures.stream().filter(wall().minus(time)::isBefore).count();
-  }
-
-  /** Whether server faults have brought the user to one failure before the lock. */
-  boolean nearlyLockedByFaults() {
-    return faultsAmongFailures && failuresWithin(Duration.ofDays(1)) >= LOCK_AFTER - 1;
   }
 
   /** Whether the code of that step is accepted now; a step that was seen once never is again. */

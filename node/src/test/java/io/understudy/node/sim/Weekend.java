@@ -5,15 +5,14 @@ import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.model.ReasonCode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * IBKR ends a login and answers every password with a server fault: briefly among the other faults,
- * and at the end of a run for up to a day, when nothing else is wrong.
+ * IBKR ends a login and answers every password with a server fault, or not at all: briefly among
+ * the other faults, and at the end of a run for up to a day, when nothing else is wrong.
  */
 final class Weekend {
   private static final double RUNS = 0.2;
@@ -80,11 +79,12 @@ final class Weekend {
     world.note(() -> "a weekend with " + twist);
     cluster.machines().forEach(machine -> machine.program(username.gateway).wedged = false);
     cluster.machines().forEach(Machine::beSteady);
+    username.failsSilently = chance.of(0.5);
     goAway();
     for (int step = 0; step < STEPS; step++) {
       username.probeLies = lie(twist, step);
       if (twist == Twist.OPERATOR_INSISTS) {
-        operators.insist(username.gateway);
+        operators.insist(username.gateway, chance.of(0.5));
       }
       runWithoutLock(STEP);
       if (twist != Twist.OPERATOR_INSISTS && username.failuresWithin(Duration.ofMinutes(1)) > 2) {
@@ -148,12 +148,7 @@ final class Weekend {
 
   /** Whether the next login waits for a time, which may be hours away. */
   static boolean waits(Cluster cluster, GatewayId gateway) {
-    return any(
-        cluster,
-        gateway,
-        cell ->
-            cell.reason().is(ReasonCode.IBKR_AWAY)
-                && cell.reason().sentence().contains("next login"));
+    return any(cluster, gateway, cell -> cell.reason().sentence().contains("next login"));
   }
 
   private static boolean any(

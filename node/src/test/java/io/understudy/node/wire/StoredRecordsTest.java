@@ -31,6 +31,7 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.NodeLogin;
 import io.understudy.node.core.login.SecretMark;
 import io.understudy.node.core.login.TotpStep;
@@ -276,7 +277,7 @@ final class StoredRecordsTest {
     LoginLedger ledger =
         new LoginLedger(
             attempts,
-            Optional.of(new TotpStep(0)),
+            ImmutableList.of(new TotpStep(0), new TotpStep(3)),
             Optional.of(AT),
             "three refusals in a row",
             Optional.of(AT.minusSeconds(60)),
@@ -289,18 +290,22 @@ final class StoredRecordsTest {
   }
 
   @Test
-  void aServerFaultCountsInFullOnceAVersionHasDroppedItsMark() throws Exception {
-    LoginLedger ledger =
-        LoginLedger.EMPTY
-            .withAttempt(new LoginAttempt("1", NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN))
-            .withIbkrFault("1")
-            .withSecondCode("1");
+  void theCapAndTheHighestStepHoldOnceAVersionHasDroppedWhatItDoesNotKnow() throws Exception {
+    LoginLedger ledger = LoginLedger.EMPTY.withStep(new TotpStep(9)).withStep(new TotpStep(2));
+    for (int i = 0; i < 8; i++) {
+      ledger =
+          ledger.withAttempt(
+              new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN));
+    }
+    ledger = ledger.withIbkrFault("7").withSecondCode("7").overruled(AT);
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);
-    assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger)).failuresInRow()).isZero();
+    assertThat(LoginPauses.cappedUntil(ledger, AT)).isEmpty();
 
-    StoredLedger.Builder rewritten = ToStored.ledger(ledger).toBuilder();
-    rewritten.getAttemptsBuilder(0).clearIbkrFault();
-    assertThat(FromStored.ledger(rewritten.build()).failuresInRow()).isEqualTo(1);
+    StoredLedger.Builder rewritten = ToStored.ledger(ledger).toBuilder().clearEarlierSteps();
+    rewritten.getAttemptsBuilder(7).clearIbkrFault().clearOverruled();
+    LoginLedger read = FromStored.ledger(rewritten.build());
+    assertThat(LoginPauses.cappedUntil(read, AT)).isPresent();
+    assertThat(read.steps()).containsExactly(new TotpStep(9));
   }
 
   @Test

@@ -9,12 +9,20 @@ import io.understudy.v1.ControlPlaneGrpc.ControlPlaneBlockingV2Stub;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Ends the lock of the login budget. */
 @Command(
     name = "unlock",
     description = "Clear the count of failed logins and the lock that they caused.")
 public final class UnlockVerb extends ChangeVerb {
+  @Option(
+      names = "--force",
+      description =
+          "Allow one login even after nine failures in a day. If it fails, IBKR may lock the"
+              + " username for 24 hours.")
+  private boolean force;
+
   public UnlockVerb(Understudy root) {
     super(root);
   }
@@ -28,14 +36,18 @@ public final class UnlockVerb extends ChangeVerb {
             + gateway.getLoginBudget().getFailuresInRow()
             + " of "
             + gateway.getLoginBudget().getFailuresMax()
-            + " in a row), and logins are tried again. If the password or the second factor is"
-            + " still wrong, more failures can lock the account at the broker.",
+            + " in a row), and logins are tried again"
+            + (force
+                ? ". WARNING: this allows a tenth failed login in a day, at which IBKR locks the"
+                    + " username for 24 hours. First log in to IBKR's website with the same password."
+                : ", up to nine failures in a day. IBKR locks the username at ten."),
         new Plan.YesNo(),
         true);
   }
 
   @Override
   public Mutation.Conversation send(ControlPlaneBlockingV2Stub stub, MutationRequest request) {
-    return Mutation.Conversation.plain(stub.unlockLogins(request));
+    return Mutation.Conversation.plain(
+        stub.unlockLogins(request.toBuilder().setBeyondCap(force).build()));
   }
 }

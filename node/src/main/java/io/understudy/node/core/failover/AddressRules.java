@@ -1,7 +1,7 @@
 package io.understudy.node.core.failover;
 
 import io.understudy.node.core.gateway.LoginResult;
-import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
@@ -35,11 +35,15 @@ final class AddressRules {
 
   static NodeRecord.Access access(CellPass cell) {
     Optional<Instant> lastLogin = cell.ledger().lastLogin(cell.node.self());
-    boolean untried =
-        cell.records().isPresent()
-            && !cell.phase().entitled()
-            && lastLogin.filter(at -> !cell.elapsed(at, UNTRIED_AFTER)).isEmpty();
+    boolean untried = cell.records().isPresent() && !cell.phase().entitled() && !workedLately(cell);
     return new NodeRecord.Access(shutOutUntil(cell), lastLogin, untried);
+  }
+
+  private static boolean workedLately(CellPass cell) {
+    return cell.ledger()
+        .lastLogin(cell.node.self())
+        .filter(at -> !cell.elapsed(at, UNTRIED_AFTER))
+        .isPresent();
   }
 
   /** What is known to keep a standby from logging in. */
@@ -107,13 +111,29 @@ final class AddressRules {
     }
     // The next probe says until when, if that is known.
     cell.probeNow();
-    MonotonicTime again = cell.now.monotonic().plus(REFUSED_PAUSE);
-    cell.wakeAt(again);
-    cell.explain(code, sentence);
-    cell.stay(LoggingIn.Preparing.from(tries.troubled(sentence), again));
+    FailedLoginRules.pause(cell, tries.troubled(sentence), code, REFUSED_PAUSE);
   }
 
   // ---- an address that is not confirmed
+
+  /** The meaning of 401 after a login. For an address that has worked lately, it may well pass. */
+  static LoginResult refusedAfterSuccess(CellPass cell) {
+    String seen = "the login page reported success, but IBKR then refused every request (401)";
+    return workedLately(cell)
+        ? LoginResult.of(
+            LoginResult.Kind.SERVER_FAULT,
+            seen + ", which passes unless IBKR wants this node's address confirmed")
+        : LoginResult.of(LoginResult.Kind.ADDRESS_NOT_CONFIRMED, seen);
+  }
+
+  /** IBKR objected to the address of that login, which says nothing about one from here. */
+  static boolean ofAnotherAddress(CellPass cell, LoginAttempt attempt) {
+    return !attempt.node().equals(cell.node.self())
+        && cell.ledger()
+            .unconfirmedSince(attempt.node())
+            .filter(since -> !since.isBefore(attempt.at()))
+            .isPresent();
+  }
 
   /** Whether IBKR is not known to demand a confirmation of this node's address. */
   static boolean confirmed(CellPass cell) {

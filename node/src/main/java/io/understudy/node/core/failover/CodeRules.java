@@ -62,10 +62,7 @@ final class CodeRules {
     }
     LoginLedger ledger = fresh.orElseThrow().ledger().value();
     Optional<TotpStep> recorded =
-        login
-            .grant()
-            .map(LoggingIn.CodeGrant::step)
-            .filter(s -> ledger.lastStep().equals(Optional.of(s)));
+        login.grant().map(LoggingIn.CodeGrant::step).filter(ledger.steps()::contains);
     if (recorded.isPresent()) {
       return handOut(cell, login, recorded.orElseThrow());
     }

@@ -160,9 +160,17 @@ public sealed interface Command {
     }
   }
 
-  /** Clear the failed logins and their lock. */
+  /**
+   * End the lock on logins, the count of the budget, and the pauses.
+   *
+   * @param force also allow one login beyond the cap for a day
+   */
   @Immutable
-  record UnlockLogins(Meta meta) implements Command {}
+  record UnlockLogins(Meta meta, boolean force) implements Command {
+    public UnlockLogins(Meta meta) {
+      this(meta, false);
+    }
+  }
 
   /** Start the engine with the state that the leader has, and forget its restarts. */
   @Immutable

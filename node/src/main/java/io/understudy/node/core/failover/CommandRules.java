@@ -427,7 +427,7 @@ final class CommandRules {
     LoginLedger ledger = records.ledger().value();
     LoginLedger settled =
         switch (command) {
-          case Command.UnlockLogins _ -> ledger.unlocked(VerdictRules.underWay(cell));
+          case Command.UnlockLogins unlock -> unlocked(cell, ledger, unlock.force());
           case Command.Login _ -> ledger.withAddressesConfirmed().proven();
           case Command.StartDrill _ -> ledger.proven();
           case Command.Logout _,
@@ -468,6 +468,13 @@ final class CommandRules {
         Optional.of(line));
   }
 
+  /** Force is for a login that waits now: the end of one that is under way is not known yet. */
+  private static LoginLedger unlocked(CellPass cell, LoginLedger ledger, boolean force) {
+    Optional<String> underWay = VerdictRules.underWay(cell);
+    return (force && underWay.isEmpty() ? ledger.overruled(cell.now.wall()) : ledger)
+        .unlocked(underWay);
+  }
+
   private static Optional<Directives.Switchover> switchover(
       CellPass cell, Command.Failover failover) {
     return target(cell, failover)
@@ -493,7 +500,7 @@ final class CommandRules {
               : Prohibition.Kind.PAUSE.opposite();
       case Command.HaltTrading _ -> Prohibition.Kind.HALT.command();
       case Command.ResumeTrading _ -> Prohibition.Kind.HALT.opposite();
-      case Command.UnlockLogins _ -> "unlock";
+      case Command.UnlockLogins unlock -> unlock.force() ? "unlock --force" : "unlock";
       case Command.StartEngine _ -> EnginePass.START_COMMAND;
       case Command.PlanDrill plan -> "drill plan " + plan.plan().kind().word();
       case Command.StartDrill start -> "drill run " + start.plan().kind().word();
@@ -522,7 +529,9 @@ final class CommandRules {
               : "would resume automatic logins and takeovers";
       case Command.HaltTrading _ -> "would shut the trading gate of " + at;
       case Command.ResumeTrading _ -> "would let the trading gate of " + at + " open";
-      case Command.UnlockLogins _ -> "would clear the failed logins and unlock further ones";
+      case Command.UnlockLogins unlock ->
+          "would clear the failed logins and unlock further ones"
+              + (unlock.force() ? ", even one at which IBKR may lock the user" : "");
       case Command.StartEngine _ ->
           "would start the engine of " + at + " with the state that is there";
       case Command.PlanDrill plan -> String.join("; ", DrillPreflight.steps(cell, plan.plan()));

@@ -39,8 +39,7 @@ public record CoordinationSnapshot(
     gateways.forEach((gateway, records) -> {
       GatewayRecords before = earlier.gateways.get(gateway);
       remembered.put(
-          gateway,
-          before == null ? records : records.withStepAtLeast(before.ledger().value().lastStep()));
+          gateway, before == null ? records : records.withSteps(before.ledger().value().steps()));
     });
     return new CoordinationSnapshot(nodes, remembered.buildOrThrow());
   }

@@ -9,6 +9,7 @@ import io.understudy.node.core.drill.PreflightCheck;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.NodeId;
@@ -215,7 +216,11 @@ final class DrillPreflight {
 
   private static PreflightCheck budget(CellPass cell, DrillPlan plan) {
     LoginLedger ledger = cell.ledger();
-    int failures = ledger.failuresInRow();
+    long failures =
+        ledger.sinceSuccess().stream()
+            .filter(
+                login -> login.mayHaveFailed() && login.verdict() != LoginAttempt.Verdict.FORGIVEN)
+            .count();
     int needed = plan.logins();
     boolean locked = ledger.lockedUntil().filter(end -> end.isAfter(cell.now.wall())).isPresent();
     boolean enough =

@@ -1,8 +1,8 @@
 package io.understudy.node.core.failover;
 
+import com.google.common.collect.Comparators;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
-import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.ReasonCode;
@@ -13,6 +13,7 @@ import java.util.Optional;
 final class FailedLoginRules {
   private static final int TROUBLES_MAX = 3;
   private static final Duration TROUBLE_PAUSE = Duration.ofSeconds(3);
+  private static final Duration TROUBLE_PAUSE_MAX = Duration.ofSeconds(30);
   private static final Duration AGAIN = Duration.ofMillis(200);
 
   private FailedLoginRules() {}
@@ -20,42 +21,38 @@ final class FailedLoginRules {
   /** Called once the verdict is recorded. */
   static void next(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
     String code = result.kind().name();
+    MonotonicTime soon = cell.now.monotonic().plus(AGAIN);
     switch (result.kind()) {
       case ADDRESS_NOT_CONFIRMED -> AddressRules.notConfirmed(cell, result.detail());
       case SHUT_OUT ->
           AddressRules.refused(cell, tries, ReasonCode.SHUT_OUT.text(), result.detail());
       case ADDRESS_REFUSED -> AddressRules.refused(cell, tries, code, result.detail());
-      case SECOND_FACTOR_MISSED, FORM_RETURNED -> {
+      case SECOND_FACTOR_MISSED -> {
         if (tries.secondTries() > 0) {
           needOperator(cell, result);
         } else {
-          again(cell, tries.failed(1, result.detail()), result);
+          prepareAt(cell, tries.failed(1, result.detail()), soon);
         }
       }
       case LOCKED_OUT, WRONG_MODE, FACTOR_UNSUPPORTED, MESSAGES_UNREAD ->
           needOperator(cell, result);
-      case PAGE_UNRECOGNISED -> {
-        // What IBKR shows during its maintenance is not known.
-        if (cell.maintenance().isPresent()) {
-          outage(cell, tries, result);
-        } else {
-          needOperator(cell, result);
-        }
-      }
       case SESSION_LEFT ->
           cell.needOperator(
               Stage.OperatorCause.COMPETING_SESSION,
               ReasonCode.COMPETING_SESSION,
               SessionRules.leftToAnother(result.detail()));
-      case CREDENTIALS_REFUSED, CODE_REFUSED, NO_ANSWER, SUBMITTED, SESSION_RETAKEN ->
-          again(cell, tries.failed(0, result.detail()), result);
+      case CREDENTIALS_REFUSED, CODE_REFUSED, SUBMITTED, SESSION_RETAKEN ->
+          prepareAt(cell, tries.failed(0, result.detail()), soon);
+      case NO_ANSWER, FORM_RETURNED -> {
+        // The program may hang: the next login gets a new one.
+        cell.wakeAt(soon);
+        cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).byIbkr(), soon));
+      }
       case ABANDONED, LOCAL_FAILURE -> trouble(cell, tries, code, result.detail());
-      case SERVER_FAULT ->
-          prepareAt(
-              cell, tries.failed(0, result.detail()).byIbkr(), cell.now.monotonic().plus(AGAIN));
+      case SERVER_FAULT -> prepareAt(cell, tries.failed(0, result.detail()).byIbkr(), soon);
       case IBKR_AWAY -> outage(cell, tries.with(tries.outage().seeing(Reach.AWAY)), result);
       case SESSION_NOT_OPENED -> outage(cell, tries, result);
-      case PAGE_NOT_LOADED -> {
+      case PAGE_NOT_LOADED, PAGE_UNRECOGNISED -> {
         if (!isOften(tries) || !OutageRules.handOver(cell, code, result.detail())) {
           outage(cell, tries, result);
         }
@@ -69,14 +66,6 @@ final class FailedLoginRules {
         locked ? Stage.OperatorCause.LOGINS_LOCKED : Stage.OperatorCause.LOGIN_NOT_POSSIBLE,
         result.kind().name(),
         result.detail());
-  }
-
-  /** Where nothing conclusive came back the program may hang: the next login gets a new one. */
-  private static void again(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
-    MonotonicTime at = cell.now.monotonic().plus(AGAIN);
-    boolean mayHang = result.kind().verdict() == LoginAttempt.Verdict.UNKNOWN;
-    cell.wakeAt(at);
-    cell.stay(mayHang ? LoggingIn.Renewing.from(tries, at) : LoggingIn.Preparing.from(tries, at));
   }
 
   /** Ends the gateway program, and prepares the next login when it is surely gone. */
@@ -108,15 +97,14 @@ final class FailedLoginRules {
     if (!cell.failedPermanently(start)) {
       trouble(cell, tries, code, sentence);
     } else if (!CedingRules.cedeForHealth(cell, code, sentence)) {
-      cell.needOperator(Stage.OperatorCause.GATEWAY_CANNOT_START, code, sentence);
+      pause(cell, tries.troubled(sentence), code, TROUBLE_PAUSE_MAX);
     }
   }
 
   /** A failure that cost no budget: a few more tries, then a standby that is ready. */
   private static void trouble(CellPass cell, LoggingIn.Tries tries, String code, String sentence) {
     if (!isOften(tries) || !CedingRules.cedeForHealth(cell, code, sentence)) {
-      cell.explain(code, sentence);
-      pause(cell, tries.troubled(sentence));
+      pause(cell, tries.troubled(sentence), code, growing(tries));
     }
   }
 
@@ -127,11 +115,22 @@ final class FailedLoginRules {
   /** IBKR's trouble that cost no budget: the login is repeated for as long as it lasts. */
   private static void outage(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
     cell.probeNow();
-    pause(cell, tries.troubled(result.detail()).byIbkr());
+    pause(
+        cell,
+        tries.troubled(result.detail()).byIbkr(),
+        ReasonCode.IBKR_AWAY.text(),
+        growing(tries));
   }
 
-  private static void pause(CellPass cell, LoggingIn.Tries tries) {
-    Duration pause = TROUBLE_PAUSE.multipliedBy(Math.min(tries.troubles(), 10));
+  private static Duration growing(LoggingIn.Tries tries) {
+    return Comparators.min(TROUBLE_PAUSE.multipliedBy(tries.troubles() + 1L), TROUBLE_PAUSE_MAX);
+  }
+
+  /** Waits after a failure that submitted nothing, and says until when. */
+  static void pause(CellPass cell, LoggingIn.Tries tries, String code, Duration pause) {
+    cell.explain(
+        LoginObstacles.announce(
+            code, tries.lastFailure(), "next login", cell.now.wall().plus(pause)));
     prepareAt(cell, tries, cell.now.monotonic().plus(pause));
   }
 

@@ -48,17 +48,18 @@ public record GatewayRecords(
         new Versioned<>(Optional.empty(), 0));
   }
 
-  GatewayRecords withStepAtLeast(Optional<TotpStep> step) {
-    Optional<TotpStep> last = ledger.value().lastStep();
-    boolean known =
-        step.isEmpty() || last.filter(l -> l.compareTo(step.orElseThrow()) >= 0).isPresent();
-    return known
+  GatewayRecords withSteps(ImmutableList<TotpStep> used) {
+    LoginLedger all = ledger.value();
+    for (TotpStep step : used) {
+      all = all.steps().contains(step) ? all : all.withStep(step);
+    }
+    return all.equals(ledger.value())
         ? this
         : new GatewayRecords(
             election,
             claim,
             custody,
-            new Versioned<>(ledger.value().withStep(step.orElseThrow()), ledger.version()),
+            new Versioned<>(all, ledger.version()),
             directives,
             marks,
             drill,

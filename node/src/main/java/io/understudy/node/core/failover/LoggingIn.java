@@ -1,7 +1,6 @@
 package io.understudy.node.core.failover;
 
 import com.google.errorprone.annotations.Immutable;
-import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -34,16 +33,9 @@ sealed interface LoggingIn extends Stage {
     return Preparing.from(new Tries(strict, 0, 0, "", Outage.NONE), now);
   }
 
-  /** The login after a lost session. If the gateway program still answers, IBKR has ended it. */
-  static LoggingIn afterLoss(boolean strict, MonotonicTime now, GatewayStatus status) {
-    boolean dropped = status.process() == GatewayStatus.ProcessState.LISTENING;
-    return Preparing.from(new Tries(strict, 0, 0, "", dropped ? Outage.DROPPED : Outage.NONE), now);
-  }
-
   /** The login that follows one without a session, with a new gateway program. */
   static LoggingIn renewed(boolean strict, MonotonicTime now, LoginResult result) {
-    Outage outage =
-        Outage.NONE.saying(result.kind() == LoginResult.Kind.NO_ANSWER ? "" : result.detail());
+    Outage outage = Outage.NONE.saying(result.detail());
     return Renewing.from(new Tries(strict, 0, 0, result.detail(), outage), now);
   }
 

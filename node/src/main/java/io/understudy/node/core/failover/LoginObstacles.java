@@ -1,21 +1,21 @@
 package io.understudy.node.core.failover;
 
+import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.model.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/**
- * LoginBudget: what prevents a login now. Either an operator must act first, or time must pass. A
- * login that is not known to be harmless counts against the budget.
- */
+/** LoginBudget: what prevents a login now. Either an operator must act first, or time must pass. */
 final class LoginObstacles {
   private static final Duration CODE_PATIENCE = Duration.ofSeconds(60);
 
@@ -38,15 +38,6 @@ final class LoginObstacles {
               + " 'understudy unlock'");
       return true;
     }
-    if (ledger.inVain()) {
-      cell.needOperator(
-          Stage.OperatorCause.LOGINS_LOCKED,
-          ReasonCode.NO_STABLE_SERVICE,
-          LoginLedger.IN_VAIN_MAX
-              + " logins within ten minutes led to no stable session, and the history says how each"
-              + " ended: fix the cause, then run 'understudy unlock'");
-      return true;
-    }
     if (cell.settings.secondFactor() == SecondFactorKind.OPERATOR && !cell.loginOrdered()) {
       cell.needOperator(
           Stage.OperatorCause.CODE_NEEDED,
@@ -63,6 +54,7 @@ final class LoginObstacles {
         .or(() -> maintenance(cell, tries))
         .or(() -> OutageRules.needTime(cell, tries))
         .or(() -> backoff(cell, tries))
+        .or(() -> inVain(cell))
         .or(() -> clock(cell));
   }
 
@@ -112,23 +104,38 @@ final class LoginObstacles {
     }
     Duration pause =
         cell.settings.loginBudget().backoff().multipliedBy(1L << Math.min(failures - 1, 10));
-    // An attempt from the future was dated by a clock that was wrong: it counts from this login on.
-    Instant waited = cell.now.wall().minus(cell.inPhase());
     return ledger.attempts().reverse().stream()
         .filter(LoginAttempt::counts)
         .findFirst()
-        .filter(attempt -> !ofAnotherAddress(cell, attempt))
-        .map(attempt -> cell.reached(attempt.at()) ? attempt.at() : waited)
-        .map(at -> at.plus(pause));
+        .map(attempt -> began(cell, attempt).plus(pause));
   }
 
-  /** IBKR objected to the address of that login, which says nothing about one from here. */
-  private static boolean ofAnotherAddress(CellPass cell, LoginAttempt attempt) {
-    return !attempt.node().equals(cell.node.self())
-        && cell.ledger()
-            .unconfirmedSince(attempt.node())
-            .filter(since -> !since.isBefore(attempt.at()))
-            .isPresent();
+  /** Whatever ends each session soon after its login must not cause a stream of logins. */
+  private static Optional<Reason> inVain(CellPass cell) {
+    ImmutableList<LoginAttempt> logins = cell.ledger().inVain();
+    return logins.reverse().stream()
+        .findFirst()
+        .map(last -> began(cell, last).plus(LoginPauses.afterLoginsInVain(logins.size())))
+        .filter(end -> !cell.reached(end))
+        .map(end ->
+            announce(
+                ReasonCode.NO_STABLE_SERVICE.text(),
+                logins.size() + " sessions in a row were lost soon after their login",
+                "next login",
+                end));
+  }
+
+  /**
+   * An attempt from the future was dated by a clock that was wrong: it counts from this phase on.
+   */
+  static Instant began(CellPass cell, LoginAttempt attempt) {
+    return cell.reached(attempt.at()) ? attempt.at() : cell.now.wall().minus(cell.inPhase());
+  }
+
+  /** The reason during a pause. No cause, however long, pushes its end out of the sentence. */
+  static Reason announce(String code, String cause, String next, Instant end) {
+    String until = "; %s by %s".formatted(next, end.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1));
+    return new Reason(code, Sentence.cut(cause, Sentence.LENGTH_MAX - until.length()) + until);
   }
 
   /** One-time codes are right only where the clock is. */
@@ -136,7 +143,16 @@ final class LoginObstacles {
     if (cell.settings.secondFactor() != SecondFactorKind.TOTP) {
       return Optional.empty();
     }
-    Instant usable = cell.ledger().codeUsableAt(cell.now.wall(), TotpStep.REMAINING_MIN);
+    LoginLedger ledger = cell.ledger();
+    // If IBKR has accepted the highest step, a clock before it is wrong, and not the step.
+    Instant earliest =
+        ledger
+            .lastStep()
+            .map(TotpStep::begin)
+            .filter(begin -> ledger.lastSuccess().filter(at -> !at.isBefore(begin)).isPresent())
+            .filter(begin -> begin.isAfter(cell.now.wall()))
+            .orElse(cell.now.wall());
+    Instant usable = ledger.codeUsableAt(earliest, TotpStep.REMAINING_MIN);
     if (!cell.reached(usable.minus(CODE_PATIENCE))) {
       return Optional.of(
           new Reason(

@@ -53,8 +53,7 @@ final class LoginRules {
       cell.stay(stage.starting(start));
       return;
     }
-    if (OutageRules.notesDrop(cell, stage.tries().outage())
-        || LoginObstacles.needOperator(cell)
+    if (LoginObstacles.needOperator(cell)
         || SecretRules.stopsLogin(cell)
         || AddressRules.leftToAnother(cell)
         || AddressRules.shutOut(cell)

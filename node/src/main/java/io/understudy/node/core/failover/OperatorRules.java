@@ -27,18 +27,12 @@ final class OperatorRules {
     if (stage.cause() == Stage.OperatorCause.SECRET_OUTDATED && SecretRules.leftToAnother(cell)) {
       return;
     }
-    if (stage.cause() == Stage.OperatorCause.GATEWAY_CANNOT_START
-        && !cell.loginOrdered()
-        && CedingRules.cedeForHealth(cell, cell.reason().code(), cell.reason().sentence())) {
-      return;
-    }
     boolean acted =
         switch (stage.cause()) {
           case LOGINS_LOCKED -> unlocked(cell);
           case SECRET_OUTDATED -> SecretRules.outdated(cell).isEmpty();
           case ADDRESS_NOT_CONFIRMED -> cell.loginOrdered() || AddressRules.confirmed(cell);
-          case COMPETING_SESSION, GATEWAY_CANNOT_START, LOGIN_NOT_POSSIBLE, CODE_NEEDED ->
-              cell.loginOrdered();
+          case COMPETING_SESSION, LOGIN_NOT_POSSIBLE, CODE_NEEDED -> cell.loginOrdered();
           case POSITIONS_DIFFER -> false;
         };
     if (acted) {
@@ -62,8 +56,7 @@ final class OperatorRules {
     }
     LoginLedger ledger = cell.ledger();
     return ledger.lockedUntil().filter(until -> !cell.reached(until)).isEmpty()
-        && ledger.failuresInRow() < cell.settings.loginBudget().failuresMax()
-        && !ledger.inVain();
+        && ledger.failuresInRow() < cell.settings.loginBudget().failuresMax();
   }
 
   /** Keeps the gateway harmless, so that it cannot take a session back by itself. */

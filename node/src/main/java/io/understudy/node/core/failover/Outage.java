@@ -8,12 +8,10 @@ import io.understudy.node.core.gateway.Reach;
  *
  * @param words how the last login failed, if IBKR's trouble was the cause; otherwise empty
  * @param returns how often a login was submitted because IBKR seemed to be back, and failed
- * @param dropped IBKR ended the session before this one
  */
 @Immutable
-record Outage(String words, Course course, int returns, boolean dropped) {
-  static final Outage NONE = new Outage("", Course.UNSEEN, 0, false);
-  static final Outage DROPPED = new Outage("", Course.UNSEEN, 0, true);
+record Outage(String words, Course course, int returns) {
+  static final Outage NONE = new Outage("", Course.UNSEEN, 0);
 
   /** What the probes have shown. */
   enum Course {
@@ -31,7 +29,7 @@ record Outage(String words, Course course, int returns, boolean dropped) {
   }
 
   Outage saying(String value) {
-    return new Outage(value, course, returns, dropped);
+    return new Outage(value, course, returns);
   }
 
   /** One return is good for one submission. */
@@ -40,6 +38,6 @@ record Outage(String words, Course course, int returns, boolean dropped) {
   }
 
   private Outage with(Course next, int nextReturns) {
-    return new Outage(words, next, nextReturns, dropped);
+    return new Outage(words, next, nextReturns);
   }
 }

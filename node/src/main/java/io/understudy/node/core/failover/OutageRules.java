@@ -5,29 +5,27 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.HeldSecret;
 import io.understudy.node.core.login.LoginAttempt;
-import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * LoginBudget while IBKR is in trouble: no operator is called, and passwords are rationed by {@link
- * LoginPauses}. A probe lengthens the pause while it finds IBKR away, and ends it when IBKR is
- * back.
+ * LoginBudget after logins without a clear answer: no operator is called, and passwords are
+ * rationed by {@link LoginPauses}. A probe lengthens the pause while it finds IBKR away, and ends
+ * it when IBKR is back.
  */
 final class OutageRules {
-  /** While the probe fails, a pause is as long as after this many more failures. */
-  private static final int AWAY_STEPS = 3;
-
   /** After this time without any answer from IBKR, another node's route to it is worth a try. */
   private static final Duration UNREACHABLE_MAX = Duration.ofSeconds(30);
 
   /** A node that has failed to log in would do no better for this long. */
   private static final Duration NO_BETTER_FOR = Duration.ofMinutes(15);
+
+  private static final String CAPPED =
+      "another failed login could lock the user; next login with 'understudy unlock --force', or";
 
   private OutageRules() {}
 
@@ -64,102 +62,66 @@ final class OutageRules {
   static Optional<Reason> needTime(CellPass cell, LoggingIn.Tries tries) {
     Outage outage = tries.outage();
     return LoginPauses.cappedUntil(cell.ledger(), cell.now.wall())
-        .map(end -> waiting(outage, "another failed login could lock the user; next login", end))
+        .map(end -> waiting(outage, CAPPED, end))
         .or(() -> cell.loginOrdered() ? Optional.empty() : paused(cell, outage));
   }
 
   private static Optional<Reason> paused(CellPass cell, Outage outage) {
     ImmutableList<LoginAttempt> failures = failures(cell);
-    Instant end = since(cell, failures).plus(pause(cell, outage, failures));
+    Instant since =
+        failures.isEmpty()
+            ? cell.now.wall().minus(cell.inPhase())
+            : LoginObstacles.began(cell, failures.getLast());
+    Instant end = since.plus(pause(cell, outage, failures));
     if (!cell.reached(end)) {
       boolean away = outage.course() == Outage.Course.AWAY;
       return Optional.of(
           waiting(outage, away ? "next login when IBKR is back, or" : "next login", end));
     }
-    ImmutableList<LoginAttempt> dropped = LoginPauses.dropped(cell.ledger());
-    return Optional.of(since(cell, dropped).plus(LoginPauses.afterDrops(dropped.size())))
-        .filter(at -> !cell.reached(at))
-        .map(at ->
-            waiting(
-                outage.saying("IBKR ended " + dropped.size() + " sessions soon after their login"),
-                "next login",
-                at));
+    return Optional.empty();
   }
 
   private static Duration pause(
       CellPass cell, Outage outage, ImmutableList<LoginAttempt> failures) {
+    Optional<LoginAttempt> last = failures.reverse().stream().findFirst();
+    if (last.filter(login -> login.verdict() == LoginAttempt.Verdict.FORGIVEN).isPresent()) {
+      return Duration.ZERO;
+    }
     if (outage.course() == Outage.Course.AWAY && !needsNoPassword(cell)) {
-      // The probe may be wrong, so this wait ends too.
-      return LoginPauses.after(
-          cell.settings.loginBudget().hasOneLeft(cell.ledger())
-              ? LoginPauses.FAILURES_A_DAY_MAX
-              : failures.size() + AWAY_STEPS);
+      return cell.settings.loginBudget().hasOneLeft(cell.ledger())
+          ? LoginPauses.after(LoginPauses.FAILURES_A_DAY_MAX - 1)
+          : LoginPauses.whileAway(failures.size());
     }
-    if (failures.isEmpty() || !failures.getLast().isServerFault()) {
+    if (last.filter(login -> mayRecur(cell, login)).isEmpty()) {
       return Duration.ZERO;
     }
-    Instant last = failures.getLast().at();
-    boolean windowEnded =
-        cell.maintenance().isEmpty()
-            && cell.settings.maintenance().stream().anyMatch(window -> window.contains(last));
-    if (windowEnded) {
-      return Duration.ZERO;
-    }
+    // A login that a crash or a handover cut short says less about IBKR.
+    int step = last.orElseThrow().ibkrFault() ? failures.size() : failures.size() - 1;
     // A probe that comes and goes must not use up the day's logins either.
     return LoginPauses.after(
-        outage.course() == Outage.Course.BACK
-            ? Math.min(outage.returns(), failures.size())
-            : failures.size());
+        outage.course() == Outage.Course.BACK ? Math.min(outage.returns(), step) : step);
   }
 
-  /** The last of these attempts; this phase's beginning if there is none, or a clock was wrong. */
-  private static Instant since(CellPass cell, ImmutableList<LoginAttempt> attempts) {
-    return attempts.reverse().stream()
-        .findFirst()
-        .map(LoginAttempt::at)
-        .filter(cell::reached)
-        .orElse(cell.now.wall().minus(cell.inPhase()));
+  /**
+   * Whether the login had no clear answer, and nothing says that one from here would fare better.
+   */
+  private static boolean mayRecur(CellPass cell, LoginAttempt login) {
+    boolean windowEnded =
+        cell.maintenance().isEmpty()
+            && cell.settings.maintenance().stream().anyMatch(window -> window.contains(login.at()));
+    return !login.counts() && !windowEnded && !AddressRules.ofAnotherAddress(cell, login);
   }
 
   private static ImmutableList<LoginAttempt> failures(CellPass cell) {
     return LoginPauses.failuresOfTheDay(cell.ledger(), cell.now.wall());
   }
 
-  /** The time is in whole minutes, rounded up, so that the sentence stays the same. */
   private static Reason waiting(Outage outage, String next, Instant end) {
-    return new Reason(
-        ReasonCode.IBKR_AWAY,
-        "%s; %s by %s"
-            .formatted(
-                outage.words().isEmpty() ? "IBKR is not accepting logins" : outage.words(),
-                next,
-                end.truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.MINUTES)));
-  }
-
-  // ---- a session that IBKR ended
-
-  /** Records that IBKR ended the last session. Returns true until that is read back. */
-  static boolean notesDrop(CellPass cell, Outage outage) {
-    GatewayRecords records = cell.freshRecords().orElseThrow();
-    LoginLedger ledger = records.ledger().value();
-    Optional<LoginAttempt> dropped =
-        ledger.attempts().reverse().stream()
-            .findFirst()
-            .filter(last -> outage.dropped() && last.epoch().equals(cell.epoch()))
-            .filter(last -> last.verdict() == LoginAttempt.Verdict.SUCCEEDED)
-            .filter(last -> last.unproven() && !last.ibkrFault());
-    if (dropped.isEmpty()) {
-      return false;
-    }
-    GuardedWrite.Update update =
-        new GuardedWrite.LedgerUpdate(
-            ledger.withIbkrFault(dropped.orElseThrow().id()), records.ledger().version());
-    if (cell.write(records, cell.stillEntitled(records), ImmutableList.of(update), Optional.empty())
-        .isPresent()) {
-      // The cell does not wait for this write. It repeats it until a later read shows it.
-      cell.needNewRecords();
-    }
-    return true;
+    return LoginObstacles.announce(
+        ReasonCode.IBKR_AWAY.text(),
+        outage.words().isEmpty() ? "the last login did not succeed" : outage.words(),
+        next,
+        end);
   }
 
   // ---- another node

@@ -258,10 +258,7 @@ final class SessionRules {
 
   static void lost(CellPass cell, boolean strict, String code, String sentence) {
     cell.transition(
-        Signal.SESSION_LOST,
-        LoggingIn.afterLoss(strict, cell.now.monotonic(), cell.status()),
-        code,
-        sentence);
+        Signal.SESSION_LOST, LoggingIn.first(strict, cell.now.monotonic()), code, sentence);
   }
 
   /** With {@code compete} the session is taken from the program that holds it. */

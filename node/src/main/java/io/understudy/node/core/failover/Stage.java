@@ -393,14 +393,21 @@ sealed interface Stage
     }
   }
 
-  /** Why an operator is needed. */
+  /**
+   * Why an operator is needed. A leader waits for a person only if trying again could lock the
+   * user, open a second session or place a wrong order; after any other fault it tries again.
+   * docs/install/ibkr.md lists these, and the waits that are not phases of a leader.
+   */
   enum OperatorCause {
+    /** IBKR has refused the credentials, or locked the user. */
     LOGINS_LOCKED,
     POSITIONS_DIFFER,
     COMPETING_SESSION,
-    GATEWAY_CANNOT_START,
+    /** The mode is wrong, or IBKR asks what only a person can answer. */
     LOGIN_NOT_POSSIBLE,
+    /** IBKR's question by e-mail, about an address that has not worked lately. */
     ADDRESS_NOT_CONFIRMED,
+    /** IBKR would refuse this node's credentials. */
     SECRET_OUTDATED,
     CODE_NEEDED
   }

@@ -107,13 +107,21 @@ final class VerdictRules {
    */
   static LoginLedger settled(
       CellPass cell, LoginLedger before, String attempt, LoginResult result) {
-    LoginLedger verdict = before.withVerdict(attempt, result.kind().verdict(), cell.now.wall());
+    boolean unclear = result.kind().verdict() == LoginAttempt.Verdict.UNKNOWN;
+    boolean harmless = unclear && OutageRules.needsNoPassword(cell);
+    LoginLedger verdict =
+        before.withVerdict(
+            attempt,
+            harmless ? LoginAttempt.Verdict.NOT_SUBMITTED : result.kind().verdict(),
+            cell.now.wall());
     LoginLedger ledger =
         result.kind() == LoginResult.Kind.ADDRESS_NOT_CONFIRMED
             ? verdict.withUnconfirmed(cell.node.self(), cell.now.wall())
             : verdict;
-    if (result.kind() == LoginResult.Kind.SERVER_FAULT) {
-      return ledger.withIbkrFault(attempt);
+    if (unclear) {
+      boolean cutShort =
+          cell.phase() == Phase.CEDING && result.kind() == LoginResult.Kind.NO_ANSWER;
+      return harmless || cutShort ? ledger : ledger.withIbkrFault(attempt);
     }
     if (result.kind() == LoginResult.Kind.LOCKED_OUT) {
       return ledger.locked(

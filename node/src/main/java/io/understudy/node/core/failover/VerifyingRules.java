@@ -140,10 +140,7 @@ final class VerifyingRules {
     if (refused) {
       // A reset ends logins too, and says nothing about the address.
       return login && !stage.patience().ibkrWasAway() && cell.maintenance().isEmpty()
-          ? Optional.of(
-              LoginResult.of(
-                  LoginResult.Kind.ADDRESS_NOT_CONFIRMED,
-                  "the login page reported success, but IBKR then refused every request (401)"))
+          ? Optional.of(AddressRules.refusedAfterSuccess(cell))
           : noAnswer("the single sign-on session has ended");
     }
     // A requested session gets some time to appear. One that was never requested is requested
@@ -228,7 +225,8 @@ final class VerifyingRules {
           Stage.OperatorCause.COMPETING_SESSION, ReasonCode.COMPETING_SESSION, sentence);
       return;
     }
-    if (cell.status().session() == SessionState.LOGGED_OUT) {
+    if (cell.status().session() == SessionState.LOGGED_OUT
+        && result.kind() != LoginResult.Kind.SERVER_FAULT) {
       loginAgain(cell, stage, "SessionEnded", result);
       return;
     }
@@ -246,7 +244,7 @@ final class VerifyingRules {
         Signal.SESSION_LOST,
         stage.attempt().isPresent()
             ? LoggingIn.renewed(stage.strict(), now, result)
-            : LoggingIn.afterLoss(stage.strict(), now, cell.status()),
+            : LoggingIn.first(stage.strict(), now),
         code,
         result.detail() + "; logging in again");
   }

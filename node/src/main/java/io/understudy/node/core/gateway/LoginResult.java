@@ -27,87 +27,76 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
     return kind == Kind.SUBMITTED || kind == Kind.SESSION_RETAKEN;
   }
 
-  /**
-   * The kinds, each with its verdict for the ledger and whether trying again by itself can help.
-   */
+  /** The kinds, each with its verdict for the ledger. */
   public enum Kind {
     /** The page reported success; the gateway's status must confirm it. */
-    SUBMITTED(Verdict.SUCCEEDED, true),
+    SUBMITTED(Verdict.SUCCEEDED),
     /** As submitted; another login had taken the session from this node, and it was taken back. */
-    SESSION_RETAKEN(Verdict.SUCCEEDED, true),
+    SESSION_RETAKEN(Verdict.SUCCEEDED),
     /** IBKR accepted the credentials, and the session was left to another login that has it. */
-    SESSION_LEFT(Verdict.UNKNOWN, false),
+    SESSION_LEFT(Verdict.UNKNOWN),
     /** IBKR refused user name or password. */
-    CREDENTIALS_REFUSED(Verdict.REFUSED, true),
+    CREDENTIALS_REFUSED(Verdict.REFUSED),
     /** IBKR refused the one-time code. */
-    CODE_REFUSED(Verdict.REFUSED, true),
+    CODE_REFUSED(Verdict.REFUSED),
     /** The notification was not confirmed in time. */
-    SECOND_FACTOR_MISSED(Verdict.REFUSED, true),
+    SECOND_FACTOR_MISSED(Verdict.REFUSED),
     /** IBKR says that the user is locked, or that there were too many attempts. */
-    LOCKED_OUT(Verdict.REFUSED, false),
+    LOCKED_OUT(Verdict.REFUSED),
     /** Live was asked for and the user is a paper user, or the other way round. */
-    WRONG_MODE(Verdict.REFUSED, false),
+    WRONG_MODE(Verdict.REFUSED),
     /** The page asks for a factor that cannot be automated. */
-    FACTOR_UNSUPPORTED(Verdict.REFUSED, false),
+    FACTOR_UNSUPPORTED(Verdict.REFUSED),
     /** The form was submitted and nothing conclusive came back. */
-    NO_ANSWER(Verdict.UNKNOWN, true),
-    /**
-     * The password was submitted, and the answer is on the driver's list of IBKR's server faults.
-     * It does not count against the budget, only against the cap for a day.
-     */
-    SERVER_FAULT(Verdict.UNKNOWN, true),
+    NO_ANSWER(Verdict.UNKNOWN),
+    /** The password was submitted, and IBKR answered with a fault of its own. */
+    SERVER_FAULT(Verdict.UNKNOWN),
     /** The driver's probe found IBKR away. Nothing was submitted. */
-    IBKR_AWAY(Verdict.NOT_SUBMITTED, true),
+    IBKR_AWAY(Verdict.NOT_SUBMITTED),
     /**
      * The page reported success, but IBKR then refused every request: this machine's address must
      * be confirmed on its website first. Another login from here cannot help.
      */
-    ADDRESS_NOT_CONFIRMED(Verdict.UNKNOWN, false),
+    ADDRESS_NOT_CONFIRMED(Verdict.UNKNOWN),
     /**
      * The login goes on only when an operator has answered IBKR's messages or an agreement, or
      * unlocked the program.
      */
-    MESSAGES_UNREAD(Verdict.UNKNOWN, false),
+    MESSAGES_UNREAD(Verdict.UNKNOWN),
     /** The empty form came back after a submission, without a word about why. */
-    FORM_RETURNED(Verdict.UNKNOWN, true),
+    FORM_RETURNED(Verdict.UNKNOWN),
     /**
      * IBKR refuses this machine's address for some minutes, because there were too many requests
      * (429). Nothing was submitted.
      */
-    SHUT_OUT(Verdict.NOT_SUBMITTED, true),
+    SHUT_OUT(Verdict.NOT_SUBMITTED),
     /** IBKR's edge refuses this machine's address altogether (403). Nothing was submitted. */
-    ADDRESS_REFUSED(Verdict.NOT_SUBMITTED, true),
+    ADDRESS_REFUSED(Verdict.NOT_SUBMITTED),
     /** No login page or no token came: the gateway or IBKR is away. No password was submitted. */
-    PAGE_NOT_LOADED(Verdict.NOT_SUBMITTED, true),
+    PAGE_NOT_LOADED(Verdict.NOT_SUBMITTED),
     /**
      * A login without a password, by keys or after a restart, led to no brokerage session. IBKR
      * refused nothing, so this counts as little as a login that was never submitted.
      */
-    SESSION_NOT_OPENED(Verdict.NOT_SUBMITTED, true),
+    SESSION_NOT_OPENED(Verdict.NOT_SUBMITTED),
     /** The page loaded and is not the page we know. Nothing was submitted. */
-    PAGE_UNRECOGNISED(Verdict.NOT_SUBMITTED, false),
+    PAGE_UNRECOGNISED(Verdict.NOT_SUBMITTED),
     /**
      * The login was abandoned before anything was submitted: lease over, code not authorised,
      * shutting down.
      */
-    ABANDONED(Verdict.NOT_SUBMITTED, true),
+    ABANDONED(Verdict.NOT_SUBMITTED),
     /** A local part failed (browser, secret file) before anything was submitted. */
-    LOCAL_FAILURE(Verdict.NOT_SUBMITTED, true);
+    LOCAL_FAILURE(Verdict.NOT_SUBMITTED);
 
     private final Verdict verdict;
-    private final boolean retryable;
 
-    Kind(Verdict verdict, boolean retryable) {
+    Kind(Verdict verdict) {
       this.verdict = verdict;
-      this.retryable = retryable;
     }
 
     public Verdict verdict() {
       return verdict;
-    }
-
-    public boolean retryable() {
-      return retryable;
     }
   }
 }

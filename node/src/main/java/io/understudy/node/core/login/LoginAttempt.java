@@ -8,11 +8,11 @@ import java.time.Instant;
 /**
  * One permitted submission of credentials, as kept in the ledger.
  *
- * @param unproven it has yet to lead to a stable service; {@link LoginLedger#inVain} counts these
- * @param ibkrFault IBKR's own trouble ended it: with the verdict {@code UNKNOWN} a server fault was
- *     the answer, with {@code SUCCEEDED} IBKR ended the session. It is not a verdict of its own, so
- *     that a version which does not know it counts the attempt in full
+ * @param unproven it has yet to lead to a stable service; see {@link LoginLedger#inVain}
+ * @param ibkrFault with the verdict {@code UNKNOWN}: the login ran to its end, and was not cut
+ *     short by this node
  * @param secondCode it was granted a second one-time code, so IBKR may count it twice
+ * @param overruled a forced unlock has allowed one login after this one, beyond the cap for a day
  */
 @Immutable
 public record LoginAttempt(
@@ -23,64 +23,56 @@ public record LoginAttempt(
     Verdict verdict,
     boolean unproven,
     boolean ibkrFault,
-    boolean secondCode) {
+    boolean secondCode,
+    boolean overruled) {
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true, false, false);
+    this(id, node, epoch, at, verdict, true, false, false, false);
   }
 
-  /**
-   * The result of the attempt. Everything that is not known to be harmless counts against the
-   * budget.
-   */
+  /** The result of the attempt. */
   public enum Verdict {
-    /** The permit was granted; nothing more is known. Counts as failed. */
-    OPEN(true),
-    SUCCEEDED(false),
-    /** Nothing reached IBKR that it could hold against the user. Does not count. */
-    NOT_SUBMITTED(false),
+    /** The permit was granted; nothing more is known. */
+    OPEN,
+    SUCCEEDED,
+    /** Nothing reached IBKR that it could hold against the user. */
+    NOT_SUBMITTED,
     /** IBKR refused the credentials, the code, or heard no second factor in time. */
-    REFUSED(true),
+    REFUSED,
     /** Submitted, and no answer that settles it. */
-    UNKNOWN(true),
-    /** It counted until an operator unlocked the logins. */
-    FORGIVEN(false);
-
-    private final boolean counts;
-
-    Verdict(boolean counts) {
-      this.counts = counts;
-    }
-
-    /** Whether the attempt counts as a failed submission. */
-    public boolean counts() {
-      return counts;
-    }
+    UNKNOWN,
+    /** It failed, and an operator has unlocked the logins since. */
+    FORGIVEN
   }
 
   /** Whether it counts against the budget, whose end locks the logins. */
   public boolean counts() {
-    return verdict.counts() && !isServerFault();
+    return verdict == Verdict.REFUSED;
   }
 
-  public boolean isServerFault() {
-    return ibkrFault && verdict == Verdict.UNKNOWN;
+  /** Whether it counts against the cap for a day: all that is not known to be harmless does. */
+  public boolean mayHaveFailed() {
+    return verdict != Verdict.SUCCEEDED && verdict != Verdict.NOT_SUBMITTED;
   }
 
   public LoginAttempt withVerdict(Verdict value) {
-    return new LoginAttempt(id, node, epoch, at, value, unproven, ibkrFault, secondCode);
+    return new LoginAttempt(id, node, epoch, at, value, unproven, ibkrFault, secondCode, overruled);
   }
 
   LoginAttempt withIbkrFault() {
-    return new LoginAttempt(id, node, epoch, at, verdict, unproven, true, secondCode);
+    return new LoginAttempt(id, node, epoch, at, verdict, unproven, true, secondCode, overruled);
   }
 
   LoginAttempt withSecondCode() {
-    return new LoginAttempt(id, node, epoch, at, verdict, unproven, ibkrFault, true);
+    return new LoginAttempt(id, node, epoch, at, verdict, unproven, ibkrFault, true, overruled);
+  }
+
+  LoginAttempt withOverruled() {
+    return new LoginAttempt(id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, true);
   }
 
   /** It has led to a stable service, or its end was intended. */
   public LoginAttempt proven() {
-    return new LoginAttempt(id, node, epoch, at, verdict, false, ibkrFault, secondCode);
+    return new LoginAttempt(id, node, epoch, at, verdict, false, ibkrFault, secondCode, overruled);
   }
 }

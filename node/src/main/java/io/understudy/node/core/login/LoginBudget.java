@@ -6,9 +6,8 @@ import java.time.Duration;
 /**
  * How often the whole cluster may submit credentials for a username.
  *
- * @param failuresMax failed submissions in a row before logins are locked, 1 to 9 (IBKR locks at
- *     10)
- * @param backoff pause after the first failure; doubles with each further one
+ * @param failuresMax refused logins in a row before logins are locked, 1 to 9 (IBKR locks at 10)
+ * @param backoff pause after the first refusal; doubles with each further one
  * @param clockSkewMax largest difference to IBKR's clock at which a one-time code may be submitted
  */
 @Immutable

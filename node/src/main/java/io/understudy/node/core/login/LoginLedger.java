@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * The cluster's record of the logins of one username. Survives crashes, restarts and failovers.
  *
  * @param attempts the newest attempts, oldest first, at most {@link #ATTEMPTS_MAX}
- * @param lastStep the last time step whose code was permitted, if any
+ * @param steps the highest time steps whose codes were permitted, in rising order, at most {@link
+ *     #STEPS_MAX}
  * @param lockedUntil no submission before this instant; {@link Instant#MAX} until an operator
  *     unlocks
  * @param lockReason why it is locked; empty when it is not
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 @Immutable
 public record LoginLedger(
     ImmutableList<LoginAttempt> attempts,
-    Optional<TotpStep> lastStep,
+    ImmutableList<TotpStep> steps,
     Optional<Instant> lockedUntil,
     String lockReason,
     Optional<Instant> lastSuccess,
@@ -37,25 +38,23 @@ public record LoginLedger(
   /** Far more than all nodes hold together, or they would push each other's marks out. */
   public static final int SECRETS_MAX = 64;
 
-  /** The number of such logins within {@link #IN_VAIN_WITHIN} that stops further ones. */
-  public static final int IN_VAIN_MAX = 3;
+  /** More than the logins of a day can use with a clock that is ahead. */
+  public static final int STEPS_MAX = 32;
 
-  public static final Duration IN_VAIN_WITHIN = Duration.ofMinutes(10);
+  /** A used step that is further ahead than this was made by another clock than the present one. */
+  private static final int STEPS_AHEAD_MAX = 2;
 
   public static final LoginLedger EMPTY =
       new LoginLedger(
           ImmutableList.of(),
-          Optional.empty(),
+          ImmutableList.of(),
           Optional.empty(),
           "",
           Optional.empty(),
           ImmutableList.of(),
           ImmutableList.of());
 
-  /**
-   * Failed submissions in a row, newest backwards to the last success; those never submitted do not
-   * break the row.
-   */
+  /** The logins that IBKR has refused since the last success or unlock. */
   public int failuresInRow() {
     return (int) sinceSuccess().stream().filter(LoginAttempt::counts).count();
   }
@@ -69,36 +68,25 @@ public record LoginLedger(
   }
 
   /**
-   * Whether the last logins succeeded and led nowhere, so that another one most likely would too:
-   * {@link #IN_VAIN_MAX} of them within {@link #IN_VAIN_WITHIN}, and none has led to a stable
-   * service since.
+   * The logins that succeeded and led to no stable service, oldest first.
    *
    * <p>A login has led to a stable service when the gateway has served for a minute without a
    * break. It does not count either when its end or the next login was intended: a switchover, a
    * logout, a stop of the daemon, a login or an unlock by an operator, a drill. What is left are
-   * sessions that were lost by themselves soon after the login, on whichever node: by a crash, or
-   * by a lease that could not be renewed. Those that IBKR ended only slow the logins down, see
-   * {@link LoginPauses}.
+   * sessions that were lost by themselves soon after the login, on whichever node.
    */
-  public boolean inVain() {
-    ImmutableList<Instant> row =
-        attempts.stream()
-            .filter(attempt -> attempt.unproven() && !attempt.ibkrFault())
-            .filter(attempt -> attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED)
-            .map(LoginAttempt::at)
-            .collect(ImmutableList.toImmutableList());
-    return row.size() >= IN_VAIN_MAX
-        && Duration.between(row.get(row.size() - IN_VAIN_MAX), row.getLast())
-                .abs()
-                .compareTo(IN_VAIN_WITHIN)
-            <= 0;
+  public ImmutableList<LoginAttempt> inVain() {
+    return attempts.stream()
+        .filter(
+            attempt -> attempt.unproven() && attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED)
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** Marks all logins so far as having led to a stable service. */
   public LoginLedger proven() {
     return new LoginLedger(
         attempts.stream().map(LoginAttempt::proven).collect(ImmutableList.toImmutableList()),
-        lastStep,
+        steps,
         lockedUntil,
         lockReason,
         lastSuccess,
@@ -106,7 +94,7 @@ public record LoginLedger(
         secrets);
   }
 
-  /** With the note that IBKR's own trouble ended the attempt of that id, or its session. */
+  /** With the note that IBKR gave the attempt of that id no clear answer. */
   public LoginLedger withIbkrFault(String id) {
     return changing(id, LoginAttempt::withIbkrFault);
   }
@@ -115,12 +103,20 @@ public record LoginLedger(
     return changing(id, LoginAttempt::withSecondCode);
   }
 
+  /** Allows one more login than the cap for a day, if the cap holds now. */
+  public LoginLedger overruled(Instant now) {
+    return LoginPauses.cappedUntil(this, now)
+        .map(_ -> LoginPauses.failuresOfTheDay(this, now).getLast())
+        .map(last -> changing(last.id(), LoginAttempt::withOverruled))
+        .orElse(this);
+  }
+
   private LoginLedger changing(String id, UnaryOperator<LoginAttempt> change) {
     return new LoginLedger(
         attempts.stream()
             .map(attempt -> attempt.id().equals(id) ? change.apply(attempt) : attempt)
             .collect(ImmutableList.toImmutableList()),
-        lastStep,
+        steps,
         lockedUntil,
         lockReason,
         lastSuccess,
@@ -138,7 +134,7 @@ public record LoginLedger(
         ImmutableList.<LoginAttempt>builder().addAll(attempts).add(attempt).build();
     return new LoginLedger(
         all.size() > ATTEMPTS_MAX ? without(all, leastImportant(all)) : all,
-        lastStep,
+        steps,
         lockedUntil,
         lockReason,
         lastSuccess,
@@ -166,13 +162,13 @@ public record LoginLedger(
   public LoginLedger withUnconfirmed(NodeId node, Instant since) {
     NodeLogin login = new NodeLogin(node, lastLogin(node), Optional.of(since));
     return new LoginLedger(
-        attempts, lastStep, lockedUntil, lockReason, lastSuccess, with(logins, login), secrets);
+        attempts, steps, lockedUntil, lockReason, lastSuccess, with(logins, login), secrets);
   }
 
   /** An operator has confirmed the addresses, or tests whether that is needed. */
   public LoginLedger withAddressesConfirmed() {
     return new LoginLedger(
-        attempts, lastStep, lockedUntil, lockReason, lastSuccess, confirmed(logins), secrets);
+        attempts, steps, lockedUntil, lockReason, lastSuccess, confirmed(logins), secrets);
   }
 
   private static ImmutableList<NodeLogin> confirmed(ImmutableList<NodeLogin> logins) {
@@ -212,16 +208,13 @@ public record LoginLedger(
 
   /**
    * What may be forgotten first: whatever a later success has made void, else what was never
-   * submitted, else the oldest that does not count. A row of failures is never shortened by
-   * attempts that were never submitted.
+   * submitted, else the oldest. A row of failures is never shortened by attempts that were never
+   * submitted.
    */
   private static int leastImportant(ImmutableList<LoginAttempt> all) {
     boolean succeeded = all.stream().anyMatch(a -> a.verdict() == LoginAttempt.Verdict.SUCCEEDED);
-    return IntStream.concat(
-            IntStream.range(0, all.size())
-                .filter(
-                    i -> succeeded || all.get(i).verdict() == LoginAttempt.Verdict.NOT_SUBMITTED),
-            IntStream.range(0, all.size()).filter(i -> !all.get(i).counts()))
+    return IntStream.range(0, all.size())
+        .filter(i -> succeeded || all.get(i).verdict() == LoginAttempt.Verdict.NOT_SUBMITTED)
         .findFirst()
         .orElse(0);
   }
@@ -244,7 +237,7 @@ public record LoginLedger(
     boolean succeeded = verdict == LoginAttempt.Verdict.SUCCEEDED;
     return new LoginLedger(
         settled,
-        lastStep,
+        steps,
         lockedUntil,
         lockReason,
         succeeded ? Optional.of(at) : lastSuccess,
@@ -268,7 +261,7 @@ public record LoginLedger(
             .collect(ImmutableList.toImmutableList());
     return new LoginLedger(
         attempts,
-        lastStep,
+        steps,
         lockedUntil,
         lockReason,
         lastSuccess,
@@ -278,13 +271,28 @@ public record LoginLedger(
 
   /** With the step used up, before its code is submitted. */
   public LoginLedger withStep(TotpStep step) {
+    ImmutableList<TotpStep> all =
+        Stream.concat(steps.stream(), Stream.of(step))
+            .distinct()
+            .sorted()
+            .collect(ImmutableList.toImmutableList());
     return new LoginLedger(
-        attempts, Optional.of(step), lockedUntil, lockReason, lastSuccess, logins, secrets);
+        attempts,
+        all.subList(Math.max(0, all.size() - STEPS_MAX), all.size()),
+        lockedUntil,
+        lockReason,
+        lastSuccess,
+        logins,
+        secrets);
+  }
+
+  public Optional<TotpStep> lastStep() {
+    return steps.reverse().stream().findFirst();
   }
 
   public LoginLedger locked(Instant until, String reason) {
     return new LoginLedger(
-        attempts, lastStep, Optional.of(until), reason, lastSuccess, logins, secrets);
+        attempts, steps, Optional.of(until), reason, lastSuccess, logins, secrets);
   }
 
   /** Why logins are locked, and until when. */
@@ -296,9 +304,8 @@ public record LoginLedger(
   }
 
   /**
-   * Unlocked by an operator: forgets the failures, the logins in vain and the unconfirmed
-   * addresses, but not the time steps, an attempt in progress, or the server faults, which IBKR may
-   * still count.
+   * Unlocked by an operator: ends the count of the budget and all pauses, and forgets the
+   * unconfirmed addresses. The time steps, an attempt in progress and the cap for a day remain.
    */
   public LoginLedger unlocked(Optional<String> underWay) {
     return new LoginLedger(
@@ -306,11 +313,11 @@ public record LoginLedger(
             .map(attempt ->
                 underWay.equals(Optional.of(attempt.id()))
                     ? attempt
-                    : attempt.counts()
+                    : attempt.mayHaveFailed()
                         ? attempt.withVerdict(LoginAttempt.Verdict.FORGIVEN)
                         : attempt.proven())
             .collect(ImmutableList.toImmutableList()),
-        lastStep,
+        steps,
         Optional.empty(),
         "",
         lastSuccess,
@@ -320,14 +327,21 @@ public record LoginLedger(
 
   /**
    * From when on a one-time code may be submitted with that much left of its step: now, or the
-   * beginning of the first later step that is not used.
+   * beginning of the first later step that is not used. A step far ahead blocks only itself.
    */
   public Instant codeUsableAt(Instant wall, Duration remaining) {
     TotpStep step = TotpStep.at(wall);
-    boolean used = lastStep.filter(last -> last.compareTo(step) >= 0).isPresent();
+    // Whether a step below a full list was used is no longer known.
+    long horizon =
+        Math.max(
+            step.number() + STEPS_AHEAD_MAX,
+            steps.size() < STEPS_MAX ? 0 : steps.getFirst().number());
+    Optional<TotpStep> near =
+        steps.reverse().stream().filter(one -> one.number() <= horizon).findFirst();
+    boolean used = near.filter(last -> last.compareTo(step) >= 0).isPresent();
     if (!used && step.remaining(wall).compareTo(remaining) >= 0) {
       return wall;
     }
-    return lastStep.filter(last -> last.compareTo(step) > 0).orElse(step).next().begin();
+    return near.filter(last -> last.compareTo(step) > 0).orElse(step).next().begin();
   }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a password is rationed while IBKR is in trouble. Ten failed logins in a row within a day lock
- * the user, and it is not known whether IBKR counts those that its own servers spoilt.
+ * How a password is rationed. Ten failed logins in a row within a day lock the user, and it is not
+ * known whether IBKR counts those without a clear answer.
  */
 public final class LoginPauses {
   /** One fewer than IBKR's ten. */
@@ -18,23 +18,30 @@ public final class LoginPauses {
   private static final Duration DAY = Duration.ofHours(25);
 
   /**
-   * The pause after each number of failures. A short reset costs minutes, and nine failures take
-   * over 17 hours.
+   * The pause after each number of failures. Up to the seventh login, none is longer than the time
+   * since the first, or five minutes: so the delay after an outage of up to 90 minutes is at most
+   * its length. Two logins remain for later.
    */
   private static final ImmutableList<Duration> PAUSES =
       ImmutableList.of(
           Duration.ZERO,
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(2),
-          Duration.ofMinutes(5),
-          Duration.ofMinutes(15),
-          Duration.ofHours(1),
+          Duration.ofSeconds(90),
+          Duration.ofSeconds(270),
+          Duration.ofMinutes(6),
+          Duration.ofMinutes(12),
+          Duration.ofMinutes(23),
+          Duration.ofMinutes(45),
           Duration.ofHours(3),
-          Duration.ofHours(6),
-          Duration.ofHours(7));
+          Duration.ofHours(10),
+          DAY);
 
-  /** Logins that succeed lock nobody, so the pause after them stops growing here. */
-  private static final int DROPS_STEP_MAX = 4;
+  private static final int KEPT_FOR_LATER = 2;
+
+  /** The first pause after logins in vain, and the number of them that it follows. */
+  private static final Duration IN_VAIN_PAUSE = Duration.ofSeconds(10);
+
+  private static final int IN_VAIN_FIRST = 3;
+  private static final int IN_VAIN_DOUBLES_EVERY = 5;
 
   private LoginPauses() {}
 
@@ -44,40 +51,45 @@ public final class LoginPauses {
   }
 
   /**
+   * The same while the probe finds IBKR away. The probe may be wrong, so logins go on, but the
+   * first and the last ones are rarer: those are for IBKR's return.
+   */
+  public static Duration whileAway(int failures) {
+    return after(
+        failures < FAILURES_A_DAY_MAX - KEPT_FOR_LATER ? Math.max(failures, 2) : failures + 1);
+  }
+
+  /**
+   * The pause after that many logins that succeeded and led to no stable service. They lock nobody,
+   * so it grows slowly, to about five minutes.
+   */
+  public static Duration afterLoginsInVain(int logins) {
+    int doublings =
+        (Math.min(logins, LoginLedger.ATTEMPTS_MAX) - IN_VAIN_FIRST) / IN_VAIN_DOUBLES_EVERY;
+    return logins < IN_VAIN_FIRST ? Duration.ZERO : IN_VAIN_PAUSE.multipliedBy(1L << doublings);
+  }
+
+  /**
    * All that IBKR may hold against the user now, oldest first. An unlock changes nothing there. A
    * login with two codes is listed twice.
    */
   public static ImmutableList<LoginAttempt> failuresOfTheDay(LoginLedger ledger, Instant now) {
     return ledger.sinceSuccess().stream()
-        .filter(attempt -> attempt.verdict() != LoginAttempt.Verdict.NOT_SUBMITTED)
+        .filter(LoginAttempt::mayHaveFailed)
         .filter(attempt -> attempt.at().isAfter(now.minus(DAY)))
         .flatMap(attempt -> attempt.secondCode() ? Stream.of(attempt, attempt) : Stream.of(attempt))
         .collect(ImmutableList.toImmutableList());
   }
 
   /**
-   * Until when no password may be submitted, whatever a probe or an operator says. Without a server
-   * fault the budget is the limit, and going beyond it takes an operator's unlock each time.
+   * Until when no password may be submitted, whatever a probe, {@code login} or {@code unlock}
+   * says. Only a forced unlock allows one more.
    */
   public static Optional<Instant> cappedUntil(LoginLedger ledger, Instant now) {
     ImmutableList<LoginAttempt> failures = failuresOfTheDay(ledger, now);
-    if (failures.size() < FAILURES_A_DAY_MAX
-        || failures.stream().noneMatch(LoginAttempt::isServerFault)) {
+    if (failures.size() < FAILURES_A_DAY_MAX || failures.getLast().overruled()) {
       return Optional.empty();
     }
     return Optional.of(failures.get(failures.size() - FAILURES_A_DAY_MAX).at().plus(DAY));
-  }
-
-  /** The logins whose sessions IBKR ended before they were stable, oldest first. */
-  public static ImmutableList<LoginAttempt> dropped(LoginLedger ledger) {
-    return ledger.attempts().stream()
-        .filter(attempt -> attempt.verdict() == LoginAttempt.Verdict.SUCCEEDED)
-        .filter(attempt -> attempt.unproven() && attempt.ibkrFault())
-        .collect(ImmutableList.toImmutableList());
-  }
-
-  /** The pause after that many of them. */
-  public static Duration afterDrops(int drops) {
-    return after(Math.clamp(drops - LoginLedger.IN_VAIN_MAX + 1L, 0, DROPS_STEP_MAX));
   }
 }

@@ -34,7 +34,7 @@ final class PageText {
   private static final ImmutableList<Phrase> PHRASES =
       ImmutableList.of(
           Phrase.of(
-              "locked|too many (failed|login|attempts)|too many .{0,20}attempts",
+              "\\blocked|too many (failed|login|attempts)|too many .{0,20}attempts",
               LoginResult.Kind.LOCKED_OUT,
               "IBKR has locked this username"),
           Phrase.of(

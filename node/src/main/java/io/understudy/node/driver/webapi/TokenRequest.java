@@ -85,10 +85,16 @@ final class TokenRequest {
 
   private static Outcome agree(
       Reply.Answered answered, Handshake handshake, InstantSource clock, SignedCalls calls) {
+    String response = answered.json().path("diffie_hellman_response").asText("");
+    String signature = answered.json().path("live_session_token_signature").asText("");
+    if (response.isEmpty() || signature.isEmpty()) {
+      // Such as a notice about maintenance. It says nothing about the keys.
+      return Outcome.failed(Kind.PAGE_NOT_LOADED, "IBKR's answer holds no token");
+    }
     Optional<LiveToken> token =
         handshake.accept(
-            answered.json().path("diffie_hellman_response").asText(""),
-            answered.json().path("live_session_token_signature").asText(""),
+            response,
+            signature,
             answered.json().path("live_session_token_expiration").asLong(0),
             clock.instant());
     if (token.isEmpty()) {

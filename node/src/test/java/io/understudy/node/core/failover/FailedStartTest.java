@@ -65,25 +65,27 @@ class FailedStartTest {
   }
 
   @Test
-  void aLeaderWaitsForAPersonAndDoesNotTryForEver() {
+  void aLeaderSaysWhyAndTriesAgainTwiceAMinute() {
     cannotStart();
-    node.waits(Duration.ofSeconds(1));
-
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
-    assertThat(node.record().reason()).isEqualTo(new Reason("GatewayDoesNotStart", CAUSE));
     node.forgets(Effect.StartGateway.class);
-    node.waits(Duration.ofMinutes(2));
+    node.waits(Duration.ofSeconds(29));
+
+    assertThat(node.record().reason().code()).isEqualTo("GatewayDoesNotStart");
+    assertThat(node.record().reason().sentence()).startsWith(CAUSE + "; next login by ");
     assertThat(node.asks(Effect.StartGateway.class)).isFalse();
+    node.runsPrograms(Duration.ofSeconds(2));
+    assertThat(node.asks(Effect.Login.class)).isTrue();
   }
 
   @Test
-  void anotherNodeTakesOverAsSoonAsItIsReady() throws DriverException {
+  void anotherNodeThatHasBecomeReadyTakesOverAfterTheNextTry() throws DriverException {
     cannotStart();
     node.waits(Duration.ofSeconds(30));
-    node.ends(Effect.FenceGateway.class);
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
-
     anotherNodeIsReady();
+
+    node.failsForGood(Effect.StartGateway.class, CAUSE);
+    node.ends(Effect.FenceGateway.class);
+    node.waits(Duration.ofSeconds(1));
 
     assertThat(node.records().election().candidates()).containsExactly(new NodeId("b"));
   }

@@ -58,17 +58,15 @@ final class LoginsInVainTest {
   }
 
   @Test
-  void afterThreeLoginsWithoutAStableServiceAPersonIsNeeded() throws DriverException {
+  void afterThreeLoginsWithoutAStableServiceTheNextOneWaitsForSeconds() {
     losesThreeSessions();
 
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
     assertThat(node.cell().reason().code()).isEqualTo("NoStableService");
+    assertThat(node.cell().reason().sentence()).contains("; next login by 2026-");
     assertThat(node.asks(Effect.Login.class)).isFalse();
 
-    node.remembers(node.records().ledger().value().proven());
-    node.ends(Effect.FenceGateway.class);
-    node.waits(Duration.ofSeconds(1));
-    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    node.waits(Duration.ofSeconds(6));
+    logsInAgain();
   }
 
   /** A crash, an end of memory, a change of leader: the ledger remembers. */
@@ -80,10 +78,10 @@ final class LoginsInVainTest {
     node.standsBy();
     node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
     node.ends(Effect.StartGateway.class);
-    node.waits(Duration.ofHours(1));
-
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
     assertThat(node.cell().reason().code()).isEqualTo("NoStableService");
+
+    node.waits(Duration.ofSeconds(20));
+    logsInAgain();
   }
 
   @Test

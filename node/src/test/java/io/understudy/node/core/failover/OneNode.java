@@ -553,6 +553,20 @@ final class OneNode implements CoordinationDriver.Listener {
     }
   }
 
+  /** Time passes, and the gateway program starts and stops when it is told to. */
+  void runsPrograms(Duration duration) {
+    MonotonicTime until = monotonic.plus(duration);
+    while (monotonic.isBefore(until)) {
+      if (asks(Effect.FenceGateway.class)) {
+        ends(Effect.FenceGateway.class);
+      }
+      if (asks(Effect.StartGateway.class)) {
+        ends(Effect.StartGateway.class);
+      }
+      waits(STEP);
+    }
+  }
+
   /** So much time passes without a pass. */
   void sleeps(Duration duration) {
     monotonic = monotonic.plus(duration);

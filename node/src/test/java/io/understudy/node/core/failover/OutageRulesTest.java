@@ -10,15 +10,22 @@ import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,23 +61,71 @@ final class OutageRulesTest {
     return node.records().ledger().value();
   }
 
+  /** The driver ends the login so, and the program is ready for the next one. Returns its time. */
+  private Instant failsAndAnnounces(Kind kind) {
+    node.loginEnds(LoginResult.of(kind, "Server disconnected"));
+    node.runsPrograms(Duration.ofSeconds(4));
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
+    String sentence = node.record().reason().sentence();
+    assertThat(sentence).startsWith("Server disconnected; ");
+    return Instant.parse(sentence.substring(sentence.lastIndexOf(" by ") + 4));
+  }
+
+  private void logsInAt(Instant announced) {
+    node.clockIs(announced.minusSeconds(4));
+    assertThat(logsInAfter(Duration.ZERO)).isFalse();
+    assertThat(logsInAfter(Duration.ZERO)).isTrue();
+  }
+
+  /** A probe is blind if it always answers, always fails, or shows nothing. */
+  @ParameterizedTest
+  @CsvSource({
+    "SERVER_FAULT, THERE",
+    "NO_ANSWER, UNKNOWN",
+    "FORM_RETURNED, THERE",
+    "SERVER_FAULT, AWAY"
+  })
+  void theDelayAfterAnUnseenOutageIsAtMostItsLengthAndTwoLoginsRemain(Kind kind, Reach probe)
+      throws DriverException {
+    node.logsIn();
+    node.ibkrIs(probe);
+    Instant first = node.lastAttempt();
+    NavigableSet<Long> logins = new TreeSet<>(List.of(0L));
+    while (logins.size() < LoginPauses.FAILURES_A_DAY_MAX - 2) {
+      logsInAt(failsAndAnnounces(kind));
+      logins.add(Duration.between(first, node.lastAttempt()).toSeconds());
+    }
+
+    for (long outage = 0; outage <= 90 * 60; outage++) {
+      assertThat(logins.higher(outage))
+          .as("the login after an outage of %d s", outage)
+          .isLessThanOrEqualTo(outage + Math.max(outage, 5 * 60));
+    }
+  }
+
   @Test
-  void serverFaultsAreSpreadOverTheDayAndStopAtNineWithoutAnOperator() throws DriverException {
+  void theManualShowsTheTimesOfTheLogins() throws IOException {
+    Duration time = Duration.ZERO;
+    StringBuilder row = new StringBuilder("| minutes after the first |");
+    for (int failures = 0; failures < LoginPauses.FAILURES_A_DAY_MAX; failures++) {
+      time = time.plus(LoginPauses.after(failures));
+      row.append(" %s |".formatted(time.toSeconds() / 60.0).replace(".0 ", " "));
+    }
+    assertThat(Files.readString(Path.of("../docs/install/ibkr.md"))).contains(row);
+  }
+
+  @Test
+  void theCapEndsWithTheDayAndWithoutAnOperator() throws DriverException {
     node.logsIn();
     Instant first = node.lastAttempt();
-    for (int minutes : new int[] {1, 2, 5, 15, 60, 180, 360, 420}) {
-      fails(Kind.SERVER_FAULT);
-      assertThat(logsInAfter(Duration.ofMinutes(minutes).minusSeconds(15))).isFalse();
-      assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
-      assertThat(node.record().reason().sentence()).startsWith("Server disconnected; next login");
-      assertThat(logsInAfter(Duration.ofSeconds(15))).isTrue();
+    for (int failures = 1; failures < LoginPauses.FAILURES_A_DAY_MAX; failures++) {
+      logsInAt(failsAndAnnounces(Kind.SERVER_FAULT));
     }
-    fails(Kind.SERVER_FAULT);
-    node.remembers(ledger().unlocked(Optional.empty()));
+    assertThat(failsAndAnnounces(Kind.SERVER_FAULT)).isAfter(first.plus(Duration.ofHours(25)));
 
     node.clockIs(first.plus(Duration.ofHours(24)).plusSeconds(1800));
     assertThat(logsInAfter(Duration.ZERO)).isFalse();
-    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
     assertThat(logsInAfter(Duration.ofHours(1))).isTrue();
   }
 
@@ -113,7 +168,7 @@ final class OutageRulesTest {
     node.ibkrIs(Reach.AWAY);
     fails(Kind.SERVER_FAULT);
     assertThat(logsInAfter(Duration.ZERO)).isFalse();
-    assertThat(logsInAfter(Duration.ofMinutes(14))).isFalse();
+    assertThat(logsInAfter(Duration.ofMinutes(4))).isFalse();
 
     node.ibkrIs(Reach.THERE);
     assertThat(logsInAfter(Duration.ZERO)).isTrue();
@@ -124,7 +179,7 @@ final class OutageRulesTest {
   void aNewLeaderHearsTheProbeBeforeItRepeatsAFailedLogin() throws DriverException {
     node.logsIn();
     fails(Kind.SERVER_FAULT);
-    Instant later = node.now().wall().plus(Duration.ofMinutes(5));
+    Instant later = node.now().wall().plus(Duration.ofMinutes(2));
     ensemble.expire(node.coordination().session().orElseThrow());
     node = OneNode.begun(ensemble, SecondFactorKind.NONE);
     node.clockIs(later);
@@ -155,14 +210,14 @@ final class OutageRulesTest {
   void theEndOfAWindowEndsTheWait() throws DriverException {
     node = OneNode.begunInMaintenance(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)));
     node.logsIn();
-    for (int minutes : new int[] {1, 2, 5, 15}) {
+    for (int minutes : new int[] {2, 5, 6, 12, 23}) {
       fails(Kind.SERVER_FAULT);
       assertThat(logsInAfter(Duration.ofMinutes(minutes))).isTrue();
     }
     fails(Kind.SERVER_FAULT);
 
-    assertThat(logsInAfter(Duration.ofMinutes(30))).isFalse();
-    assertThat(logsInAfter(Duration.ofMinutes(7))).isTrue();
+    assertThat(logsInAfter(Duration.ofMinutes(10))).isFalse();
+    assertThat(logsInAfter(Duration.ofMinutes(2))).isTrue();
   }
 
   @ParameterizedTest
@@ -223,24 +278,6 @@ final class OutageRulesTest {
   }
 
   @Test
-  void sessionsThatIbkrEndsAtOnceSlowTheLoginsAndLockNothing() {
-    node.serves();
-    for (int minutes : new int[] {0, 0, 1, 2}) {
-      node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
-      node.waits(Duration.ofSeconds(3));
-      node.ends(Effect.StartGateway.class);
-      assertThat(logsInAfter(Duration.ZERO)).isEqualTo(minutes == 0);
-      assertThat(logsInAfter(Duration.ofMinutes(minutes))).isTrue();
-
-      node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
-      node.loginEnds(Kind.SUBMITTED);
-      node.waits(Duration.ofMillis(500));
-      node.compares();
-    }
-    assertThat(node.phase()).isEqualTo(Phase.SERVING);
-  }
-
-  @Test
   void attemptsWithoutAPasswordPushNoServerFaultOutOfTheLedger() throws DriverException {
     node.logsIn();
     fails(Kind.SERVER_FAULT);
@@ -252,6 +289,6 @@ final class OutageRulesTest {
                   "x" + i, B, new Epoch(1), node.now().wall(), LoginAttempt.Verdict.NOT_SUBMITTED));
     }
 
-    assertThat(ledger.attempts()).anyMatch(LoginAttempt::isServerFault);
+    assertThat(ledger.attempts()).anyMatch(LoginAttempt::ibkrFault);
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
@@ -90,44 +91,24 @@ class VerifyingRulesTest {
     }
 
     assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
-    assertThat(node.records().ledger().value().failuresInRow())
+    assertThat(LoginPauses.failuresOfTheDay(node.records().ledger().value(), node.now().wall()))
         .as("the login under way")
-        .isEqualTo(1);
+        .hasSize(1);
   }
 
   @Test
-  void anEmptyFormIsAnsweredWithOneMoreTryAndThenWithAPerson() {
-    node.logsIn();
-    node.loginEnds(LoginResult.Kind.FORM_RETURNED);
-    node.waits(Duration.ofSeconds(1));
-    restartsTheProgram();
-    node.waits(OneNode.BACKOFF);
-    node.loginEnds(LoginResult.Kind.FORM_RETURNED);
-    node.waits(Duration.ofSeconds(1));
-
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
-  }
-
-  @Test
-  void aSessionThatNeverComesIsFollowedByLoginsWithinTheBudget() {
+  void aSessionThatNeverComesIsFollowedByLoginsWithGrowingPauses() {
     node.logsIn();
     node.gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
 
-    submitsALoginThatBringsNoSession();
-    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
-    restartsTheProgram();
-    node.waits(OneNode.BACKOFF);
-
-    submitsALoginThatBringsNoSession();
-    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
-    restartsTheProgram();
-    // The pause doubles with each failure.
-    node.waits(OneNode.BACKOFF.multipliedBy(2));
-
-    submitsALoginThatBringsNoSession();
-    restartsTheProgram();
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
-    assertThat(node.record().reason().sentence()).contains("3 failed", "never established");
+    for (int failures = 1; failures <= 3; failures++) {
+      submitsALoginThatBringsNoSession();
+      restartsTheProgram();
+      node.waits(LoginPauses.after(failures).minus(OneNode.VERIFY_TIMEOUT).minusSeconds(3));
+      assertThat(node.record().reason().sentence()).contains("never established", "next login by");
+      node.waits(Duration.ofSeconds(3));
+    }
+    assertThat(node.asks(Effect.Login.class)).isTrue();
   }
 
   /** The node gives up at the first probe after the timeout. */

@@ -47,7 +47,7 @@ class HeldSecretsTest {
         ledger =
             new LoginLedger(
                 ledger.attempts(),
-                ledger.lastStep(),
+                ledger.steps(),
                 ledger.lockedUntil(),
                 ledger.lockReason(),
                 ledger.lastSuccess(),

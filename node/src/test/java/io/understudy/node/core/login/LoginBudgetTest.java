@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LoginBudgetTest {
@@ -27,12 +28,18 @@ final class LoginBudgetTest {
   }
 
   @Test
-  void whatIsNotKnownToBeHarmlessCounts() {
-    assertThat(after(Verdict.OPEN).failuresInRow()).isEqualTo(1);
-    assertThat(after(Verdict.UNKNOWN).failuresInRow()).isEqualTo(1);
-    assertThat(after(Verdict.REFUSED).failuresInRow()).isEqualTo(1);
-    assertThat(after(Verdict.NOT_SUBMITTED).failuresInRow()).isZero();
-    assertThat(after(Verdict.SUCCEEDED).failuresInRow()).isZero();
+  void onlyARefusalSpendsTheBudgetAndAllThatIsNotKnownToBeHarmlessNearsTheCap() {
+    LoginLedger ledger =
+        after(
+            Verdict.REFUSED,
+            Verdict.SUCCEEDED,
+            Verdict.OPEN,
+            Verdict.UNKNOWN,
+            Verdict.FORGIVEN,
+            Verdict.NOT_SUBMITTED,
+            Verdict.REFUSED);
+    assertThat(ledger.failuresInRow()).isEqualTo(1);
+    assertThat(LoginPauses.failuresOfTheDay(ledger, AT)).hasSize(4);
   }
 
   @Test
@@ -67,7 +74,7 @@ final class LoginBudgetTest {
   void anUnlockDoesNotForgiveTheAttemptUnderWay() {
     LoginLedger unlocked =
         after(Verdict.REFUSED, Verdict.REFUSED, Verdict.OPEN).unlocked(Optional.of("1-2"));
-    assertThat(unlocked.failuresInRow()).isEqualTo(1);
+    assertThat(unlocked.attempts().getLast().verdict()).isEqualTo(Verdict.OPEN);
     assertThat(unlocked.withVerdict("1-2", Verdict.REFUSED, AT).failuresInRow()).isEqualTo(1);
   }
 
@@ -85,17 +92,18 @@ final class LoginBudgetTest {
   }
 
   @Test
-  void threeLoginsWithinTenMinutesThatLedNowhereAreInVain() {
-    assertThat(succeeded(Duration.ofMinutes(5), 2).inVain()).isFalse();
-    assertThat(succeeded(Duration.ofMinutes(5), 3).inVain()).isTrue();
-    assertThat(succeeded(Duration.ofMinutes(6), 5).inVain()).isFalse();
+  void thePauseAfterLoginsInVainGrowsSlowlyToFiveMinutes() {
+    assertThat(IntStream.of(2, 3, 7, 8, 13, 32, 1000).mapToObj(LoginPauses::afterLoginsInVain))
+        .extracting(Duration::toSeconds)
+        .containsExactly(0L, 10L, 10L, 20L, 40L, 320L, 320L);
   }
 
   @Test
   void aStableServiceOrAnUnlockBeginsANewCount() {
     LoginLedger ledger = succeeded(Duration.ofSeconds(30), 3);
-    assertThat(ledger.proven().inVain()).isFalse();
-    assertThat(ledger.unlocked(Optional.empty()).inVain()).isFalse();
+    assertThat(ledger.inVain()).hasSize(3);
+    assertThat(ledger.proven().inVain()).isEmpty();
+    assertThat(ledger.unlocked(Optional.empty()).inVain()).isEmpty();
     assertThat(ledger.unlocked(Optional.empty()).failuresInRow()).isZero();
   }
 

@@ -70,7 +70,7 @@ final class LoginLedgerTest {
     LoginLedger ledger =
         new LoginLedger(
             known.attempts(),
-            Optional.empty(),
+            ImmutableList.of(),
             Optional.empty(),
             "",
             Optional.empty(),

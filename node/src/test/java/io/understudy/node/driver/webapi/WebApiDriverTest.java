@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.driver.endpoint.PlayedStream;
@@ -165,7 +166,7 @@ final class WebApiDriverTest {
 
     LoginResult result = logIn();
 
-    assertThat(result.kind().verdict().counts()).isFalse();
+    assertThat(result.kind().verdict()).isEqualTo(LoginAttempt.Verdict.NOT_SUBMITTED);
     assertThat(result.reportsSuccess()).isFalse();
     assertThat(result.detail()).contains("500: failed to generate sso dh token");
     assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);

@@ -165,35 +165,34 @@ final class Mutants {
                       "cell.epoch().isAfter(r.epoch())"))),
           new Mutant(
               "a permit is asked for without the budget",
-              LOGIN,
-              """
-              if (ledger.failuresInRow() >= cell.settings.loginBudget().failuresMax()) {
-                    cell.needOperator(\
-              """,
-              """
-              if (ledger.failuresInRow() >= 32) {
-                    cell.needOperator(\
-              """),
+              "core/login/LoginLedger.java",
+              ".filter(LoginAttempt::counts).count();",
+              ".filter(LoginAttempt::counts).limit(0).count();"),
           new Mutant(
               "logins that lead to no stable service go on",
               LOGIN,
-              "if (ledger.inVain()) {",
-              "if (ledger.inVain() && ledger.attempts().isEmpty()) {"),
+              "LoginPauses.afterLoginsInVain(logins.size())",
+              "LoginPauses.afterLoginsInVain(0)"),
           new Mutant(
               "a service counts as stable when it begins",
               "core/failover/SessionRules.java",
               "STABLE_AFTER = Duration.ofMinutes(1)",
               "STABLE_AFTER = Duration.ofMillis(1)"),
           new Mutant(
-              "an open attempt does not count against the budget",
+              "an open attempt does not count against the cap",
               "core/login/LoginAttempt.java",
-              "OPEN(true)",
-              "OPEN(false)"),
+              "return verdict != Verdict.SUCCEEDED &&",
+              "return verdict != Verdict.OPEN && verdict != Verdict.SUCCEEDED &&"),
+          new Mutant(
+              "an unlock lifts the cap for a day",
+              "core/login/LoginPauses.java",
+              "|| failures.getLast().overruled()",
+              "|| failures.getLast().verdict() == LoginAttempt.Verdict.FORGIVEN"),
           new Mutant(
               "a lost answer is believed to be no submission",
               "core/gateway/LoginResult.java",
-              "NO_ANSWER(Verdict.UNKNOWN, true)",
-              "NO_ANSWER(Verdict.NOT_SUBMITTED, true)"),
+              "NO_ANSWER(Verdict.UNKNOWN)",
+              "NO_ANSWER(Verdict.NOT_SUBMITTED)"),
           new Mutant(
               "server faults have no cap for a day",
               "core/login/LoginPauses.java",
@@ -206,9 +205,14 @@ final class Mutants {
               "if (end.isBefore(end)) {"),
           new Mutant(
               "a server fault spends the budget",
-              "core/failover/VerdictRules.java",
-              "result.kind() == LoginResult.Kind.SERVER_FAULT",
-              "result.kind() == LoginResult.Kind.IBKR_AWAY"),
+              "core/login/LoginLedger.java",
+              ".filter(LoginAttempt::counts).count();",
+              ".filter(login -> login.counts() || login.ibkrFault()).count();"),
+          new Mutant(
+              "a login without an answer waits for a person",
+              "core/failover/FailedLoginRules.java",
+              "cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).byIbkr(), soon));",
+              "needOperator(cell, result);"),
           new Mutant(
               "a refused password is taken for a server fault",
               "core/failover/LoginRules.java",
@@ -220,8 +224,8 @@ final class Mutants {
           new Mutant(
               "the return of IBKR does not end the wait",
               OUTAGE,
-              "Math.min(outage.returns(), failures.size())",
-              "failures.size()"),
+              "Math.min(outage.returns(), step)",
+              "step"),
           new Mutant(
               "a probe that is wrong keeps the login away",
               OUTAGE,
@@ -247,18 +251,18 @@ final class Mutants {
           new Mutant(
               "a code is submitted before its step is on record",
               CODES,
-              ".filter(s -> ledger.lastStep().equals(Optional.of(s)));",
+              ".filter(ledger.steps()::contains);",
               ".or(() -> Optional.of(TotpStep.at(cell.now.wall())));"),
           new Mutant(
               "a step whose write got no answer is believed to be on record",
               CODES,
-              ".filter(s -> ledger.lastStep().equals(Optional.of(s)));",
+              ".filter(ledger.steps()::contains);",
               ";"),
           new Mutant(
               "a step is used again",
               "core/login/LoginLedger.java",
-              "lastStep.filter(last -> last.compareTo(step) >= 0).isPresent()",
-              "lastStep.filter(last -> last.compareTo(step) > 0).isPresent()"),
+              "near.filter(last -> last.compareTo(step) >= 0).isPresent()",
+              "near.filter(last -> last.compareTo(step) > 0).isPresent()"),
           // ---- the trading gate
           new Mutant(
               "the gate opens before positions were reconciled",

@@ -30,7 +30,7 @@ final class MutantsTest {
           .put("a permit is asked for without the budget", 14L)
           .put("a session that does not come is asked for without a pause", 4L)
           .put("a step is used again", 5L)
-          .put("an open attempt does not count against the budget", 14L)
+          .put("an open attempt does not count against the cap", 14L)
           .put("the relay does not ask whether the lease runs", 5L)
           .put("logins that lead to no stable service go on", 6L)
           .put("news prolongs the lease", 5L)
