@@ -41,6 +41,7 @@ final class PositionsSummary {
                 .writtenAt()
                 .map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString())
                 .orElse("not known"));
+    reading.lastExecution().ifPresent(id -> lines.add("Last execution: " + id));
     lines.addAll(
         table(
             ACCOUNT.formatted("ACCOUNT", "POSITIONS"),

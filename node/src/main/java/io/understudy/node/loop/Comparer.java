@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.positions.Assessment;
+import io.understudy.node.core.positions.Assessment.Awaited;
 import io.understudy.node.core.positions.Assessor;
 import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
@@ -20,6 +21,7 @@ import io.understudy.node.core.positions.Symbols;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PositionSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -31,6 +33,8 @@ import java.util.function.Predicate;
 final class Comparer {
   /** More than these are dropped before the next ones are made: memory may not hold both. */
   private static final int KEPT_MEANWHILE_MAX = 2_000;
+
+  private static final Duration STEP = Duration.ofMillis(100);
 
   /**
    * Whether a comparison may go on waiting for the broker.
@@ -51,6 +55,7 @@ final class Comparer {
    */
   private record Held(
       Instant at,
+      Instant until,
       ImmutableList<Position> positions,
       Optional<ImmutableList<WorkingOrder>> orders) {}
 
@@ -92,7 +97,7 @@ final class Comparer {
       found =
           cell.expected().isEmpty()
               ? unchecked()
-              : compared(compare, cell.expected().orElseThrow(), policy);
+              : settled(compare, cell.expected().orElseThrow(), policy);
     } finally {
       cell.books().comparing(false);
     }
@@ -114,7 +119,8 @@ final class Comparer {
     return new Assessment(
         ReconciliationReport.unchecked(cell.account().positions().size()).with(basis),
         ImmutableList.of(),
-        ImmutableList.of());
+        ImmutableList.of(),
+        Awaited.NOTHING);
   }
 
   /** A list that is only shown never keeps the gate shut. */
@@ -134,6 +140,30 @@ final class Comparer {
     return mayWait.getAsBoolean() ? e.getMessage() : "IBKR did not list them in time";
   }
 
+  /** The second reading decides. Only fills that keep coming can then still blur it. */
+  private Assessment settled(
+      Effect.ComparePositions compare, PositionSource source, WaitPolicy policy)
+      throws DriverException {
+    Assessment found = compared(compare, source, policy);
+    if (found.awaited() != Awaited.POSITIONS || !found.report().clean()) {
+      return found;
+    }
+    waitOut(Awaited.POSITIONS, policy);
+    return compared(compare, source, policy);
+  }
+
+  private static void waitOut(Awaited awaited, WaitPolicy policy) throws DriverException {
+    try {
+      for (long left = awaited.lag().dividedBy(STEP); left > 0; left--) {
+        Thread.sleep(STEP);
+        requireWanted(policy);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw DriverException.transientError("the comparison was interrupted", e);
+    }
+  }
+
   /**
    * Only a difference is worth asking for executions. They are read after the positions, so that
    * they include every fill in these. Then the source is read again: the engine may have been
@@ -151,10 +181,22 @@ final class Comparer {
         compare.leniency() == Leniency.NONE
             ? () -> policy.forDisplay().test(first.report())
             : policy.forFills();
-    Listed listed =
-        executions(Fills.since(first.booksAsOf(), first.held().at(), compare.leniency()), mayWait);
+    Instant since = Fills.since(first.booksAsOf(), first.held().at(), compare.leniency());
+    Listed listed = executions(since, mayWait);
     requireWanted(policy);
-    return assessed(compare, cell.books().newest(source, compare.epoch()), first.held(), listed);
+    KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
+    Instant readAt = wall.instant();
+    Assessment found = assessed(compare, books, first.held(), listed);
+    if (found.awaited() != Awaited.FILLS) {
+      return found;
+    }
+    waitOut(Awaited.FILLS, policy);
+    Listed later = executions(since, policy.forFills());
+    if (!later.failure().isEmpty()) {
+      throw DriverException.transientError(later.failure());
+    }
+    Executions all = listed.executions().completedBy(later.executions(), readAt);
+    return assessed(compare, books, first.held(), new Listed(all, ""));
   }
 
   /** IB Gateway and a database finish a call that has begun, and a logout waits behind it. */
@@ -169,19 +211,24 @@ final class Comparer {
       throws DriverException {
     KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
     requireWanted(policy);
+    Instant at = wall.instant();
+    ImmutableList<Position> positions = cell.account().positions(policy.forHoldings());
     Held held =
         new Held(
+            at,
             wall.instant(),
-            cell.account().positions(policy.forHoldings()),
+            positions,
             compare.strict() && books.expected().openOrders().isPresent()
                 ? Optional.of(cell.account().openOrders(policy.forHoldings()))
                 : Optional.empty());
     Assessment found = assessed(compare, books, held, new Listed(Executions.UNKNOWN, ""));
+    // Books that name their last execution are checked against the fills each time.
+    boolean clean =
+        books.expected().lastExecution().isPresent()
+            ? found.booksAreCurrent()
+            : found.report().clean();
     return new FirstTry(
-        held,
-        books.version().asOf(),
-        found.report(),
-        Optional.of(found).filter(_ -> found.report().clean()));
+        held, books.version().asOf(), found.report(), Optional.of(found).filter(_ -> clean));
   }
 
   private Listed executions(Instant since, BooleanSupplier mayWait) {
@@ -203,9 +250,12 @@ final class Comparer {
             held.orders().map(ImmutableList::size).orElse(0),
             cell.tolerances(),
             compare.accepted());
+    Fills.Moments moments =
+        new Fills.Moments(
+            books.version().asOf(), books.expected().lastExecution(), held.at(), held.until());
     Fills fills =
         listed.failure().isEmpty()
-            ? Fills.of(listed.executions(), books.version().asOf(), held.at(), compare.leniency())
+            ? Fills.of(listed.executions(), moments, compare.leniency())
             : Fills.unknown(listed.failure());
     Assessment found =
         Assessor.assess(

@@ -3,6 +3,7 @@ package io.understudy.node.loop;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.BooksChoice;
 import io.understudy.node.core.positions.BooksVersion;
 import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.BooksStore.Copy;
@@ -176,12 +177,13 @@ public final class KnownBooks {
 
   private synchronized Optional<Newest> insteadOfFile() {
     own = Optional.empty();
-    return usableCopy().map(KnownBooks::fromCopy);
+    return newerCopy().map(KnownBooks::fromCopy);
   }
 
   private Optional<Copy> newerCopy() {
-    return usableCopy()
-        .filter(copy -> own.isEmpty() || copy.version().supersedes(own.get().version()));
+    Optional<Copy> whole = carried.filter(copy -> copy.books().isPresent());
+    BooksChoice choice = BooksChoice.of(own.map(Own::version), whole.map(Copy::version), replaced);
+    return whole.filter(_ -> choice == BooksChoice.COPY);
   }
 
   private static Newest fromCopy(Copy copy) {
@@ -250,7 +252,10 @@ public final class KnownBooks {
 
   private static boolean same(Copy one, Copy other) {
     return one.version().digest() == other.version().digest()
-        && one.version().asOf().equals(other.version().asOf());
+        && one.version().asOf().equals(other.version().asOf())
+        && one.books()
+            .flatMap(Expected::lastExecution)
+            .equals(other.books().flatMap(Expected::lastExecution));
   }
 
   private synchronized void sendAgain() {

@@ -22,9 +22,19 @@ public interface PositionSource extends AutoCloseable {
    * @param positions by conid or by symbol
    * @param openOrders empty when the source does not say
    * @param writtenAt when the engine wrote its books, by its clock; empty if the source cannot know
+   * @param lastExecution IBKR's id of the newest one that the books contain; empty if they do not
+   *     say
    */
   record Expected(
-      ImmutableList<Position> positions, OptionalInt openOrders, Optional<Instant> writtenAt) {
+      ImmutableList<Position> positions,
+      OptionalInt openOrders,
+      Optional<Instant> writtenAt,
+      Optional<String> lastExecution) {
+    public Expected(
+        ImmutableList<Position> positions, OptionalInt openOrders, Optional<Instant> writtenAt) {
+      this(positions, openOrders, writtenAt, Optional.empty());
+    }
+
     public Expected(ImmutableList<Position> positions, OptionalInt openOrders) {
       this(positions, openOrders, Optional.empty());
     }

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
  * @param format in words
  * @param openOrders how many the engine expects; empty if the source does not say
  * @param writtenAt empty if the source cannot know
+ * @param lastExecution empty if the source does not say
  * @param remarks for the author of the file or query, which is usable
  */
 public record PositionsReading(
@@ -19,8 +20,9 @@ public record PositionsReading(
     ImmutableList<Position> positions,
     OptionalInt openOrders,
     Optional<Instant> writtenAt,
+    Optional<String> lastExecution,
     ImmutableList<String> remarks) {
   public PositionSource.Expected expected() {
-    return new PositionSource.Expected(positions, openOrders, writtenAt);
+    return new PositionSource.Expected(positions, openOrders, writtenAt, lastExecution);
   }
 }

@@ -51,7 +51,12 @@ final class BooksWatchTest {
         throw DriverException.transientError("not reachable");
       }
       return new PositionsReading(
-          "test", rows.kept(), OptionalInt.empty(), Optional.empty(), ImmutableList.of());
+          "test",
+          rows.kept(),
+          OptionalInt.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          ImmutableList.of());
     }
 
     @Override

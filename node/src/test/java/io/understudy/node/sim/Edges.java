@@ -422,7 +422,7 @@ final class Edges {
       cluster.judge().positions().comparedForGate(cell, compare);
     }
     Username username = cell.program.username();
-    Assessment found = username.portfolio.assess(compare, username.positionsDiffer);
+    Assessment found = username.portfolio.assess(daemon.id(), compare, username.positionsDiffer);
     return new Observation.PositionsCompared(
         compare.id(), Optional.of(found.report()), "", found.allowances());
   }

@@ -2,8 +2,11 @@ package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Assessor;
+import io.understudy.node.core.positions.BooksChoice;
+import io.understudy.node.core.positions.BooksVersion;
 import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Execution;
@@ -17,7 +20,9 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -33,22 +38,38 @@ final class Portfolio {
 
   private static final String CONID = "265598";
 
+  /** The books as the engine wrote them. */
+  private record Written(long quantity, Instant at, Optional<String> lastExecution) {
+    BooksVersion version() {
+      return new BooksVersion(quantity, at, at);
+    }
+  }
+
   private final World world;
   private final Chance chance;
+  private final Chance lots;
+  private final boolean namesLastExecution;
+
+  /** The engine writes only on the leader. The cluster's copy is what it wrote last. */
+  private final Map<NodeId, Written> files = new HashMap<>();
+
+  private Optional<NodeId> leader = Optional.empty();
   private final List<Execution> executions = new ArrayList<>();
   private boolean trading;
   private long held;
-  private long booked;
-  private Instant bookedAt;
+  private Written books;
   private long catchUpAt;
   private boolean unexplained;
   private int changes;
 
-  Portfolio(World world, Chance chance) {
+  Portfolio(World world, Chance chance, Chance lots) {
     this.world = world;
     this.chance = chance;
+    this.lots = lots;
     trading = chance.of(0.3);
-    bookedAt = world.wall();
+    namesLastExecution = lots.of(0.5);
+    fill(10, Execution.Origin.API, world.wall().minusSeconds(3_600));
+    books = written();
   }
 
   /** Perhaps an order fills, or something else changes the holding. */
@@ -63,26 +84,45 @@ final class Portfolio {
             ? Execution.Origin.OTHER
             : kind == 1 ? Execution.Origin.UNKNOWN : Execution.Origin.API;
     long quantity = 10L * (1 + chance.below(3));
+    fill(quantity, origin, world.wall());
+    held += kind == 2 ? withoutFill() : 0;
+    unexplained = kind <= 2;
+    catchUpAt =
+        world.now() + chance.millis(2_000, unexplained && chance.of(0.3) ? 180_000 : 20_000);
+    changes++;
+    world.note(
+        () -> "holding " + held + ", booked " + books.quantity() + ", unexplained " + unexplained);
+  }
+
+  private void fill(long quantity, Execution.Origin origin, Instant at) {
     executions.add(
         new Execution(
-            "e" + changes,
-            world.wall().truncatedTo(ChronoUnit.SECONDS),
+            "e" + executions.size(),
+            at.truncatedTo(ChronoUnit.SECONDS),
             "U1",
             CONID,
             "STK",
             BigDecimal.valueOf(quantity),
             BigDecimal.TEN,
-            "o" + changes,
+            "o" + executions.size(),
             "",
             origin,
             Instrument.UNKNOWN));
-    // One share more than the fill, which no execution shows.
-    held += kind == 2 ? quantity + 1 : quantity;
-    unexplained = kind <= 2;
-    catchUpAt =
-        world.now() + chance.millis(2_000, unexplained && chance.of(0.3) ? 180_000 : 20_000);
-    changes++;
-    world.note(() -> "holding " + held + ", booked " + booked + ", unexplained " + unexplained);
+    held += quantity;
+  }
+
+  /** The gate is promised to notice a whole lot only if the books name their last execution. */
+  private long withoutFill() {
+    if (!namesLastExecution || lots.of(0.2)) {
+      return 1;
+    }
+    long lot = (lots.of(0.5) ? 10L : -10L) * (1 + lots.below(3));
+    return held + lot == books.quantity() ? -lot : lot;
+  }
+
+  private Written written() {
+    return new Written(
+        held, world.wall(), Optional.of(executions.getLast().id()).filter(_ -> namesLastExecution));
   }
 
   /** No more trades, and the books are right. */
@@ -92,9 +132,9 @@ final class Portfolio {
   }
 
   private void catchUp() {
-    if (held != booked && world.now() >= catchUpAt) {
-      booked = held;
-      bookedAt = world.wall();
+    if (held != books.quantity() && world.now() >= catchUpAt) {
+      books = written();
+      leader.ifPresent(node -> files.put(node, books));
       unexplained = false;
       changes++;
     }
@@ -102,7 +142,7 @@ final class Portfolio {
 
   boolean differs() {
     catchUp();
-    return held != booked;
+    return held != books.quantity();
   }
 
   /** Whether fills of API orders do not account for the difference. */
@@ -116,11 +156,35 @@ final class Portfolio {
     return changes;
   }
 
-  Assessment assess(Effect.ComparePositions compare, boolean planted) {
+  /** Nothing fills while the node waits for IBKR's lists, so that wait takes no time here. */
+  Assessment assess(NodeId node, Effect.ComparePositions compare, boolean planted) {
     catchUp();
+    leader = Optional.of(node);
+    Written used = chosenBy(node);
+    Assessment first = assess(used, compare, planted, world.wall());
+    return first.awaited() == Assessment.Awaited.POSITIONS
+        ? assess(used, compare, planted, world.wall().plus(first.awaited().lag()))
+        : first;
+  }
+
+  private Written chosenBy(NodeId node) {
+    Optional<Written> own = Optional.ofNullable(files.get(node));
+    BooksChoice choice =
+        BooksChoice.of(own.map(Written::version), Optional.of(books.version()), false);
+    Written used = choice == BooksChoice.COPY ? books : own.orElseThrow();
+    if (used.quantity() != books.quantity()) {
+      throw new PromiseBroken(
+          Promise.GATE_AFTER_RECONCILE, node + " compares with books that are outdated");
+    }
+    // Of equal rows, a node takes the times from the copy.
+    return books;
+  }
+
+  private Assessment assess(
+      Written used, Effect.ComparePositions compare, boolean planted, Instant at) {
     Comparison found =
         Reconciliation.compare(
-            holding(booked),
+            holding(used.quantity()),
             OptionalInt.empty(),
             holding(held),
             0,
@@ -136,7 +200,8 @@ final class Portfolio {
             withPlanted(found.accepted(), planted && accepted)),
         compare.allowances(),
         compare.leniency(),
-        Fills.of(listed, bookedAt, world.wall(), compare.leniency()),
+        Fills.of(
+            listed, new Fills.Moments(used.at(), used.lastExecution(), at, at), compare.leniency()),
         ImmutableList.of());
   }
 

@@ -65,7 +65,11 @@ final class Username {
     this.world = world;
     this.gateway = gateway;
     this.secondFactor = secondFactor;
-    portfolio = new Portfolio(world, world.chance("portfolio", gateway.hashCode()));
+    portfolio =
+        new Portfolio(
+            world,
+            world.chance("portfolio", gateway.hashCode()),
+            world.chance("lots", gateway.hashCode()));
     positionsSlow = world.chance("positions", gateway.hashCode()).of(0.2);
   }
 

@@ -85,7 +85,7 @@ final class ComparisonRules {
   static void ended(CellPass cell, Observation.PositionsCompared end) {
     boolean allowed =
         end.allowances().stream()
-            .anyMatch(one -> !one.accepted() && !cell.watch().allowances().contains(one));
+            .anyMatch(one -> one.explained() && !cell.watch().allowances().contains(one));
     end.report().filter(_ -> allowed).ifPresent(report -> recordFills(cell, report));
     cell.watch(cell.watch().ended(end, cell.now.monotonic()));
   }

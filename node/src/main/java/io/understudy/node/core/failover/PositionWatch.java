@@ -6,8 +6,10 @@ import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Doubt;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What a cell remembers of its comparisons in this epoch, for {@link RecheckRules}.
@@ -46,6 +48,10 @@ record PositionWatch(
   /** How long the last one took, once it has ended. */
   Duration took() {
     return endedAt.since(last.at());
+  }
+
+  boolean doubts(Predicate<Doubt> which) {
+    return allowances.stream().flatMap(one -> one.doubt().stream()).anyMatch(which);
   }
 
   PositionWatch away(MonotonicTime probe) {

@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Doubt;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
@@ -132,6 +133,9 @@ final class RecheckRules {
     if (owesOrders(cell)) {
       return due(cell, ComparisonRules.COMPARE_AGAIN);
     }
+    if (cell.watch().doubts(Doubt::urgent)) {
+      return due(cell, Comparators.max(ComparisonRules.COMPARE_AGAIN, cell.watch().took()));
+    }
     Duration interval = cell.settings.comparisons().interval();
     return interval.isPositive() && due(cell, Comparators.max(interval, leastPause(cell)));
   }
@@ -148,14 +152,15 @@ final class RecheckRules {
 
   /**
    * A difference counts only when two comparisons in a row find it: it may be in flight. One that
-   * changes while its line of the books stays the same is shown, but shuts no gate.
+   * changes while its line of the books stays the same, or beside a proven doubt, is shown, but
+   * shuts no gate.
    */
   private static void resultWhileServing(
       CellPass cell, PositionWatch before, ReconciliationReport report) {
     boolean lasting = foundAgain(before, report, Discrepancy::difference);
     if (report.clean() || lasting) {
       ComparisonRules.conclude(cell, report);
-    } else if (foundAgain(before, report, Discrepancy::expected)) {
+    } else if (foundAgain(before, report, Discrepancy::expected) || before.doubts(Doubt::proven)) {
       cell.compared(report);
     }
     if (lasting && before.absence().mayShutGate()) {

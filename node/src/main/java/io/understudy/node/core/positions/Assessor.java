@@ -2,11 +2,14 @@ package io.understudy.node.core.positions;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
+import io.understudy.node.core.positions.Assessment.Awaited;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +29,16 @@ public final class Assessor {
   private int passed;
   private int held;
   private String obstacle = "";
+  private Awaited awaited = Awaited.NOTHING;
+
+  /**
+   * The fills that explain a difference.
+   *
+   * @param doubt present if one side must lag for that
+   */
+  private record Explaining(ImmutableList<Execution> fills, Optional<Doubt> doubt) {
+    static final Explaining WITHOUT_FILLS = new Explaining(ImmutableList.of(), Optional.empty());
+  }
 
   private Assessor(
       ImmutableList<Allowance> earlier,
@@ -71,7 +84,8 @@ public final class Assessor {
             .report()
             .assessed(all, new Explanation(passed, held, unbooked.size(), first, obstacle)),
         all,
-        allowances.stream().limit(ALLOWANCES_MAX).collect(toImmutableList()));
+        allowances.stream().limit(ALLOWANCES_MAX).collect(toImmutableList()),
+        awaited);
   }
 
   private void assess(Discrepancy found) {
@@ -83,13 +97,17 @@ public final class Assessor {
     if (own.stream().anyMatch(allowance -> allowance.accepted() && covers(allowance, found))) {
       return;
     }
-    Optional<ImmutableList<Execution>> explaining = explaining(found, own);
+    Optional<Explaining> fitting = explaining(found, own);
+    await(found, fitting);
+    Optional<Doubt> doubt = doubt(found, own, fitting);
+    doubt.ifPresent(kept -> allowances.add(Allowance.of(found, kept)));
+    Optional<Explaining> explaining = fitting.filter(_ -> doubt.filter(Doubt::proven).isEmpty());
     if (explaining.isPresent() && leniency == Leniency.EXPLAINED) {
       allowances.add(Allowance.of(found, false));
     } else {
-      own.stream().filter(allowance -> !allowance.accepted()).forEach(allowances::add);
+      own.stream().filter(Allowance::explained).forEach(allowances::add);
     }
-    explaining.ifPresent(unbooked::addAll);
+    explaining.map(Explaining::fills).ifPresent(unbooked::addAll);
     if (explaining.isEmpty()) {
       remaining.add(found);
       obstacle = obstacle.isEmpty() ? fills.obstacle(found) : obstacle;
@@ -101,29 +119,65 @@ public final class Assessor {
     }
   }
 
-  /** The fills that explain all of the difference, or what an allowance leaves of it. */
-  private Optional<ImmutableList<Execution>> explaining(
-      Discrepancy found, ImmutableList<Allowance> own) {
+  private void await(Discrepancy found, Optional<Explaining> fitting) {
+    if (leniency == Leniency.NONE || !fills.busy(found)) {
+      return;
+    }
+    boolean lags = fitting.flatMap(Explaining::doubt).isPresent();
+    if (fitting.isEmpty() || (lags && fills.lackTheLast())) {
+      awaited = Awaited.FILLS;
+    } else if (lags && fills.pinned() && leniency == Leniency.EXPLAINED) {
+      awaited = Comparators.max(awaited, Awaited.POSITIONS);
+    }
+  }
+
+  /** Evidence is gathered only while the engine can catch up. */
+  private Optional<Doubt> doubt(
+      Discrepancy found, ImmutableList<Allowance> own, Optional<Explaining> fitting) {
+    Optional<Doubt> before = own.stream().flatMap(one -> one.doubt().stream()).findFirst();
+    if (leniency != Leniency.IN_FLIGHT) {
+      return before.filter(_ -> fitting.map(one -> one.doubt().isPresent()).orElse(true));
+    }
+    if (fitting.isPresent()) {
+      return fitting.get().doubt().map(now -> before.map(seen -> seen.then(now)).orElse(now));
+    }
+    BigDecimal accepted =
+        own.stream()
+            .filter(Allowance::accepted)
+            .map(Allowance::difference)
+            .findFirst()
+            .orElse(BigDecimal.ZERO);
+    return fills.busy(found)
+        ? Optional.of(Doubt.proof(fills.rest(found, found.difference().subtract(accepted))))
+        : before.filter(Doubt::proven);
+  }
+
+  /**
+   * The fills that explain all of the difference, or what an allowance leaves of it. An earlier
+   * explanation is not needed while IBKR lists all fills since the last one of the books.
+   */
+  private Optional<Explaining> explaining(Discrepancy found, ImmutableList<Allowance> own) {
+    boolean remembers = leniency != Leniency.IN_FLIGHT && !fills.pinned();
     ImmutableList<Allowance> usable =
         own.stream()
-            .filter(allowance -> allowance.accepted() || leniency != Leniency.IN_FLIGHT)
+            .filter(allowance -> allowance.accepted() || (allowance.explained() && remembers))
             .collect(toImmutableList());
     if (usable.stream().anyMatch(allowance -> covers(allowance, found))) {
-      return Optional.of(ImmutableList.of());
+      return Optional.of(Explaining.WITHOUT_FILLS);
     }
     return Stream.concat(usable.stream().map(Allowance::difference), Stream.of(BigDecimal.ZERO))
         .flatMap(allowed -> explaining(found, found.difference().subtract(allowed)).stream())
-        .findFirst();
+        .min(Comparator.comparing(one -> one.doubt().isPresent()));
   }
 
-  private Optional<ImmutableList<Execution>> explaining(Discrepancy found, BigDecimal difference) {
+  private Optional<Explaining> explaining(Discrepancy found, BigDecimal difference) {
     if (!found.account().isEmpty()) {
-      return fills.explaining(found, difference);
+      return fills
+          .explaining(found, difference)
+          .map(run -> new Explaining(run, fills.doubt(found, difference, run)));
     }
     BigDecimal filled = BigDecimal.valueOf(fills.ordersFilled(unbooked, open));
-    return difference.add(filled).signum() == 0
-        ? Optional.of(ImmutableList.of())
-        : Optional.empty();
+    return Optional.of(Explaining.WITHOUT_FILLS).filter(_ -> difference.add(filled).signum() == 0);
   }
 
   private static boolean covers(Allowance allowance, Discrepancy found) {

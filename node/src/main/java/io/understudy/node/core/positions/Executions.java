@@ -7,8 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The executions that the broker listed.
@@ -28,14 +31,34 @@ public record Executions(ImmutableList<Execution> all, Optional<Instant> complet
   public static Executions of(List<Execution> reported, Optional<Instant> completeSince) {
     Map<String, Execution> latest = new TreeMap<>();
     for (Execution execution : reported) {
-      String original = execution.id().replaceFirst("\\.\\d+$", "");
       latest.merge(
-          original + " " + execution.account(),
+          original(execution.id()) + " " + execution.account(),
           execution,
           BinaryOperator.maxBy(Comparator.comparing(Execution::id)));
     }
     return new Executions(
         ImmutableList.sortedCopyOf(Comparator.comparing(Execution::time), latest.values()),
+        completeSince);
+  }
+
+  private static String original(String id) {
+    return id.replaceFirst("\\.\\d+$", "");
+  }
+
+  /** The place in the list of the execution with this id, or of its correction. */
+  OptionalInt place(String id) {
+    String wanted = original(id);
+    return IntStream.range(0, all.size())
+        .filter(i -> all.get(i).id().startsWith(wanted))
+        .filter(i -> original(all.get(i).id()).equals(wanted))
+        .max();
+  }
+
+  /** This list, and what a later one adds up to that moment. */
+  public Executions completedBy(Executions later, Instant until) {
+    return of(
+        Stream.concat(all.stream(), later.all.stream().filter(one -> !one.time().isAfter(until)))
+            .toList(),
         completeSince);
   }
 

@@ -1,6 +1,5 @@
 package io.understudy.node.core.positions;
 
-import static com.google.common.collect.ImmutableList.toImmutableList;
 import static com.google.common.collect.ImmutableListMultimap.toImmutableListMultimap;
 import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
@@ -11,8 +10,13 @@ import com.google.common.collect.ImmutableSet;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +25,8 @@ import java.util.stream.Stream;
  * <p>The books contain a holding's fills up to some point, and IBKR's position up to another. The
  * difference is explained if the fills between the two points add up to it. Clocks and delays blur
  * both points, so each may lie anywhere within a few seconds. Every fill in between must count.
+ * Books that name their last execution fix the first point. An explanation that needs the blur
+ * leaves a {@link Doubt}.
  *
  * <p>The list may begin later than the books, as it does after midnight: if the listed fills add up
  * exactly, the earlier ones have cancelled each other out.
@@ -30,57 +36,110 @@ public final class Fills {
   private static final Duration ENGINE_LAG = Duration.ofSeconds(30);
 
   /** IBKR's clock against ours, its stamps of whole seconds, and the lag of its positions. */
-  private static final Duration BLUR = Duration.ofSeconds(10);
+  static final Duration BLUR = Duration.ofSeconds(10);
+
+  private static final Duration BUSY = Duration.ofSeconds(20);
 
   /** While it is connected, an engine should have booked a fill after this time. */
   private static final Duration IN_FLIGHT = Duration.ofMinutes(2);
 
+  /**
+   * When both sides were as they are compared.
+   *
+   * @param booksAsOf when the books got their content, or last agreed with IBKR
+   * @param lastExecution the id of the newest one that they contain, if they say
+   * @param heldAt when the reading of IBKR's positions began
+   * @param heldUntil when it ended
+   */
+  public record Moments(
+      Instant booksAsOf, Optional<String> lastExecution, Instant heldAt, Instant heldUntil) {}
+
   private record Holding(String account, String instrument) {}
 
+  /** How many of a holding's fills one side contains. */
+  private record Point(int min, int likely, int max) {}
+
+  /** Where an execution stands to the last one of the books. */
+  private enum Booked {
+    YES,
+    PERHAPS,
+    NO
+  }
+
   private final ImmutableListMultimap<Holding, Execution> byHolding;
-  private final Instant booksAsOf;
-  private final Instant heldAt;
+
+  /** Empty unless IBKR lists the execution that the books name. */
+  private final Optional<Function<Execution, Booked>> booked;
+
+  private final Moments moments;
   private final Leniency leniency;
   private final String doubt;
 
   private Fills(
-      ImmutableList<Execution> fills,
-      Instant booksAsOf,
-      Instant heldAt,
+      Stream<Execution> fills,
+      Optional<Function<Execution, Booked>> booked,
+      Moments moments,
       Leniency leniency,
       String doubt) {
     this.byHolding =
-        fills.stream()
-            .collect(
-                toImmutableListMultimap(
-                    fill -> new Holding(fill.account(), fill.instrument()), fill -> fill));
-    this.booksAsOf = booksAsOf;
-    this.heldAt = heldAt;
+        fills.collect(
+            toImmutableListMultimap(
+                fill -> new Holding(fill.account(), fill.instrument()), fill -> fill));
+    this.booked = booked;
+    this.moments = moments;
     this.leniency = leniency;
     this.doubt = doubt;
   }
 
   /** They explain nothing, for this reason; empty if IBKR was not asked. */
   public static Fills unknown(String why) {
-    return new Fills(ImmutableList.of(), Instant.EPOCH, Instant.EPOCH, Leniency.NONE, why);
+    Moments never = new Moments(Instant.EPOCH, Optional.empty(), Instant.EPOCH, Instant.EPOCH);
+    return new Fills(Stream.empty(), Optional.empty(), never, Leniency.NONE, why);
+  }
+
+  /** Those of the list that matter. */
+  public static Fills of(Executions listed, Moments moments, Leniency leniency) {
+    if (listed.completeSince().isEmpty()) {
+      return unknown(
+          listed.all().isEmpty()
+              ? "IBKR lists no fills"
+              : "IBKR's list of fills may be incomplete");
+    }
+    Instant since = since(moments.booksAsOf(), moments.heldAt(), leniency);
+    Stream<Execution> fills = listed.all().stream().filter(fill -> !fill.time().isBefore(since));
+    OptionalInt last = moments.lastExecution().map(listed::place).orElse(OptionalInt.empty());
+    if (last.isEmpty()) {
+      return new Fills(fills, Optional.empty(), moments, leniency, "");
+    }
+    Function<Execution, Booked> booked = booked(listed.all(), last.getAsInt());
+    Instant recently = moments.heldAt().minus(BLUR);
+    return new Fills(
+        fills
+            .filter(fill -> booked.apply(fill) != Booked.YES || !fill.time().isBefore(recently))
+            .sorted(Comparator.comparing(booked)),
+        Optional.of(booked),
+        moments,
+        leniency,
+        "");
   }
 
   /**
-   * Those of the list that matter.
-   *
-   * @param booksAsOf when the books got their content, or last agreed with IBKR
-   * @param heldAt when the reading of IBKR's positions began
+   * Within one second only the ids give an order. They are taken to do so if they begin alike,
+   * which was not verified.
    */
-  public static Fills of(Executions listed, Instant booksAsOf, Instant heldAt, Leniency leniency) {
-    if (listed.completeSince().isEmpty()) {
-      return unknown("IBKR's list of fills may be incomplete");
-    }
-    Instant since = since(booksAsOf, heldAt, leniency);
-    ImmutableList<Execution> fills =
-        listed.all().stream()
-            .filter(fill -> !fill.time().isBefore(since))
-            .collect(toImmutableList());
-    return new Fills(fills, booksAsOf, heldAt, leniency, "");
+  private static Function<Execution, Booked> booked(ImmutableList<Execution> all, int place) {
+    Execution last = all.get(place);
+    String series = last.id().substring(0, last.id().indexOf('.') + 1);
+    ImmutableSet<Execution> earlier =
+        all.subList(0, place + 1).stream()
+            .filter(fill -> fill.time().equals(last.time()))
+            .collect(toImmutableSet());
+    return fill -> {
+      if (fill.time().equals(last.time()) && !fill.id().startsWith(series)) {
+        return Booked.PERHAPS;
+      }
+      return fill.time().isBefore(last.time()) || earlier.contains(fill) ? Booked.YES : Booked.NO;
+    };
   }
 
   /** The time of the earliest fill that can explain anything. */
@@ -104,18 +163,84 @@ public final class Fills {
     for (int i = 0; i < fills.size(); i++) {
       sums[i + 1] = sums[i].add(fills.get(i).quantity());
     }
-    int bookedMin = before(fills, booksAsOf.minus(ENGINE_LAG));
-    int bookedMax = before(fills, booksAsOf.plus(BLUR));
-    int heldMin = before(fills, heldAt.minus(BLUR));
-    for (int held = fills.size(); held >= heldMin; held--) {
-      for (int booked = bookedMax; booked >= bookedMin; booked--) {
-        BigDecimal rest = difference.subtract(sums[held].subtract(sums[booked]));
-        if (Reconciliation.agrees(rest, holding.tolerance())) {
-          return Optional.of(fills.subList(Math.min(booked, held), Math.max(booked, held)));
+    Point books = ofBooks(fills);
+    Point position = ofPosition(fills);
+    Optional<ImmutableList<Execution>> best = Optional.empty();
+    int least = Integer.MAX_VALUE;
+    for (int to = position.max(); to >= position.min(); to--) {
+      for (int from = books.max(); from >= books.min(); from--) {
+        int lag = Math.abs(to - position.likely()) + Math.abs(from - books.likely());
+        BigDecimal rest = difference.subtract(sums[to].subtract(sums[from]));
+        if (lag < least && Reconciliation.agrees(rest, holding.tolerance())) {
+          least = lag;
+          best = Optional.of(fills.subList(Math.min(from, to), Math.max(from, to)));
         }
       }
     }
-    return Optional.empty();
+    return best;
+  }
+
+  /** What is left of {@code difference} if neither side lags. */
+  BigDecimal rest(Discrepancy holding, BigDecimal difference) {
+    ImmutableList<Execution> fills = in(holding);
+    return difference
+        .subtract(sum(fills.subList(0, ofPosition(fills).likely())))
+        .add(sum(fills.subList(0, ofBooks(fills).likely())));
+  }
+
+  /** Present if these fills explain {@code difference} only if one side lags. */
+  Optional<Doubt> doubt(Discrepancy holding, BigDecimal difference, List<Execution> explaining) {
+    BigDecimal rest = rest(holding, difference);
+    // A fill of the very second of the reading may have come after it.
+    Instant second = moments.heldUntil().truncatedTo(ChronoUnit.SECONDS);
+    if (explaining.isEmpty()
+        || (Reconciliation.agrees(rest, holding.tolerance())
+            && explaining.getLast().time().isBefore(second))) {
+      return Optional.empty();
+    }
+    ImmutableList<Execution> fills = in(holding);
+    int run = explaining.size() * sum(explaining).signum() * difference.signum();
+    int likely = ofPosition(fills).likely() - ofBooks(fills).likely();
+    return Optional.of(Doubt.first(rest, run - likely));
+  }
+
+  /** Whether IBKR lists the execution that the books name. */
+  boolean pinned() {
+    return booked.isPresent();
+  }
+
+  /** Whether the books name an execution that IBKR does not list. */
+  boolean lackTheLast() {
+    return moments.lastExecution().isPresent() && !pinned();
+  }
+
+  /** Whether the holding has just had a fill, so that more may be on their way. */
+  boolean busy(Discrepancy holding) {
+    Instant lately = moments.heldAt().minus(BUSY);
+    return in(holding).stream().anyMatch(fill -> fill.time().isAfter(lately));
+  }
+
+  private Point ofBooks(ImmutableList<Execution> fills) {
+    if (booked.isPresent()) {
+      int surely = count(fills, fill -> booked.get().apply(fill) == Booked.YES);
+      return new Point(surely, surely, count(fills, fill -> booked.get().apply(fill) != Booked.NO));
+    }
+    Instant asOf = moments.booksAsOf();
+    return new Point(
+        before(fills, asOf.minus(ENGINE_LAG)),
+        count(fills, fill -> !fill.time().isAfter(asOf)),
+        before(fills, asOf.plus(BLUR)));
+  }
+
+  private Point ofPosition(ImmutableList<Execution> fills) {
+    return new Point(
+        before(fills, moments.heldAt().minus(BLUR)),
+        count(fills, fill -> !fill.time().isAfter(moments.heldUntil())),
+        fills.size());
+  }
+
+  private static BigDecimal sum(List<Execution> fills) {
+    return fills.stream().map(Execution::quantity).reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
   /**
@@ -129,7 +254,7 @@ public final class Fills {
             .flatMap(order -> Stream.of(order.id(), order.reference()))
             .collect(toImmutableSet());
     Stream<Execution> later =
-        byHolding.values().stream().filter(fill -> fill.time().isAfter(booksAsOf));
+        byHolding.values().stream().filter(fill -> fill.time().isAfter(moments.booksAsOf()));
     return Stream.concat(unbooked.stream(), later)
         .filter(fill -> fill.origin() == Execution.Origin.API)
         .map(fill -> fill.orderId().isEmpty() ? fill.reference() : fill.orderId())
@@ -162,6 +287,10 @@ public final class Fills {
   }
 
   private static int before(ImmutableList<Execution> fills, Instant time) {
-    return (int) fills.stream().filter(fill -> fill.time().isBefore(time)).count();
+    return count(fills, fill -> fill.time().isBefore(time));
+  }
+
+  private static int count(ImmutableList<Execution> fills, Predicate<Execution> which) {
+    return (int) fills.stream().filter(which).count();
   }
 }

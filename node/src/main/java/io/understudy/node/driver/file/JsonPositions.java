@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 
 /**
  * Positions as JSON: an array of {@code {"account", "instrument", "class", "quantity"}}, or an
- * object {@code {"positions": […], "openOrders": n, "writtenAt": time}}. A position may have a
- * symbol instead of the instrument, or the format of IBKR's portfolio endpoint.
+ * object {@code {"positions": […], "openOrders": n, "writtenAt": time, "lastExecution": id}}. A
+ * position may have a symbol instead of the instrument, or the format of IBKR's portfolio endpoint.
  */
 final class JsonPositions {
   private static final ImmutableSet<String> FIELDS =
@@ -140,6 +140,9 @@ final class JsonPositions {
         if (!time.isNull()) {
           holdings.writtenAt(instant(time));
         }
+      } else if (field.equals("lastExecution")) {
+        JsonNode id = tree(parser, place);
+        holdings.lastExecution(id.isContainerNode() ? "[…]" : id.asText(""));
       } else if (!field.equals("positions")) {
         throw refused(
             place, "unknown field '%s' (expected: %s)".formatted(ExpectedRow.shown(field), FORMS));

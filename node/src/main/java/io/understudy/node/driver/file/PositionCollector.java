@@ -5,6 +5,7 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import io.understudy.node.spi.ExpectedRows;
+import io.understudy.node.spi.LastExecution;
 import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.spi.WatchedSource;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ final class PositionCollector {
   private final Set<Holding> unlevelled = new HashSet<>();
   private final Map<InModel, Integer> inPortfolio = new HashMap<>();
   private final Map<String, String> days = new HashMap<>();
+  private final LastExecution lastExecution = new LastExecution();
   private int rows;
   private Instant writtenAt;
 
@@ -73,6 +75,10 @@ final class PositionCollector {
     if (said.isBefore(writtenAt)) {
       writtenAt = said;
     }
+  }
+
+  void lastExecution(String said) {
+    lastExecution.add(said);
   }
 
   /**
@@ -176,7 +182,13 @@ final class PositionCollector {
     if (time.isEmpty()) {
       remark("ignored the time of the file, " + writtenAt + " (check the clock that set it)");
     }
+    lastExecution.remark().ifPresent(this::remark);
     return new PositionsReading(
-        format, positions.kept(), openOrders, time, ImmutableList.copyOf(remarks));
+        format,
+        positions.kept(),
+        openOrders,
+        time,
+        lastExecution.id(),
+        ImmutableList.copyOf(remarks));
   }
 }

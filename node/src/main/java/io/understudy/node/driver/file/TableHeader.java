@@ -7,6 +7,7 @@ import io.understudy.node.spi.ExpectedRow;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The first line of a table, which names its columns. Case matters only if two names differ in
@@ -42,6 +43,14 @@ record TableHeader(Path file, long line, ImmutableList<String> names) {
       case 1 -> alike[0];
       default -> throw refused("two columns '" + name + "'", "one of them");
     };
+  }
+
+  /** The index of the first column that has one of these names, or {@link #NOWHERE}. */
+  int first(String... wanted) {
+    return IntStream.range(0, names.size())
+        .filter(index -> Stream.of(wanted).anyMatch(names.get(index)::equalsIgnoreCase))
+        .findFirst()
+        .orElse(NOWHERE);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.understudy.node.driver.file.PositionCollector.Detail;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import io.understudy.node.spi.ExpectedSymbol;
+import io.understudy.node.spi.LastExecution;
 import io.understudy.node.spi.PositionsReading;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -72,6 +73,7 @@ final class TablePositions {
     TableHeader header = TableHeader.of(file, first);
     boolean flex = header.find(FLEX.account()) != TableHeader.NOWHERE;
     Places places = places(header, flex);
+    int lastExecution = header.first(LastExecution.COLUMN, "lastExecution");
     for (Optional<Row> next = table.next(); next.isPresent(); next = table.next()) {
       Row row = next.get();
       // Combined tables, like a Flex query of several accounts, repeat it.
@@ -79,6 +81,7 @@ final class TablePositions {
         requireWidth(row, first.fields().size());
         String place = "line " + row.line();
         ExpectedRow expected = row(header, row, places, place, table.separator() != ',');
+        holdings.lastExecution(row.field(lastExecution));
         if (flex) {
           holdings.report(place, expected, detail(row, places));
         } else {

@@ -9,6 +9,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.spi.ExpectedSymbol;
+import io.understudy.node.spi.LastExecution;
 import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.spi.WatchedSource;
 import java.sql.ResultSet;
@@ -68,6 +69,8 @@ final class QueryAnswer {
   PositionsReading read(ExpectedRows rows, long deadline) throws SQLException, DriverException {
     Places places = places();
     int time = timeColumn();
+    int executionColumn = find(LastExecution.COLUMN);
+    LastExecution lastExecution = new LastExecution();
     Optional<Instant> newest = Optional.empty();
     for (int number = 1; answer.next(); number++) {
       if (number > ROWS_MAX) {
@@ -77,6 +80,7 @@ final class QueryAnswer {
         throw errors.tooSlow();
       }
       rows.add(row(places).position(errors.at(number), ExpectedRow.Values.HIDDEN));
+      lastExecution.add(text(executionColumn));
       OffsetDateTime at = time == 0 ? null : answer.getObject(time, OffsetDateTime.class);
       if (at != null && newest.map(at.toInstant()::isAfter).orElse(true)) {
         newest = Optional.of(at.toInstant());
@@ -89,8 +93,14 @@ final class QueryAnswer {
               + WRITTEN_AT
               + ", whose time cannot be right (check the clock that set it)");
     }
+    lastExecution.remark().ifPresent(remarks::add);
     return new PositionsReading(
-        "PostgreSQL", rows.kept(), OptionalInt.empty(), writtenAt, remarks.build());
+        "PostgreSQL",
+        rows.kept(),
+        OptionalInt.empty(),
+        writtenAt,
+        lastExecution.id(),
+        remarks.build());
   }
 
   private Places places() throws DriverException {

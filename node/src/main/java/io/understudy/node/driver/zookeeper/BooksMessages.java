@@ -80,6 +80,7 @@ final class BooksMessages {
   private static StoredRows rows(Expected books) {
     StoredRows.Builder rows = StoredRows.newBuilder();
     books.openOrders().ifPresent(rows::setOpenOrders);
+    books.lastExecution().ifPresent(rows::setLastExecution);
     for (Position position : books.positions()) {
       rows.addRows(
           StoredRow.newBuilder()
@@ -118,6 +119,8 @@ final class BooksMessages {
                     row.getInstrumentClass(),
                     new BigDecimal(row.getQuantity())))
             .collect(toImmutableList()),
-        rows.hasOpenOrders() ? OptionalInt.of(rows.getOpenOrders()) : OptionalInt.empty());
+        rows.hasOpenOrders() ? OptionalInt.of(rows.getOpenOrders()) : OptionalInt.empty(),
+        Optional.empty(),
+        Optional.of(rows.getLastExecution()).filter(id -> !id.isEmpty()));
   }
 }

@@ -12,6 +12,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Doubt;
 import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.OrderListing;
@@ -225,6 +226,39 @@ final class RecheckRulesTest {
   }
 
   @Test
+  void aDoubtIsFollowedUpAtOnceAndAProvenOneOnlyAlerts() {
+    node.serves();
+    assertThat(secondsUntilItCompares()).isBetween(290, 301);
+    doubts(new Doubt(BigDecimal.TEN, 1, 0, 40));
+    assertThat(secondsUntilItCompares()).as("the effort is spent").isBetween(290, 301);
+    doubts(new Doubt(BigDecimal.TEN, 1, 0, 0));
+    assertThat(secondsUntilItCompares()).isEqualTo(6);
+    doubts(new Doubt(BigDecimal.TEN, 1, 6, 9), differs(3));
+    assertThat(secondsUntilItCompares()).isEqualTo(12);
+    BigDecimal one = BigDecimal.ONE;
+    doubts(
+        new Doubt(BigDecimal.TEN, 2, 7, 10),
+        new Discrepancy("d", "U1", "265598", "STK", one, BigDecimal.TEN, BigDecimal.ZERO));
+
+    assertThat(node.record().drifts()).isTrue();
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  private void doubts(Doubt doubt, Discrepancy... found) {
+    allows(
+        new ReconciliationReport(2, ImmutableList.copyOf(found), 0, -1),
+        new Allowance("U1", "265598", BigDecimal.ONE, BigDecimal.TEN, false, Optional.of(doubt)));
+  }
+
+  private void allows(ReconciliationReport report, Allowance allowance) {
+    Effect compare = node.asked(Effect.ComparePositions.class);
+    node.forgets(Effect.ComparePositions.class);
+    node.sees(
+        new Observation.PositionsCompared(
+            compare.id(), Optional.of(report), "", ImmutableList.of(allowance)));
+  }
+
+  @Test
   void booksThatStandStillAlertWhileTheEngineTradesOn() {
     node.serves();
     assertThat(secondsUntilItCompares()).isBetween(290, 301);
@@ -323,17 +357,9 @@ final class RecheckRulesTest {
   }
 
   private void explains() {
-    Effect compare = node.asked(Effect.ComparePositions.class);
-    node.forgets(Effect.ComparePositions.class);
     Explanation fills = new Explanation(1, 0, 30, ImmutableList.of("a", "b", "c", "d", "e"), "");
-    node.sees(
-        new Observation.PositionsCompared(
-            compare.id(),
-            Optional.of(
-                new ReconciliationReport(2, ImmutableList.of(), 0, -1)
-                    .assessed(ImmutableList.of(), fills)),
-            "",
-            ImmutableList.of(
-                new Allowance("U1", "265598", BigDecimal.ONE, BigDecimal.TEN, false))));
+    allows(
+        new ReconciliationReport(2, ImmutableList.of(), 0, -1).assessed(ImmutableList.of(), fills),
+        new Allowance("U1", "265598", BigDecimal.ONE, BigDecimal.TEN, false));
   }
 }

@@ -17,10 +17,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Times are seconds after the books were written; positions are read ten minutes later. */
 final class AssessmentTest {
   private static final Instant BOOKS = Instant.parse("2026-03-02T00:01:00Z");
+  private static final Instant HELD = BOOKS.plusSeconds(600);
   private static final String APPLE = "265598";
 
   private final List<Execution> fills = new ArrayList<>();
   private Instant booksAsOf = BOOKS;
+  private Optional<String> lastExecution = Optional.empty();
   private Optional<Instant> completeSince = Optional.of(Instant.EPOCH);
   private Leniency leniency = Leniency.EXPLAINED;
   private OptionalInt expectedOrders = OptionalInt.empty();
@@ -33,9 +35,13 @@ final class AssessmentTest {
   }
 
   private void fill(String account, int second, int quantity, Origin origin) {
+    fill("e" + fills.size(), account, second, quantity, origin);
+  }
+
+  private void fill(String id, String account, int second, int quantity, Origin origin) {
     fills.add(
         new Execution(
-            "e" + fills.size(),
+            id,
             BOOKS.plusSeconds(second),
             account,
             APPLE,
@@ -61,7 +67,7 @@ final class AssessmentTest {
                 accepted),
             allowances,
             leniency,
-            Fills.of(listed, booksAsOf, BOOKS.plusSeconds(600), leniency),
+            Fills.of(listed, new Fills.Moments(booksAsOf, lastExecution, HELD, HELD), leniency),
             open);
     allowances = found.allowances();
     return found.report();
@@ -91,6 +97,36 @@ final class AssessmentTest {
     assertThat(compared(100, held).clean()).as(what).isEqualTo(passes);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "all after the last one,                     a.1.01,  14, true",
+    "the last one is not counted again,          a.1.01,  15, false",
+    "none after it is left out,                  a.1.01,  12, false",
+    "the books name a correction,                a.1.02,  14, true",
+    "a later one of the same second,             a.2.01,  12, true",
+    "another series of that second may be in,    a.2.01,   8, true",
+    "an id that is not listed fixes nothing,     c.1.01,  15, true",
+  })
+  void booksThatNameTheirLastExecution(String what, String last, int more, boolean passes) {
+    fill("a.1.01", "U1", -5, 1, Origin.API);
+    fill("a.2.01", "U1", -5, 2, Origin.API);
+    fill("b.1.01", "U1", -5, 4, Origin.API);
+    fill("a.3.01", "U1", 5, 8, Origin.API);
+    lastExecution = Optional.of(last);
+
+    assertThat(compared(100, 100 + more).clean()).as(what).isEqualTo(passes);
+  }
+
+  @Test
+  void anEarlierExplanationIsNotAddedToTheFillsAfterTheLastExecution() {
+    fill(-5, 1);
+    fill(100, 5);
+    lastExecution = Optional.of("e0");
+    assertThat(compared(100, 105).clean()).isTrue();
+
+    assertThat(compared(100, 110).clean()).isFalse();
+  }
+
   @Test
   void booksMayBeAheadOfThePosition() {
     booksAsOf = BOOKS.plusSeconds(599);
@@ -117,7 +153,7 @@ final class AssessmentTest {
     fill("U1", second, 5, origin);
 
     assertThat(compared(100, 105).clean()).isEqualTo(passes);
-    assertThat(allowances).isEmpty();
+    assertThat(allowances).noneMatch(one -> one.accepted() || one.explained());
   }
 
   @ParameterizedTest

@@ -130,6 +130,13 @@ final class PostgresqlPositionSourceTest {
   }
 
   @Test
+  void aColumnMayNameTheLastExecution() throws Exception {
+    String query = ALL.replace("account,", "account, 'a.1.01' as last_execution,");
+
+    assertThat(source(query).expected().lastExecution()).contains("a.1.01");
+  }
+
+  @Test
   void aLongAnswerIsReadWholeUpToTheLimit() throws Exception {
     String rows =
         "select 'U1' as account, i as instrument, '' as instrument_class, 1 as quantity from generate_series(1, %d) i";

@@ -52,7 +52,8 @@ final class BooksRecordTest {
         A,
         AT,
         new BooksVersion(-7, AT.minusSeconds(1), AT.minusSeconds(2)),
-        Optional.of(new Expected(rows, OptionalInt.of(0))));
+        Optional.of(
+            new Expected(rows, OptionalInt.of(0), Optional.empty(), Optional.of("a.1.01"))));
   }
 
   @Test

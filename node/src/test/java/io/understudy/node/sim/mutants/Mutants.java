@@ -294,8 +294,18 @@ final class Mutants {
           new Mutant(
               "fills that nearly add up explain a difference",
               "core/positions/Fills.java",
-              "agrees(rest, holding.tolerance())",
-              "agrees(rest, BigDecimal.ONE)"),
+              "least && Reconciliation.agrees(rest, holding.tolerance())",
+              "least && Reconciliation.agrees(rest, BigDecimal.ONE)"),
+          new Mutant(
+              "the last execution of the books is ignored",
+              "core/positions/Fills.java",
+              "if (last.isEmpty()) {",
+              "if (last.orElse(0) >= 0) {"),
+          new Mutant(
+              "an old file counts although the cluster has newer books",
+              "core/positions/BooksChoice.java",
+              "own.map(copy.get()::supersedes).orElse(true)",
+              "own.isEmpty()"),
           new Mutant(
               "a manual trade explains a difference",
               "core/positions/Fills.java",

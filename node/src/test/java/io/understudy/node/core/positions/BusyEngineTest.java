@@ -1,0 +1,236 @@
+package io.understudy.node.core.positions;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.positions.Assessment.Awaited;
+import io.understudy.testing.DefaultTier;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** An engine buys and sells one stock at random moments, and shares vanish without a fill. */
+@DefaultTier
+final class BusyEngineTest {
+  private static final Instant START = Instant.parse("2026-12-01T15:00:00Z");
+  private static final int RUNS = 100;
+
+  /** Each fill has up to so many lots. */
+  record Flow(int perMinute, int lot, int lotsMax, int lost, double buying) {}
+
+  /** Seconds by which each is behind the fills. */
+  record Lags(double books, double positions, double list) {
+    static final Lags NONE = new Lags(0, 0, 0);
+  }
+
+  static Stream<Flow> flows() {
+    return IntStream.of(6, 30, 120)
+        .boxed()
+        .flatMap(rate ->
+            Stream.of(
+                new Flow(rate, 100, 1, 100, 0.5),
+                new Flow(rate, 100, 1, 300, 0.5),
+                new Flow(rate, 5, 4, 10, 0.5),
+                new Flow(rate, 5, 4, 7, 0.5),
+                new Flow(rate, 1, 200, 37, 0.5)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("flows")
+  void noDifferencePassesIfTheBooksNameTheirLastExecution(Flow flow) {
+    assertThat(count(flow, true, Lags.NONE, flow.lost(), run -> run.opensAfter(10))).isZero();
+    assertThat(count(flow, true, Lags.NONE, flow.lost(), run -> run.opensAfter(1))).isZero();
+    assertThat(count(flow, true, Lags.NONE, flow.lost(), run -> run.alerts(1))).isEqualTo(RUNS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("flows")
+  void otherwiseTwoPeriodicComparisonsFindIt(Flow flow) {
+    assertThat(count(flow, false, Lags.NONE, flow.lost(), run -> run.alerts(2)))
+        .isGreaterThanOrEqualTo(RUNS * 99 / 100);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, 0", "0, 0, 5", "0, 1, 3", "2, 5, 1", "1, 0, 0"})
+  void listsThatLagStopNothingAndRaiseNoAlert(double books, double positions, double list) {
+    Lags lags = new Lags(books, positions, list);
+    for (Flow flow :
+        List.of(
+            new Flow(60, 100, 1, 0, 0.5), new Flow(60, 100, 1, 0, 1), new Flow(60, 5, 4, 0, 0.5))) {
+      for (boolean names : new boolean[] {true, false}) {
+        assertThat(count(flow, names, lags, 0, run -> !run.opensWhileTrading() || run.alerts(2)))
+            .as("%s, names the last execution: %s", flow, names)
+            .isZero();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, 0", "0, 0, 5"})
+  void listsThatLagOnlyDelayTheAlert(double books, double positions, double list) {
+    Lags lags = new Lags(books, positions, list);
+
+    assertThat(count(new Flow(60, 100, 1, 100, 0.5), true, lags, 100, run -> run.alerts(8)))
+        .isGreaterThanOrEqualTo(RUNS * 95 / 100);
+  }
+
+  private static long count(Flow flow, boolean names, Lags lags, int lost, Predicate<Run> outcome) {
+    Random random = new Random(1);
+    return Stream.generate(() -> new Run(flow, names, lags, lost, random))
+        .limit(RUNS)
+        .filter(outcome)
+        .count();
+  }
+
+  /** Times are seconds. It reads and waits as the node does. */
+  private static final class Run {
+    private record Fill(double at, Execution execution, long holding) {}
+
+    private final Flow flow;
+    private final boolean names;
+    private final Lags lags;
+    private final int lost;
+    private final Random random;
+    private final List<Fill> fills = new ArrayList<>();
+    private ImmutableList<Allowance> allowances = ImmutableList.of();
+    private boolean trading = true;
+    private double now;
+    private double next;
+
+    Run(Flow flow, boolean names, Lags lags, int lost, Random random) {
+      this.flow = flow;
+      this.names = names;
+      this.lags = lags;
+      this.lost = lost;
+      this.random = random;
+      pass(60);
+    }
+
+    boolean opensAfter(int gap) {
+      trading = false;
+      pass(gap);
+      return opensWhileTrading();
+    }
+
+    boolean opensWhileTrading() {
+      Assessment found = compared(Leniency.EXPLAINED);
+      if (found.awaited() == Awaited.POSITIONS) {
+        pass((double) found.awaited().lag().toSeconds());
+        found = compared(Leniency.EXPLAINED);
+      }
+      return found.report().clean();
+    }
+
+    /** Whether two comparisons in a row find it, in so many periodic ones and their sequels. */
+    boolean alerts(int periodic) {
+      boolean suspected = false;
+      for (int begun = 0; begun < periodic; ) {
+        boolean differs = !compared(Leniency.IN_FLIGHT).report().clean();
+        if (differs && suspected) {
+          return true;
+        }
+        suspected = differs;
+        boolean urgent =
+            allowances.stream().flatMap(one -> one.doubt().stream()).anyMatch(Doubt::urgent);
+        begun += differs || urgent ? 0 : 1;
+        pass(differs ? 12 : urgent ? 6 : 30);
+      }
+      return false;
+    }
+
+    private void pass(double seconds) {
+      now += seconds;
+      for (;
+          trading && next <= now;
+          next -= Math.log(random.nextDouble()) * 60 / flow.perMinute()) {
+        int quantity =
+            flow.lot()
+                * (1 + random.nextInt(flow.lotsMax()))
+                * (random.nextDouble() < flow.buying() ? 1 : -1);
+        Execution execution =
+            new Execution(
+                "e" + (100_000 + fills.size()),
+                START.plusSeconds((long) next),
+                "U1",
+                "265598",
+                "STK",
+                BigDecimal.valueOf(quantity),
+                BigDecimal.TEN,
+                "7",
+                "",
+                Execution.Origin.API,
+                Instrument.UNKNOWN);
+        long before = fills.isEmpty() ? 10_000 : fills.getLast().holding();
+        fills.add(new Fill(next, execution, before + quantity));
+      }
+    }
+
+    private Assessment compared(Leniency leniency) {
+      Fill booked = last(lags.books());
+      Instant at = time(now);
+      Fills.Moments moments =
+          new Fills.Moments(
+              time(booked.at() + lags.books()),
+              Optional.of(booked.execution().id()).filter(_ -> names),
+              at,
+              at);
+      Comparison found =
+          Reconciliation.compare(
+              shares(booked.holding()),
+              OptionalInt.empty(),
+              shares(last(lags.positions()).holding() - lost),
+              0,
+              Tolerances.EXACT,
+              ImmutableList.of());
+      Executions listed = listed();
+      Assessment result = assessed(found, Fills.of(listed, moments, leniency), leniency);
+      if (result.awaited() == Awaited.FILLS) {
+        pass((double) result.awaited().lag().toSeconds());
+        Executions all = listed.completedBy(listed(), at);
+        result = assessed(found, Fills.of(all, moments, leniency), leniency);
+      }
+      allowances = result.allowances();
+      return result;
+    }
+
+    private Assessment assessed(Comparison found, Fills listed, Leniency leniency) {
+      return Assessor.assess(found, allowances, leniency, listed, ImmutableList.of());
+    }
+
+    private Fill last(double lag) {
+      return fills.reversed().stream()
+          .filter(one -> one.at() <= now - lag)
+          .findFirst()
+          .orElseThrow();
+    }
+
+    /** More than any comparison looks back. */
+    private Executions listed() {
+      return new Executions(
+          fills.subList(Math.max(0, fills.size() - 120), fills.size()).stream()
+              .filter(fill -> fill.at() <= now - lags.list())
+              .map(Fill::execution)
+              .collect(toImmutableList()),
+          Optional.of(Instant.EPOCH));
+    }
+
+    private static Instant time(double seconds) {
+      return START.plusMillis((long) (seconds * 1000));
+    }
+
+    private static ImmutableList<Position> shares(long quantity) {
+      return ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.valueOf(quantity)));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.understudy.node.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Execution;
+import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.positions.Leniency;
+import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.Tolerances;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.PositionSource;
+import io.understudy.testing.IndependentTest;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** The books have 100 shares after a purchase of 10 just now, which they name. */
+final class LaggingListsTest {
+  private static final GatewayId LIVE = new GatewayId("live");
+
+  private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
+  private final Instant start = Instant.now();
+
+  @IndependentTest
+  void aPositionThatLagsIsReadAgain() throws DriverException {
+    assertThat(opens(90, () -> gateway.holds(shares(100)))).isTrue();
+  }
+
+  @IndependentTest
+  void sharesThatStayAwayAreNoLag() throws DriverException {
+    assertThat(opens(90, () -> {})).isFalse();
+  }
+
+  @IndependentTest
+  void aListOfFillsThatLagsIsReadAgain() throws DriverException {
+    assertThat(opens(107, () -> lists(bought("e1", 10), bought("e2", 7)))).isTrue();
+  }
+
+  /**
+   * @param catchUp runs once IBKR has listed the fills for the first time
+   */
+  private boolean opens(int held, Runnable catchUp) throws DriverException {
+    gateway.holds(shares(held));
+    lists(bought("e1", 10));
+    PositionSource source =
+        () -> {
+          if (gateway.executionsAsked() > 0) {
+            catchUp.run();
+          }
+          return new PositionSource.Expected(
+              shares(100), OptionalInt.empty(), Optional.of(start), Optional.of("e1"));
+        };
+    CellDrivers cell =
+        new CellDrivers(
+            LIVE,
+            gateway,
+            SecondFactorKind.NONE,
+            Optional.empty(),
+            Optional.of(source),
+            Tolerances.EXACT,
+            new FakeRelay(),
+            Duration.ZERO,
+            Duration.ZERO);
+    Effect.ComparePositions compare =
+        new Effect.ComparePositions(
+            new EffectId(1),
+            LIVE,
+            new Epoch(1),
+            false,
+            false,
+            Leniency.EXPLAINED,
+            ImmutableList.of(),
+            ImmutableList.of());
+    return new Comparer(cell, InstantSource.system())
+        .compare(compare, new Comparer.WaitPolicy(() -> true, () -> true, _ -> true))
+        .report()
+        .clean();
+  }
+
+  private void lists(Execution... fills) {
+    gateway.executed(
+        Optional.of(new Executions(ImmutableList.copyOf(fills), Optional.of(Instant.EPOCH))));
+  }
+
+  private Execution bought(String id, int quantity) {
+    return new Execution(
+        id,
+        start,
+        "U1",
+        "265598",
+        "STK",
+        BigDecimal.valueOf(quantity),
+        BigDecimal.TEN,
+        "7",
+        "",
+        Execution.Origin.API,
+        Instrument.UNKNOWN);
+  }
+
+  private static ImmutableList<Position> shares(int quantity) {
+    return ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.valueOf(quantity)));
+  }
+}
