@@ -129,7 +129,9 @@ public final class TablePrinter implements Printer {
             + gateway
             + "): "
             + result.getSentence()
-            + (result.getRepeated() ? " (this request had already been carried out)" : ""));
+            + (result.getRepeated() && result.getOutcome() == Result.Outcome.OUTCOME_DONE
+                ? " (this request had already been carried out)"
+                : ""));
     String phases = phases(result);
     if (!phases.isEmpty()) {
       canvas.println("  " + phases);

@@ -155,7 +155,7 @@ public final class Operation {
       String subject = "The " + intent.prohibition().get() + " of " + request.getGateway();
       MutationOutcome outcome =
           firstTime(client.forbid(snapshot, mutation, subject, timeouts, watcher));
-      if (request.hasLasts()) {
+      if (request.hasLasts() && !failed(outcome)) {
         watcher.lines.finish();
         environment.tell(end(outcome));
       }
@@ -164,6 +164,12 @@ public final class Operation {
       watcher.lines.finish();
       registration.close();
     }
+  }
+
+  /** Whether the request is known not to be in effect. */
+  public static boolean failed(MutationOutcome outcome) {
+    return outcome instanceof MutationOutcome.Ended(Result result)
+        && result.getOutcome() == Result.Outcome.OUTCOME_FAILED;
   }
 
   private String end(MutationOutcome outcome) {
@@ -176,7 +182,7 @@ public final class Operation {
             + Instant.ofEpochSecond(result.getEndsAt().getSeconds())
                 .atZone(root.environment().zone())
                 .toOffsetDateTime()
-        : "the time was ignored, so it does NOT end by itself: the same command is already in force without a time limit, the gateway awaits its first login, or a node runs an older version";
+        : "it does NOT end by itself: the same command is also in force without a time, as is the logout of a new gateway, or a node of an older version ignored the time";
   }
 
   /** A node that learned of a new request from another node takes it for a repetition. */

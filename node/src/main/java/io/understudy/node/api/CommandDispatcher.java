@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.understudy.node.core.failover.Command;
+import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.status.GatewayView;
 import io.understudy.v1.Cluster;
@@ -17,6 +18,7 @@ import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Progress;
 import io.understudy.v1.ReconcileRequest;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -60,6 +62,9 @@ public final class CommandDispatcher {
   public record Refusal(
       String status, String reason, String sentence, ImmutableMap<String, String> metadata) {}
 
+  /** Why an earlier result no longer describes the cluster. */
+  public record Lapse(boolean certain, String sentence) {}
+
   private final ApiServices services;
 
   CommandDispatcher(ApiServices services) {
@@ -85,6 +90,22 @@ public final class CommandDispatcher {
     } catch (RefusedException e) {
       follower.failed(RefusalStatus.status(e.rejection()));
     }
+  }
+
+  /** Says so if an order that was carried out is no longer in effect, or may not be. */
+  public Optional<Lapse> lapse(Order order, ApiCaller caller) {
+    Command command;
+    try {
+      command = command(order, caller);
+    } catch (RefusedException _) {
+      return Optional.empty();
+    }
+    NodeStatus status = services.control().status();
+    boolean lasting = command.forbids().or(command::ends).isPresent();
+    if (lasting && !Present.held(command, status) && !Present.known(command, status, Instant.MIN)) {
+      return Optional.of(new Lapse(/* certain= */ false, Present.unknown(status)));
+    }
+    return Present.lapsed(command, status).map(why -> new Lapse(/* certain= */ true, why));
   }
 
   /** Gives a one-time code to the login that waits on this node. */

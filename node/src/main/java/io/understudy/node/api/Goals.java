@@ -110,6 +110,18 @@ final class Goals {
     };
   }
 
+  /**
+   * The answer to a repetition of a command that is over: what is true now, without waiting. Empty
+   * if the status no longer shows a result of it.
+   */
+  static Optional<Ending> again(Facts facts) {
+    return switch (judge(facts)) {
+      case Reached(Ending ending) -> Optional.of(ending);
+      case Settling(Ending ending, _) -> Optional.of(ending);
+      case Verdict.Running _ -> Optional.empty();
+    };
+  }
+
   private static Verdict onRecord(Facts facts, String drill, String how) {
     return new Reached(
         ending(
@@ -388,14 +400,14 @@ final class Goals {
         leading.cell().reconciliation());
   }
 
-  private static Ending ending(Outcome outcome, Facts facts, String sentence) {
+  static Ending ending(Outcome outcome, Facts facts, String sentence) {
     Epoch epoch =
         facts.now().leading().map(leading -> leading.cell().epoch()).orElse(facts.acceptedEpoch());
     return new Ending(outcome, sentence, epoch, Optional.empty());
   }
 
   /** The present leader, for messages. */
-  private static String standing(Facts facts) {
+  static String standing(Facts facts) {
     return facts
         .now()
         .leading()

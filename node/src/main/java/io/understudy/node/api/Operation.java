@@ -6,6 +6,7 @@ import io.understudy.node.api.Verdict.Ending;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer.Accepted;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.UsedIds;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
@@ -19,20 +20,28 @@ import io.understudy.node.wire.ShownMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
+import io.understudy.v1.Result.Outcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A command in progress and the callers that follow it. For the API lane. It only watches:
  * coordination keeps the request, which is carried out with or without callers.
  *
- * <p>A thousand are kept after their end, so then only the request and its result remain in memory.
+ * <p>A thousand are kept after their end, so then little more than the request remains in memory.
+ * No result is given a second time: a repetition is a new operation, which the present status
+ * judges.
  */
 final class Operation {
   /** A caller; {@code repeated}: its request id had been used before. */
   private record Follower(ProgressSink sink, boolean repeated) {}
+
+  /** What the operations of one request id know from the first one. */
+  private record First(Instant at, Optional<Duration> lasts) {}
 
   /** The core's answer, and when it came. */
   private record Acceptance(Accepted accepted, Instant at) {}
@@ -50,13 +59,26 @@ final class Operation {
   private Optional<Switchover> switchover = Optional.empty();
   private Optional<MonotonicTime> settlingSince = Optional.empty();
   private Progress last;
-  private Optional<Progress> ended = Optional.empty();
+  private boolean over;
+  private First first;
+
+  /** The epoch under which coordination is known to have recorded the request. */
+  private Optional<Epoch> recordedUnder = Optional.empty();
+
+  /**
+   * If an earlier operation has followed the request to its end: the loop's passes until this one.
+   */
+  private OptionalLong againAfter = OptionalLong.empty();
+
+  /** When a repetition was accepted, until the status is known to be newer than that. */
+  private Optional<Instant> doubtedSince = Optional.empty();
 
   Operation(Command command, NodeStatus before, MonotonicTime startedAt) {
     this.request = bare(command);
     this.before = Optional.of(GatewayView.of(before, command.meta().gateway()));
     this.self = before.self().node();
     this.startedAt = startedAt;
+    this.first = new First(before.at(), command.meta().lasts());
     this.prohibition = command.forbids().map(_ -> new ProhibitionGoal(request, startedAt));
     this.last = Progress.newBuilder().setGateway(command.meta().gateway().value()).build();
   }
@@ -70,6 +92,25 @@ final class Operation {
     return request.equals(bare(command));
   }
 
+  boolean hasSameTimeAs(Command command, Instant now) {
+    return UsedIds.sameTime(first.lasts(), first.at(), command.meta().lasts(), now);
+  }
+
+  /** The operation for a repetition of this one, which is over. */
+  Operation again(Command command, NodeStatus status, MonotonicTime now) {
+    Operation next = new Operation(command, status, now);
+    next.first = first;
+    next.recordedUnder = recordedUnder;
+    next.switchover = switchover;
+    next.againAfter = OptionalLong.of(status.passes());
+    return next;
+  }
+
+  /** The answer to a repetition that must not reach the core, which may have forgotten the id. */
+  Optional<Accepted> acceptedBefore(Command command) {
+    return recordedUnder.map(epoch -> new Accepted(command, epoch, true, "already accepted"));
+  }
+
   MonotonicTime startedAt() {
     return startedAt;
   }
@@ -79,23 +120,27 @@ final class Operation {
   }
 
   boolean over() {
-    return ended.isPresent();
+    return over;
   }
 
-  /** Adds a caller; a later one gets the last progress, or the result at once. */
+  /** Adds a caller before the end; a later one gets the last progress. */
   void follow(ProgressSink sink, boolean repeated) {
-    if (ended.isPresent()) {
-      sink.done(withRepeated(ended.get(), repeated));
-      return;
-    }
     followers.add(new Follower(sink, repeated));
-    if (accepted()) {
+    if (accepted() && doubtedSince.isEmpty()) {
       sink.progress(last);
     }
   }
 
   void accept(Accepted accepted, NodeStatus status) {
     acceptance = Optional.of(new Acceptance(accepted, status.at()));
+    if (accepted.repeated() || prohibition.isEmpty()) {
+      recordedUnder = Optional.of(accepted.acceptedEpoch());
+    }
+    if (accepted.repeated()) {
+      // A caller that does not wait takes the first progress for a success.
+      doubtedSince = Optional.of(status.at());
+      return;
+    }
     GatewayView now = GatewayView.of(status, gateway());
     show(
         describe(now, status)
@@ -105,7 +150,8 @@ final class Operation {
 
   /** Judges the operation by the status; nothing before it was accepted or after its end. */
   void observe(NodeStatus status, MonotonicTime now) {
-    if (over()) {
+    // The last status of a process that was frozen can be very old.
+    if (over() || status.passes() <= againAfter.orElse(-1)) {
       return;
     }
     GatewayView view = GatewayView.of(status, gateway());
@@ -114,8 +160,14 @@ final class Operation {
       return;
     }
     Acceptance by = acceptance.get();
-    show(describe(view, status).build());
+    if (view.accepted(requestId())) {
+      recordedUnder = Optional.of(by.accepted().acceptedEpoch());
+    }
     Goals.Facts facts = new Goals.Facts(by.accepted(), before.orElseThrow(), view, switchover);
+    if (doubtedSince.isPresent() && !followsRepetition(by, facts, status)) {
+      return;
+    }
+    show(describe(view, status).build());
     switch (prohibition.map(goal -> goal.judge(status, now)).orElseGet(() -> Goals.judge(facts))) {
       case Verdict.Running _ -> settlingSince = Optional.empty();
       case Verdict.Reached(Ending ending) -> end(result(ending, by, status));
@@ -129,6 +181,39 @@ final class Operation {
     }
   }
 
+  /** False while the status may be too old, and if it ends the repetition at once. */
+  private boolean followsRepetition(Acceptance by, Goals.Facts facts, NodeStatus status) {
+    boolean known = Present.known(request, status, doubtedSince.orElseThrow());
+    if (!known && status.connected()) {
+      return false;
+    }
+    doubtedSince = Optional.empty();
+    Optional<Ending> ending =
+        known
+            ? endOfRepetition(facts, status)
+            : Optional.of(Goals.ending(Outcome.OUTCOME_DEGRADED, facts, Present.unknown(status)));
+    if (ending.isPresent()) {
+      last = describe(facts.now(), status).build();
+      end(result(ending.get(), by, status));
+    }
+    return ending.isEmpty();
+  }
+
+  /** Empty if the repetition is to be followed like a new request. */
+  private Optional<Ending> endOfRepetition(Goals.Facts facts, NodeStatus status) {
+    Optional<Ending> lapsed =
+        Present.lapsed(request, status)
+            .map(why -> Goals.ending(Outcome.OUTCOME_FAILED, facts, why));
+    if (lapsed.isPresent() || againAfter.isEmpty() || prohibition.isPresent()) {
+      return lapsed;
+    }
+    String gone =
+        "This request has ended, and the status no longer shows its result (%s): %s"
+            .formatted(Goals.standing(facts), UsedIds.ADVICE);
+    return Goals.again(facts)
+        .or(() -> Optional.of(Goals.ending(Outcome.OUTCOME_FAILED, facts, gone)));
+  }
+
   /** Notes a state that may last only a moment, possibly before the core's answer arrives. */
   private void remember(GatewayView view) {
     view.directives()
@@ -140,13 +225,12 @@ final class Operation {
   /** Ends with a given result, such as that of a dry run. */
   void end(Result result) {
     Progress progress = last.toBuilder().setResult(result).build();
-    ended = Optional.of(progress);
+    over = true;
     followers.forEach(
         follower -> follower.sink().done(withRepeated(progress, follower.repeated())));
     followers.clear();
     before = Optional.empty();
     acceptance = Optional.empty();
-    switchover = Optional.empty();
   }
 
   void fail(StatusRuntimeException refusal) {

@@ -8,9 +8,11 @@ import io.understudy.node.core.failover.CommandAnswer.Checked;
 import io.understudy.node.core.failover.CommandAnswer.Rejected;
 import io.understudy.node.core.failover.CommandAnswer.WouldDo;
 import io.understudy.node.core.failover.Rejection;
+import io.understudy.node.core.failover.UsedIds;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.GatewayView;
 import io.understudy.v1.Result;
 import io.understudy.v1.Result.Outcome;
 import java.time.Duration;
@@ -23,10 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All operations that callers follow, and the results of the last ones by request id, so that a
- * repeated id gets the first result again. For the API lane, except {@link #start}. All of this is
- * lost in a crash, but coordination keeps the accepted request ids, by which the core recognises a
- * repeated request.
+ * All operations that callers follow, and the last ones by request id, so that a repeated id does
+ * not act again. For the API lane, except {@link #start}. All of this is lost in a crash, but
+ * coordination keeps the accepted request ids, by which the core recognises a repeated request.
  */
 final class Operations {
   private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
@@ -65,7 +66,7 @@ final class Operations {
     String requestId = command.meta().requestId();
     Operation former = command.meta().dryRun() ? null : operations.get(requestId);
     if (former != null) {
-      repeat(former, command, sink);
+      repeat(former, command, before, sink);
       return;
     }
     if (!makeRoom()) {
@@ -81,6 +82,10 @@ final class Operations {
       operations.put(requestId, operation);
       running = true;
     }
+    submit(operation, command);
+  }
+
+  private void submit(Operation operation, Command command) {
     var _ =
         control
             .submit(command)
@@ -88,17 +93,29 @@ final class Operations {
                 (answer, error) -> lane.execute(() -> answered(operation, answer, error)));
   }
 
-  private static void repeat(Operation former, Command command, ProgressSink sink) {
-    if (former.requestsSameAs(command)) {
-      former.follow(sink, /* repeated= */ true);
-    } else {
+  private void repeat(Operation former, Command command, NodeStatus status, ProgressSink sink) {
+    boolean same = former.requestsSameAs(command);
+    if (!same || !former.hasSameTimeAs(command, status.at())) {
       sink.failed(
           RefusalStatus.status(
-              new Rejection.InvalidField(
-                  "request_id",
-                  "request_id: used before for another command (expected: a new id for each"
-                      + " request)")));
+              UsedIds.refusal(
+                  command,
+                  same ? UsedIds.ANOTHER_TIME : "for another command",
+                  GatewayView.of(status, command.meta().gateway()).directives())));
+      return;
     }
+    if (!former.over()) {
+      former.follow(sink, /* repeated= */ true);
+      return;
+    }
+    Operation again = former.again(command, status, clock.get());
+    again.follow(sink, /* repeated= */ true);
+    operations.put(again.requestId(), again);
+    running = true;
+    // Only a prohibition can have ended without being on record, and it is safe to give it again.
+    again
+        .acceptedBefore(command)
+        .ifPresentOrElse(answer -> answered(again, answer, null), () -> submit(again, command));
   }
 
   private void answered(

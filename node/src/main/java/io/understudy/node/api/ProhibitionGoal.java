@@ -82,11 +82,10 @@ final class ProhibitionGoal {
     if (state.recorded()) {
       endsAt = records(status).flatMap(all -> all.directives().value().endsAt(kind));
       recordedSince = recordedSince.or(() -> Optional.of(now));
-      if (ended(status)) {
-        return reached(
-            Outcome.OUTCOME_FAILED,
-            status,
-            "It was carried out, but is no longer in effect: see the status");
+      Optional<String> lapsed = Present.lapsed(command, status);
+      if (lapsed.isPresent()) {
+        endsAt = Optional.empty();
+        return reached(Outcome.OUTCOME_FAILED, status, lapsed.get());
       }
     }
     boolean answersDue = now.since(startedAt).compareTo(ANSWERS_MAX) >= 0;
@@ -131,12 +130,6 @@ final class ProhibitionGoal {
 
   private static boolean allKnown(NodeStatus status) {
     return status.cluster().isPresent() || !status.configuredPeers().isEmpty();
-  }
-
-  private boolean ended(NodeStatus status) {
-    return records(status).stream()
-        .flatMap(all -> all.directives().value().inForce(kind))
-        .noneMatch(request -> request.requestId().equals(command.meta().requestId()));
   }
 
   /** A version that confirms nothing: its record must show the effect, and be new enough. */

@@ -22,6 +22,7 @@ import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Phase;
 import io.understudy.v1.Progress;
+import io.understudy.v1.Result;
 import io.understudy.v1.SeenProhibitions;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -60,6 +61,8 @@ final class PageApi {
   private static final ImmutableSet<String> COMMON =
       ImmutableSet.of("gateway", "reason", "requestId", "epoch", "seen", "dryRun");
 
+  private static final ImmutableSet<String> CARRIED_OUT = ImmutableSet.of("done", "degraded");
+
   private static final ImmutableSet<Phase> LOGIN_PHASES =
       ImmutableSet.of(
           Phase.PHASE_CLAIMING, Phase.PHASE_FENCING, Phase.PHASE_LOGGING_IN, Phase.PHASE_VERIFYING);
@@ -78,10 +81,13 @@ final class PageApi {
 
   record Answer(int status, ObjectNode body) {}
 
+  /** A command, and how it went. */
+  private record Sent(Order order, ApiCaller caller, ObjectNode operation) {}
+
   private final CommandDispatcher desk;
   private final LongSupplier nanos;
-  private final Deque<ObjectNode> operations = new ArrayDeque<>();
-  private final Map<String, ObjectNode> logins = new HashMap<>();
+  private final Deque<Sent> operations = new ArrayDeque<>();
+  private final Map<String, Sent> logins = new HashMap<>();
   private final Map<String, Integer> commands = new HashMap<>();
   private long minuteBegan;
 
@@ -118,12 +124,25 @@ final class PageApi {
       gateway.getCellsList().stream()
           .filter(cell -> cell.getNode().equals(cluster.getAnsweredBy()))
           .forEach(cell -> cell.getCompliance().getKnownList().forEach(seen::add));
-      ObjectNode login = logins.get(gateway.getId());
-      each.set("login", login == null ? JSON.nullNode() : login.deepCopy());
+      Sent login = logins.get(gateway.getId());
+      each.set("login", login == null ? JSON.nullNode() : shown(login));
     }
     ArrayNode recent = json.putArray("operations");
-    operations.forEach(operation -> recent.add(operation.deepCopy()));
+    operations.forEach(sent -> recent.add(shown(sent)));
     return new Answer(200, json);
+  }
+
+  /** "done" describes the present. */
+  private ObjectNode shown(Sent sent) {
+    ObjectNode shown = sent.operation().deepCopy();
+    if (CARRIED_OUT.contains(shown.path("state").asText())) {
+      desk.lapse(sent.order(), sent.caller())
+          .ifPresent(lapse ->
+              shown
+                  .put("state", lapse.certain() ? "ended" : "unknown")
+                  .put("message", lapse.sentence()));
+    }
+    return shown;
   }
 
   private static boolean passes(Cell cell) {
@@ -134,8 +153,8 @@ final class PageApi {
    * Whether a login is in progress on any node. A node that is cut off knows only its own phase.
    */
   private boolean loggingIn(Cluster cluster, Gateway gateway) {
-    ObjectNode login = logins.get(gateway.getId());
-    return (login != null && login.path("state").asText().equals("running"))
+    Sent login = logins.get(gateway.getId());
+    return (login != null && login.operation().path("state").asText().equals("running"))
         || gateway.getCellsList().stream()
             .filter(cell -> !cluster.getStale() || cell.getNode().equals(cluster.getAnsweredBy()))
             .anyMatch(PageApi::logsIn)
@@ -210,12 +229,13 @@ final class PageApi {
         refusal -> failed(operation, refusal, answer));
     // Only a request with wrong fields is answered by now, since the others wait for this monitor.
     if (!answer.isDone() && !request.getDryRun()) {
-      operations.addFirst(operation);
+      Sent sent = new Sent(order, caller, operation);
+      operations.addFirst(sent);
       if (operations.size() > OPERATIONS_MAX) {
         operations.removeLast();
       }
       if (login) {
-        logins.put(request.getGateway(), operation);
+        logins.put(request.getGateway(), sent);
       }
     }
     return answer;
@@ -229,6 +249,13 @@ final class PageApi {
       String outcome = progress.getResult().getOutcome().name().replace("OUTCOME_", "");
       operation.put("state", outcome.toLowerCase(Locale.ROOT));
       operation.put("message", progress.getResult().getSentence());
+    }
+    Result result = progress.getResult();
+    if (result.getRepeated() && result.getOutcome() != Result.Outcome.OUTCOME_DONE) {
+      // A script may check only the HTTP status.
+      Answer failed = error(409, "NOT_IN_EFFECT", result.getSentence());
+      failed.body().setAll(operation);
+      answer.complete(failed);
     }
     boolean dry = operation.path("state").asText().equals("dry_run");
     answer.complete(new Answer(dry ? 200 : 202, operation.deepCopy()));

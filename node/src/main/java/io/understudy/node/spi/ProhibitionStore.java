@@ -8,7 +8,7 @@ import io.understudy.node.core.model.GatewayId;
 public interface ProhibitionStore {
   /**
    * What an earlier run has saved. Never fails: what cannot be read is returned as a prohibition
-   * whose reason says so.
+   * whose reason says so. Also reserves the space for a later {@link #save}.
    */
   ImmutableList<Prohibition> load(GatewayId gateway);
 

@@ -349,8 +349,16 @@ final class FromStored {
         message.getReason(),
         new Epoch(message.getEpoch()),
         WireTimes.instant(message.getAt()),
-        ProhibitionMessages.lasts(message.getLasts()),
-        ProhibitionMessages.lasts(message.getCounted()).orElse(Duration.ZERO));
+        exactly(message.getLasts()),
+        ProhibitionMessages.lasts(message.getCounted()).orElse(Duration.ZERO),
+        ProhibitionMessages.lasts(message.getAsked()));
+  }
+
+  /** Time that was taken over from an earlier request has a fraction of a second. */
+  private static Optional<Duration> exactly(com.google.protobuf.Duration lasts) {
+    long seconds = lasts.getSeconds();
+    int nanos = Math.clamp(lasts.getNanos(), 0, 999_999_999);
+    return ProhibitionMessages.lasts(lasts).map(_ -> Duration.ofSeconds(seconds, nanos));
   }
 
   static HistoryEntry historyEntry(StoredHistoryEntry message) {

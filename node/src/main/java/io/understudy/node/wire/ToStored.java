@@ -175,6 +175,7 @@ final class ToStored {
   private static StoredRequest request(Directives.CompletedRequest request) {
     StoredRequest.Builder message = StoredRequest.newBuilder();
     request.lasts().map(WireTimes::duration).ifPresent(message::setLasts);
+    request.asked().map(WireTimes::duration).ifPresent(message::setAsked);
     if (request.counted().isPositive()) {
       message.setCounted(WireTimes.duration(request.counted()));
     }

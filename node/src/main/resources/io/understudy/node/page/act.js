@@ -14,7 +14,7 @@ const STATES = {
   unknown: ["Not known", "bad"],
 };
 /** Refusals of a question that was asked before the cluster changed. */
-const OUTDATED = ["STALE_EPOCH", "UNSEEN_PROHIBITION"];
+const OUTDATED = ["STALE_EPOCH", "UNSEEN_PROHIBITION", "NOT_IN_EFFECT"];
 let picture = null;
 let status = null;
 let followed = null;
@@ -142,7 +142,7 @@ function drawOutcome() {
   const operation = status.operations.find((each) => each.requestId === followed?.id);
   if (!operation) return;
   const verdict = status.gateways.find((gateway) => gateway.id === operation.gateway)?.message;
-  if (operation.state === "done" && (followed.verdict ??= verdict) !== verdict) {
+  if (operation.state === "ended" || (operation.state === "done" && (followed.verdict ??= verdict) !== verdict)) {
     followed = null;
     tell("", "");
     return;

@@ -14,6 +14,7 @@ import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.Rejection;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
@@ -76,6 +77,16 @@ class OperationsTest {
 
   private void publish() {
     control.publish(cluster.status());
+  }
+
+  /** A repetition is judged by a status that is newer than itself. */
+  private Result afterAPass(Received<Progress> received) {
+    await()
+        .until(() -> {
+          publish();
+          return received.over();
+        });
+    return received.untilResult();
   }
 
   private void serving(NodeId node, long epoch) {
@@ -173,7 +184,7 @@ class OperationsTest {
     assertThat(first.untilResult().getRepeated()).isFalse();
     assertThat(second.untilResult().getRepeated()).isTrue();
 
-    Result again = logout(request("r1").build()).untilResult();
+    Result again = afterAPass(logout(request("r1").build()));
     assertThat(again.getRepeated()).isTrue();
     assertThat(again.getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
     assertThat(control.submitted()).hasSize(1);
@@ -196,12 +207,76 @@ class OperationsTest {
 
   @Test
   void aRequestThatTheCoreKnowsFromAnEarlierLifeIsARepeatedOne() {
-    cluster.prohibited(LOGOUT);
+    cluster.elected(A, B).prohibited(LOGOUT);
     publish();
     control.answer(command ->
         CompletableFuture.completedFuture(
             new CommandAnswer.Accepted(command, new Epoch(3), true, "accepted before")));
     assertThat(logout(request("r1").build()).untilResult().getRepeated()).isTrue();
+  }
+
+  private void loggedOutByR1() {
+    control.acceptUnder(7);
+    cluster.prohibited(LOGOUT);
+    assertThat(afterAPass(logout(request("r1").build())).getOutcome())
+        .isEqualTo(Outcome.OUTCOME_DONE);
+  }
+
+  @Test
+  void anIdThatTheClusterHasForgottenIsNeitherDoneNorCarriedOutAgain() {
+    loggedOutByR1();
+    cluster.directives(_ -> Directives.NONE);
+    serving(A, 8);
+
+    for (int i = 0; i < 2; i++) {
+      Result again = afterAPass(logout(request("r1").build()));
+      assertThat(again.getOutcome()).isEqualTo(Outcome.OUTCOME_FAILED);
+      assertThat(again.getSentence()).startsWith("Gateway live is NOT logged out");
+    }
+    assertThat(control.submitted()).hasSize(1);
+  }
+
+  @Test
+  void aNodeThatIsCutOffDoesNotAnswerARepetitionFromItsOldRecords() {
+    cluster.elected(B, A);
+    loggedOutByR1();
+
+    // The script's time stands still, so the node reads no later record of its own.
+    Received<Progress> received = logout(request("r1").build());
+    publish();
+    cluster.connected(false);
+
+    Result again = afterAPass(received);
+    assertThat(again.getOutcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
+    assertThat(again.getSentence()).contains("may no longer be in effect");
+    assertThat(again.getConfirmations().getConfirmedList()).isEmpty();
+  }
+
+  @Test
+  void aRepeatedFailoverIsDoneOnlyWhileItsTargetServes() {
+    serving(A, 7);
+    control.acceptUnder(7);
+    Received<Progress> first = failover("r1");
+    first.take();
+    cluster.accepted("r1").switchover(A, B, 7, "r1").cell(A, Phase.STANDBY, 7).after(SECOND);
+    serving(B, 8);
+    assertThat(first.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
+
+    Received<Progress> second = failover("r1");
+    await()
+        .until(() -> {
+          cluster.after(SECOND);
+          publish();
+          return second.over();
+        });
+    assertThat(second.untilResult().getOutcome()).isEqualTo(Outcome.OUTCOME_DONE);
+
+    cluster.cell(B, Phase.STANDBY, 8).directives(all -> all.withSwitchover(Optional.empty()));
+    serving(A, 9);
+    Result third = afterAPass(failover("r1"));
+    assertThat(third.getOutcome()).isEqualTo(Outcome.OUTCOME_FAILED);
+    assertThat(third.getSentence()).contains("a serves live under epoch 9");
+    assertThat(control.submitted()).hasSize(1);
   }
 
   @Test
@@ -322,7 +397,7 @@ class OperationsTest {
     cluster.prohibited(LOGOUT).noCustody();
     cluster.cell(A, Phase.STANDBY, 7);
     publish();
-    assertThat(logout(request("r1").build()).untilResult().getOutcome())
+    assertThat(afterAPass(logout(request("r1").build())).getOutcome())
         .isEqualTo(Outcome.OUTCOME_DONE);
     assertThat(control.submitted()).hasSize(1);
   }

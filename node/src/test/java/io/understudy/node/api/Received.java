@@ -93,4 +93,9 @@ public final class Received<M> implements ClientResponseObserver<Object, M> {
   void cancel() {
     call.join().cancel("the test goes away", null);
   }
+
+  /** Does not wait. */
+  boolean over() {
+    return end.isDone();
+  }
 }

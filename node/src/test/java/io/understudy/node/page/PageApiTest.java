@@ -15,6 +15,7 @@ import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.Rejection;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.page.PageApi.Answer;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
@@ -152,6 +153,43 @@ class PageApiTest {
       control.publish(each.status());
       assertThat(live().path("loginInProgress").asBoolean()).isFalse();
     }
+  }
+
+  @Test
+  void aHaltThatHasEndedIsNotDoneInTheListAndItsIdGetsAnError() throws Exception {
+    String halt = "{'reason':'risk','requestId':'kill-switch'}";
+    cluster.elected(A, B);
+    assertThat(post("halt", halt).status()).isEqualTo(202);
+    cluster.prohibited(
+        new Prohibition(
+            ClusterScript.LIVE,
+            Prohibition.Kind.HALT,
+            "kill-switch",
+            "anna",
+            "risk",
+            cluster.now()));
+    control.publish(cluster.status());
+    await("the end").until(() -> newestState().equals("done"));
+
+    control.publish(cluster.connected(false).status());
+    assertThat(newestState()).isEqualTo("unknown");
+    cluster.connected(true).directives(all -> all.withTradingHalted(false)).accepted("u", "unhalt");
+    control.publish(cluster.status());
+    assertThat(newestState()).isEqualTo("ended");
+
+    var again = api.post("/api/halt", ANNA, halt.replace('\'', '"').getBytes(UTF_8));
+    await("the answer")
+        .until(() -> {
+          control.publish(cluster.status());
+          return again.isDone();
+        });
+    assertThat(again.get().status()).isEqualTo(409);
+    assertThat(again.get().body().path("state").asText()).isEqualTo("failed");
+    assertThat(again.get().body().at("/error/message").asText()).contains("is NOT halted");
+  }
+
+  private String newestState() {
+    return api.status(ANNA).body().at("/operations/0/state").asText();
   }
 
   @Test

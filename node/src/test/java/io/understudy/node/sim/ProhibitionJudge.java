@@ -11,6 +11,7 @@ import io.understudy.node.core.model.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -52,6 +53,9 @@ final class ProhibitionJudge {
   private final Map<String, Command> opposites = new HashMap<>();
   private final Map<String, Asked> asked = new HashMap<>();
   private final Set<String> ended = new HashSet<>();
+
+  /** The requests in force by gateway and kind, including those that the record has forgotten. */
+  private final Map<String, Set<String>> recorded = new HashMap<>();
 
   ProhibitionJudge(World world, Cluster cluster, Judge judge) {
     this.world = world;
@@ -108,8 +112,9 @@ final class ProhibitionJudge {
   }
 
   /** The directives were written. */
-  void written(Directives before, Directives after) {
-    if (after.completed().size() >= Directives.COMPLETED_MAX + Directives.OLDER_MAX) {
+  void written(GatewayId gateway, Directives before, Directives after) {
+    boolean full = after.completed().size() >= Directives.COMPLETED_MAX + Directives.OLDER_MAX;
+    if (full) {
       // The record is full: a request that it has forgotten counts as a new one.
       ended.removeIf(id -> after.request(id).isEmpty());
     }
@@ -117,8 +122,12 @@ final class ProhibitionJudge {
       if (after.inForce(kind).anyMatch(request -> ended.contains(request.requestId()))) {
         throw broken("a " + kind.command() + " that had ended is in force again: " + after);
       }
-      if (after.inForce(kind).findAny().isEmpty()) {
-        before.inForce(kind).forEach(request -> end(request.requestId(), before, after, kind));
+      Set<String> inForce =
+          recorded.computeIfAbsent(gateway + " " + kind, _ -> new LinkedHashSet<>());
+      before.inForce(kind).forEach(request -> inForce.add(request.requestId()));
+      if (after.inForce(kind).findAny().isEmpty() && !(full && after.forbids(kind))) {
+        inForce.forEach(id -> end(id, before, after, kind));
+        inForce.clear();
       }
     }
   }

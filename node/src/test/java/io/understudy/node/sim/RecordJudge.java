@@ -61,7 +61,9 @@ final class RecordJudge {
         case GuardedWrite.LedgerUpdate ledger ->
             ledger(node, write, before, after, ledger.ledger());
         case GuardedWrite.DirectivesUpdate directives -> {
-          judge.prohibitions().written(before.directives().value(), directives.directives());
+          judge
+              .prohibitions()
+              .written(write.gateway(), before.directives().value(), directives.directives());
           directives(write.gateway(), directives.directives().completed());
         }
         case GuardedWrite.MarksUpdate marks -> marks(node, before, marks.marks());

@@ -71,6 +71,25 @@ final class StoredRecordsTest {
   private static final Epoch EPOCH = new Epoch(7);
 
   @Test
+  void aTimeThatWasTakenOverKeepsItsFractionAndTheTimeThatWasAsked() throws Exception {
+    Directives directives =
+        Directives.NONE.withCompleted(
+            new Directives.CompletedRequest(
+                "h",
+                "halt",
+                "olga",
+                "why",
+                Epoch.NONE,
+                Instant.EPOCH,
+                Optional.of(Duration.ofMillis(90_750)),
+                Duration.ZERO,
+                Optional.of(Duration.ofSeconds(5))));
+
+    assertThat(StoredRecords.decodeDirectives(StoredRecords.encode(directives)))
+        .isEqualTo(directives);
+  }
+
+  @Test
   void aNodeRecordReturnsWithEveryField() throws Exception {
     ReconciliationReport report =
         new ReconciliationReport(

@@ -47,7 +47,9 @@ final class CancellingHalt {
         root.environment().tell(UNTOUCHED);
         throw failure;
       }
-      if (request.getDryRun() || !(outcome instanceof MutationOutcome.Ended(Result halted))) {
+      if (request.getDryRun()
+          || Operation.failed(outcome)
+          || !(outcome instanceof MutationOutcome.Ended(Result halted))) {
         root.environment().tell(UNTOUCHED);
         return operation.tell(request.getGateway(), outcome);
       }

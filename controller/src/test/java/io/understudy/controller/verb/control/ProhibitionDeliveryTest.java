@@ -120,6 +120,19 @@ final class ProhibitionDeliveryTest {
   }
 
   @Test
+  void aHaltThatIsNoLongerInEffectFailsCancelsNothingAndSaysNothingOfItsTime() {
+    FakeControlPlane a = harness.node(A, Clusters.serving());
+    a.end(Outcome.OUTCOME_FAILED, "Trading on live is NOT halted");
+
+    Harness.Run run =
+        harness.run("halt", "-y", "-m", "r", "--for", "1h", "--request-id", "x", "--cancel-orders");
+
+    assertThat(run.exitCode()).isEqualTo(3);
+    assertThat(run.out()).contains("is NOT halted");
+    assertThat(run.err()).contains("No order was cancelled").doesNotContain("by itself");
+  }
+
+  @Test
   void aWrongEndIsRefusedBeforeAnythingIsSent() {
     FakeControlPlane a = alone(A, "a", "b");
 

@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.leadership.Claim;
@@ -83,6 +84,10 @@ final class CommandRules {
 
   /** The dry run of a halt, logout or pause needs no quorum and no leader either. */
   private static CommandAnswer dryProhibition(CellPass cell, Command command) {
+    if (UsedIds.hadAnotherTime(command, cell.directives(), cell.held(), cell.now.wall())) {
+      return new CommandAnswer.Rejected(
+          UsedIds.refusal(command, UsedIds.ANOTHER_TIME, cell.directives()));
+    }
     Optional<Directives.CompletedRequest> before =
         cell.directives()
             .request(command.meta().requestId())
@@ -161,7 +166,7 @@ final class CommandRules {
     cell.pending(
         pending.writing(
             cell.held().isEmpty()
-                ? write(cell, records, command, cell.now.wall())
+                ? write(cell, records, command, cell.now.wall(), Duration.ZERO)
                 : Optional.empty()));
   }
 
@@ -384,9 +389,14 @@ final class CommandRules {
 
   // ---- what is written
 
-  /** {@code at}: when the operator gave the command. */
+  /**
+   * Writes the command's directive, its request id and its line in the history.
+   *
+   * @param at when the operator gave the command
+   * @param left what is left of the time of the same prohibition, if that is in force
+   */
   static Optional<EffectId> write(
-      CellPass cell, GatewayRecords records, Command command, Instant at) {
+      CellPass cell, GatewayRecords records, Command command, Instant at, Duration left) {
     Command.Meta meta = command.meta();
     Directives now = DrillCommands.freed(records, command);
     Directives next =
@@ -408,7 +418,8 @@ final class CommandRules {
         command
             .forbids()
             .filter(kind -> !now.forbids(kind) || now.endsAt(kind).isPresent())
-            .flatMap(_ -> meta.lasts());
+            .flatMap(_ -> meta.lasts())
+            .map(time -> Comparators.max(time, left));
     Directives.CompletedRequest request =
         new Directives.CompletedRequest(
             meta.requestId(),
@@ -418,7 +429,8 @@ final class CommandRules {
             current(cell),
             at,
             lasts,
-            Duration.ZERO);
+            Duration.ZERO,
+            meta.lasts());
     ImmutableList.Builder<GuardedWrite.Update> updates = ImmutableList.builder();
     updates.add(
         new GuardedWrite.DirectivesUpdate(

@@ -1,11 +1,13 @@
 package io.understudy.node.core.failover;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Custody;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
@@ -79,6 +81,13 @@ public record Confirmations(
     Optional<GatewayRecords> records = known.cluster().map(all -> all.gateways().get(gateway));
     boolean recorded =
         records.filter(all -> all.directives().value().records(kind, requestId)).isPresent();
+    // A node names only the newest ones in force, and obeying one of them obeys this one.
+    ImmutableList<String> inForce =
+        records.stream()
+            .flatMap(all -> all.directives().value().inForce(kind))
+            .map(Directives.CompletedRequest::requestId)
+            .collect(ImmutableList.toImmutableList());
+    ImmutableList<String> newer = inForce.subList(0, Math.max(0, inForce.indexOf(requestId)));
     Optional<Custody> custody = records.flatMap(all -> all.custody().value());
     Optional<NodeId> custodian = custody.map(Custody::node);
     // A pause forbids only logins and takeovers, which need ZooKeeper on every node.
@@ -94,7 +103,10 @@ public record Confirmations(
       State state =
           known
               .saidBy(node, gateway)
-              .map(said -> state(said, requestId, recorded))
+              .map(said ->
+                  newer.stream().anyMatch(said.obeyed()::contains)
+                      ? State.CONFIRMED
+                      : state(said, requestId, recorded))
               .max(State::compareTo)
               .orElse(State.SILENT);
       nodes.put(node, state);

@@ -80,12 +80,36 @@ final class ExpiryRules {
   private static ImmutableMap<String, MonotonicTime> ends(
       CellPass cell, Directives recorded, ImmutableMap<String, MonotonicTime> before) {
     ImmutableMap.Builder<String, MonotonicTime> ends = ImmutableMap.builder();
-    for (CompletedRequest request : timed(recorded).flatMap(recorded::inForce).toList()) {
-      MonotonicTime end = cell.now.monotonic().plus(left(request));
-      MonotonicTime own = Optional.ofNullable(before.get(key(request))).orElse(end);
-      ends.put(key(request), Comparators.min(own, end));
+    MonotonicTime now = cell.now.monotonic();
+    for (Prohibition.Kind kind : timed(recorded).toList()) {
+      Optional<MonotonicTime> latest = Optional.empty();
+      for (CompletedRequest request : recorded.inForce(kind).toList().reversed()) {
+        MonotonicTime end = now.plus(left(request));
+        if (latest.isPresent() && request.asked().isPresent()) {
+          // Time that it took over is not counted again, or each write would delay the end.
+          end =
+              Comparators.min(end, Comparators.max(latest.get(), now.plus(request.asked().get())));
+        }
+        end = Comparators.min(Optional.ofNullable(before.get(key(request))).orElse(end), end);
+        ends.put(key(request), end);
+        latest = Optional.of(Comparators.max(latest.orElse(end), end));
+      }
     }
     return ends.buildKeepingLast();
+  }
+
+  /**
+   * What is left of that kind's time, at most. A new request takes it over, so the record may
+   * forget the earlier ones.
+   */
+  static Duration timeLeft(
+      CellPass cell, Directives recorded, HeldProhibitions holding, Prohibition.Kind kind) {
+    ImmutableMap<String, MonotonicTime> ends = ends(cell, recorded, holding.expiry().ends());
+    return timed(recorded)
+        .filter(kind::equals)
+        .flatMap(recorded::inForce)
+        .map(one -> endOf(one, ends).since(cell.now.monotonic()))
+        .reduce(Duration.ZERO, Comparators::max);
   }
 
   private static String key(CompletedRequest request) {

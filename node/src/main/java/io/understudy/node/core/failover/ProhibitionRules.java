@@ -69,9 +69,14 @@ final class ProhibitionRules {
     Command.Meta meta = command.meta();
     Prohibition.Kind kind = command.forbids().orElseThrow();
     Optional<GatewayRecords> records = records(pass, meta.gateway());
-    Optional<Directives.CompletedRequest> before =
-        records.flatMap(all -> all.directives().value().request(meta.requestId()));
-    if (before.filter(request -> request.command().equals(kind.command())).isPresent()) {
+    Directives recorded = records.map(all -> all.directives().value()).orElse(Directives.NONE);
+    ImmutableList<Prohibition> held = pass.holding(meta.gateway()).held();
+    if (UsedIds.hadAnotherTime(command, recorded, held, pass.now.wall())) {
+      return new CommandAnswer.Rejected(
+          UsedIds.refusal(command, UsedIds.ANOTHER_TIME, recorded.withHeld(held)));
+    }
+    Optional<Directives.CompletedRequest> before = recorded.request(kind, meta.requestId());
+    if (before.isPresent()) {
       return new CommandAnswer.Accepted(
           command, before.orElseThrow().epoch(), true, "already accepted");
     }
@@ -171,9 +176,12 @@ final class ProhibitionRules {
       return holding.recording(new HeldProhibitions.Recording(Optional.empty(), notBefore));
     }
     Prohibition oldest = holding.held().getFirst();
+    GatewayRecords records = fresh.orElseThrow();
+    Duration left =
+        ExpiryRules.timeLeft(cell, records.directives().value(), holding, oldest.kind());
     return holding.recording(
         new HeldProhibitions.Recording(
-            CommandRules.write(cell, fresh.orElseThrow(), Command.of(oldest), oldest.at()),
+            CommandRules.write(cell, records, Command.of(oldest), oldest.at(), left),
             cell.now.monotonic().plus(RECORD_AGAIN)));
   }
 

@@ -6,6 +6,8 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +22,8 @@ import java.util.stream.Stream;
  * @param reconcileRequest the id of the last request to compare positions; empty if there was none
  * @param acceptedDiscrepancies discrepancies that an operator accepts in {@code acceptedEpoch}
  * @param completed the newest requests that were carried out, oldest first: {@link #COMPLETED_MAX}
- *     of any kind, and before them at most {@link #OLDER_MAX} that gave or ended a prohibition
+ *     of any kind, and before them at most {@link #OLDER_MAX} that gave or ended a prohibition. The
+ *     newest request of each prohibition in force always stays, because it has the end
  */
 @Immutable
 public record Directives(
@@ -65,8 +68,11 @@ public record Directives(
   /**
    * One operator's request that was accepted: who, what, why.
    *
-   * @param lasts how long a prohibition lasts; empty: until an operator ends it
+   * @param lasts how long a prohibition lasts, which is at least what was left of those in force
+   *     before it; empty: until an operator ends it
    * @param counted at least so much of that time has passed
+   * @param asked the time that the operator gave; also empty after an older version wrote the
+   *     record
    */
   @Immutable
   public record CompletedRequest(
@@ -77,15 +83,26 @@ public record Directives(
       Epoch epoch,
       Instant at,
       Optional<Duration> lasts,
-      Duration counted) {
+      Duration counted,
+      Optional<Duration> asked) {
     /** One without a time. */
     public CompletedRequest(
         String requestId, String command, String operator, String reason, Epoch epoch, Instant at) {
-      this(requestId, command, operator, reason, epoch, at, Optional.empty(), Duration.ZERO);
+      this(
+          requestId,
+          command,
+          operator,
+          reason,
+          epoch,
+          at,
+          Optional.empty(),
+          Duration.ZERO,
+          Optional.empty());
     }
 
     public CompletedRequest withCounted(Duration time) {
-      return new CompletedRequest(requestId, command, operator, reason, epoch, at, lasts, time);
+      return new CompletedRequest(
+          requestId, command, operator, reason, epoch, at, lasts, time, asked);
     }
 
     private boolean givesOrEndsProhibition() {
@@ -94,7 +111,8 @@ public record Directives(
     }
 
     private CompletedRequest withoutReason() {
-      return new CompletedRequest(requestId, command, operator, "", epoch, at, lasts, counted);
+      return new CompletedRequest(
+          requestId, command, operator, "", epoch, at, lasts, counted, asked);
     }
   }
 
@@ -103,10 +121,16 @@ public record Directives(
     return completed.stream().filter(r -> r.requestId().equals(requestId)).findFirst();
   }
 
+  /** The request that gave that prohibition, even if it has ended since. */
+  public Optional<CompletedRequest> request(Prohibition.Kind kind, String requestId) {
+    return completed.stream()
+        .filter(r -> r.requestId().equals(requestId) && r.command().equals(kind.command()))
+        .findFirst();
+  }
+
   /** Whether that prohibition was recorded, even if it has ended since. */
   public boolean records(Prohibition.Kind kind, String requestId) {
-    return completed.stream()
-        .anyMatch(r -> r.requestId().equals(requestId) && r.command().equals(kind.command()));
+    return request(kind, requestId).isPresent();
   }
 
   /** The requests of that kind that no opposite command has ended, newest first. */
@@ -127,10 +151,7 @@ public record Directives(
 
   /** When that kind ends by itself, for showing. Empty unless each request in force has a time. */
   public Optional<Instant> endsAt(Prohibition.Kind kind) {
-    boolean mayHaveForgotten =
-        completed.size() >= COMPLETED_MAX + OLDER_MAX
-            && completed.stream().noneMatch(r -> r.command().equals(kind.opposite()));
-    if (mayHaveForgotten || inForce(kind).anyMatch(r -> r.lasts().isEmpty())) {
+    if (inForce(kind).anyMatch(r -> r.lasts().isEmpty())) {
       return Optional.empty();
     }
     return inForce(kind).map(r -> r.at().plus(r.lasts().orElseThrow())).max(Instant::compareTo);
@@ -218,14 +239,20 @@ public record Directives(
     ImmutableList<CompletedRequest> all =
         ImmutableList.<CompletedRequest>builder().addAll(completed).add(request).build();
     int newest = Math.max(0, all.size() - COMPLETED_MAX);
-    List<CompletedRequest> older =
-        all.subList(0, newest).stream()
-            .filter(CompletedRequest::givesOrEndsProhibition)
-            .map(CompletedRequest::withoutReason)
-            .toList();
+    List<CompletedRequest> older = new ArrayList<>(all.subList(0, newest));
+    older.removeIf(one -> !one.givesOrEndsProhibition());
+    Directives whole = withRequests(all);
+    List<CompletedRequest> withTheEnd =
+        Stream.of(Prohibition.Kind.values()).flatMap(kind -> whole.inForce(kind).limit(1)).toList();
+    for (Iterator<CompletedRequest> oldest = older.iterator(); older.size() > OLDER_MAX; ) {
+      if (!withTheEnd.contains(oldest.next())) {
+        oldest.remove();
+      }
+    }
+    older.replaceAll(CompletedRequest::withoutReason);
     return withRequests(
         ImmutableList.<CompletedRequest>builder()
-            .addAll(older.subList(Math.max(0, older.size() - OLDER_MAX), older.size()))
+            .addAll(older)
             .addAll(all.subList(newest, all.size()))
             .build());
   }

@@ -15,8 +15,12 @@ import io.understudy.node.wire.StoredRecords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,10 +31,15 @@ import org.slf4j.LoggerFactory;
  * One file in the state directory for each gateway and kind, such as {@code live.halt}. A file
  * exists only while something is held. So its name alone says what is forbidden, even if its
  * content is lost.
+ *
+ * <p>Each file has a spare, made at the start, which takes its place when the disk is full.
  */
 public final class ProhibitionFiles implements ProhibitionStore {
   private static final Logger log = LoggerFactory.getLogger(ProhibitionFiles.class);
   private static final int BYTES_MAX = 64 << 10;
+
+  /** One block, which holds a request of the largest size. */
+  private static final int SPARE_BYTES = 4 << 10;
 
   private final NodeId self;
   private final Path directory;
@@ -50,6 +59,7 @@ public final class ProhibitionFiles implements ProhibitionStore {
       if (!Files.notExists(file, NOFOLLOW_LINKS)) {
         held.addAll(read(file, gateway, kind));
       }
+      reserve(spare(file));
     }
     return held.build();
   }
@@ -110,16 +120,53 @@ public final class ProhibitionFiles implements ProhibitionStore {
   private static void replace(Path file, List<Prohibition> held) throws IOException {
     String draftName = file.getFileName() + ".new";
     if (held.isEmpty()) {
+      if (Files.isRegularFile(file, NOFOLLOW_LINKS)
+          && Files.notExists(spare(file), NOFOLLOW_LINKS)) {
+        // Space that is freed on a full disk does not come back.
+        Files.move(file, spare(file), StandardCopyOption.ATOMIC_MOVE);
+      }
       Files.deleteIfExists(file);
       Files.deleteIfExists(file.resolveSibling(draftName));
       return;
     }
+    byte[] content = StoredRecords.encodeProhibitions(held);
     try (AtomicFile replacement = AtomicFile.begin(file, draftName)) {
       try (OutputStream out = replacement.open()) {
-        out.write(StoredRecords.encodeProhibitions(held));
+        out.write(content);
       }
       replacement.commit();
+    } catch (IOException e) {
+      if (Files.notExists(file, NOFOLLOW_LINKS)) {
+        if (!Files.isRegularFile(spare(file), NOFOLLOW_LINKS)) {
+          throw e;
+        }
+        Files.move(spare(file), file, StandardCopyOption.ATOMIC_MOVE);
+      }
+      overwrite(file, content);
     }
+  }
+
+  /** Needs no new space. It is not atomic, but a damaged file still forbids. */
+  private static void overwrite(Path file, byte[] content) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, NOFOLLOW_LINKS)) {
+      Channels.newOutputStream(channel).write(content);
+      channel.truncate(content.length).force(true);
+    }
+  }
+
+  private static void reserve(Path spare) {
+    try {
+      if (Files.notExists(spare, NOFOLLOW_LINKS)) {
+        Files.createFile(spare);
+      }
+      overwrite(spare, new byte[SPARE_BYTES]);
+    } catch (IOException e) {
+      log.warn("Could not reserve space file={} reason=\"{}\"", spare, e.getMessage());
+    }
+  }
+
+  private static Path spare(Path file) {
+    return file.resolveSibling("." + file.getFileName() + ".spare");
   }
 
   private Path file(GatewayId gateway, Prohibition.Kind kind) {

@@ -306,6 +306,61 @@ final class ProhibitionRulesTest {
     assertThat(compliance().known()).containsExactly("h0", "h1", "h2", "h9");
   }
 
+  private CommandAnswer ask(Kind kind, String id, Optional<Duration> lasts) {
+    node.forgets(Effect.AnswerCommand.class);
+    return ask(Command.of(new Prohibition(LIVE, kind, id, "olga", "why", EARLIER, lasts)));
+  }
+
+  @Test
+  void aTimedLogoutEndsAfterAHundredHaltsHavePushedTheLastLoginOut() throws DriverException {
+    node.serves();
+    Directives used = Directives.NONE.withCompleted(request("l", "login"));
+    for (int day = 0; day < 100; day++) {
+      used =
+          used.withCompleted(request("h" + day, "halt"))
+              .withCompleted(request("u" + day, "unhalt"));
+    }
+    node.isOrdered(used);
+    node.waits(Duration.ofSeconds(1));
+
+    var _ = ask(Kind.LOGOUT, "lent", Optional.of(Duration.ofSeconds(10)));
+    node.waits(Duration.ofSeconds(9));
+    assertThat(recorded().loggedOut()).isTrue();
+    node.waits(Duration.ofSeconds(3));
+    assertThat(recorded().loggedOut()).isFalse();
+  }
+
+  @Test
+  void anIdThatComesAgainWithAnotherDurationIsRefusedAndSaysWhetherTradingIsHalted()
+      throws DriverException {
+    node.serves();
+    Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
+    var _ = ask(Kind.HALT, "long", Optional.of(Duration.ofMinutes(2)));
+    var _ = ask(Kind.HALT, "short", minute);
+    node.waits(Duration.ofSeconds(20));
+
+    assertThat(ask(Kind.HALT, "short", minute)).isInstanceOf(CommandAnswer.Accepted.class);
+    assertThat(ask(Kind.HALT, "short", Optional.of(Duration.ofSeconds(40))))
+        .as("the same end, as with --until")
+        .isInstanceOf(CommandAnswer.Accepted.class);
+    assertThat(ask(Kind.HALT, "short", Optional.of(Duration.ofSeconds(10))))
+        .isInstanceOf(CommandAnswer.Rejected.class);
+    assertThat(ask(Kind.HALT, "short", Optional.empty()).toString())
+        .contains("another duration", "is halted, but by another command", "a new request id");
+
+    node.waits(Duration.ofSeconds(105));
+    assertThat(ask(Kind.HALT, "short", Optional.empty()).toString()).contains("is NOT halted");
+    assertThat(recorded().tradingHalted()).isFalse();
+  }
+
+  @Test
+  void anIdThatIsOnlyHeldIsRefusedWithAnotherDurationToo() {
+    ensemble.loseQuorum();
+    var _ = ask(Kind.HALT, "h", Optional.of(Duration.ofMinutes(1)));
+
+    assertThat(ask(Kind.HALT, "h", Optional.empty())).isInstanceOf(CommandAnswer.Rejected.class);
+  }
+
   @Test
   void theRecordRemembersProhibitionsLongerThanOtherRequestsButNotWithoutLimit() {
     Directives directives = Directives.NONE;

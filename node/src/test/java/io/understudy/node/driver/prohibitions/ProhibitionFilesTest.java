@@ -1,7 +1,11 @@
 package io.understudy.node.driver.prohibitions;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.leadership.Prohibition;
@@ -9,7 +13,9 @@ import io.understudy.node.core.leadership.Prohibition.Kind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,13 +36,13 @@ final class ProhibitionFilesTest {
   }
 
   @Test
-  void theNextRunFindsWhatWasSavedAndNoFileRemainsAfterwards(@TempDir Path state) throws Exception {
+  void theNextRunFindsWhatWasSavedAndNothingAfterItsEnd(@TempDir Path state) throws Exception {
     in(state).save(LIVE, ImmutableList.of(HALT, PAUSE));
     assertThat(in(state).load(LIVE)).containsExactly(HALT, PAUSE);
     assertThat(in(state).load(new GatewayId("paper"))).isEmpty();
 
     in(state).save(LIVE, ImmutableList.of());
-    assertThat(state).isEmptyDirectory();
+    assertThat(in(state).load(LIVE)).isEmpty();
   }
 
   @ParameterizedTest
@@ -57,14 +63,53 @@ final class ProhibitionFilesTest {
   }
 
   @Test
-  void aFailedWriteLeavesTheFormerFileAndNamesTheDirectory(@TempDir Path state) throws Exception {
-    in(state).save(LIVE, ImmutableList.of(HALT));
-    Files.createDirectories(state.resolve("live.halt.new/taken"));
-    Prohibition second = new Prohibition(LIVE, Kind.HALT, "h2", "olga", "again", AT);
+  void aFailedWriteNamesTheDirectory(@TempDir Path folder) {
+    Path state = folder.resolve("gone");
 
-    assertThatThrownBy(() -> in(state).save(LIVE, ImmutableList.of(HALT, second)))
+    assertThatThrownBy(() -> in(state).save(LIVE, ImmutableList.of(HALT)))
         .isInstanceOf(DriverException.class)
         .hasMessageStartingWith(state + " cannot be written");
-    assertThat(in(state).load(LIVE)).containsExactly(HALT);
+  }
+
+  @Test
+  @SystemTier
+  void aFullDiskTakesOneHaltAfterAnotherAndTheNextRunFindsThem(@TempDir Path state)
+      throws Exception {
+    assumeTrue(
+        succeeds("mount", "-t", "tmpfs", "-o", "size=64k,nr_inodes=16", "none", state.toString()),
+        "only root can mount a file system");
+    try {
+      assertThat(in(state).load(LIVE)).isEmpty();
+      Prohibition second = new Prohibition(LIVE, Kind.HALT, "h2", "olga", "\u20ac".repeat(500), AT);
+      for (ImmutableList<Prohibition> held :
+          ImmutableList.<ImmutableList<Prohibition>>of(
+              ImmutableList.of(HALT),
+              ImmutableList.of(HALT, second, PAUSE),
+              ImmutableList.of(),
+              ImmutableList.of(second))) {
+        fill(state);
+        in(state).save(LIVE, held);
+        fill(state);
+        assertThat(in(state).load(LIVE)).isEqualTo(held);
+      }
+    } finally {
+      assertThat(succeeds("umount", state.toString())).isTrue();
+    }
+  }
+
+  /** Uses up every block and every inode. */
+  private static void fill(Path folder) {
+    assertThatIOException()
+        .isThrownBy(() -> Files.write(folder.resolve("log"), new byte[1 << 20], CREATE, APPEND));
+    assertThatIOException()
+        .isThrownBy(() -> {
+          for (int i = 0; i < 100; i++) {
+            Files.createTempFile(folder, "log", "");
+          }
+        });
+  }
+
+  private static boolean succeeds(String... command) throws IOException, InterruptedException {
+    return new ProcessBuilder(command).redirectError(Redirect.DISCARD).start().waitFor() == 0;
   }
 }

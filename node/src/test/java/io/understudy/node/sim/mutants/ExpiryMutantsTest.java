@@ -2,6 +2,7 @@ package io.understudy.node.sim.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.sim.CrowdHunt;
 import io.understudy.node.sim.ExpiryHunt;
 import io.understudy.testing.DefaultTier;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,33 @@ final class ExpiryMutantsTest {
   }
 
   @Test
+  void eachEndsOnTimeAmongHundreds() {
+    assertThat(CrowdHunt.hunt(1, Math.max(1, SEEDS / 4))).isEmpty();
+  }
+
+  @Test
+  void theSearchFindsAnEndThatIsForgotten() throws Exception {
+    Mutant mutant =
+        new Mutant(
+            "later requests push a timed end out of the record",
+            "core/leadership/Directives.java",
+            "whole.inForce(kind).limit(1)",
+            "whole.inForce(kind).limit(0)");
+    assertThat(Workshop.hunt("CrowdHunt", mutant, 1, 1)).contains("pause has not ended on time");
+  }
+
+  @Test
+  void theSearchFindsALongHaltThatIsForgottenAmongShortOnes() throws Exception {
+    Mutant mutant =
+        new Mutant(
+            "a new request does not take over the time that is left",
+            "core/failover/CommandRules.java",
+            "Comparators.max(time, left)",
+            "time");
+    assertThat(Workshop.hunt("CrowdHunt", mutant, 1, 1)).contains("has ended early");
+  }
+
+  @Test
   void theSearchFindsACountThatIsAhead() throws Exception {
     Mutant mutant =
         new Mutant(
@@ -43,7 +71,7 @@ final class ExpiryMutantsTest {
             EXPIRY,
             "cell.due(endOf(one, ends))",
             "cell.reached(one.at().plus(one.lasts().orElseThrow()))");
-    assertThat(found(mutant, 2)).contains("has ended early");
+    assertThat(found(mutant, 4)).contains("has ended early");
   }
 
   @Test
@@ -58,9 +86,9 @@ final class ExpiryMutantsTest {
         new Mutant(
             "a halt without a time ends with a timed one",
             "core/failover/CommandRules.java",
-            ".flatMap(_ -> meta.lasts());",
+            ".flatMap(_ -> meta.lasts())",
             ".flatMap(kind -> meta.lasts().or(() ->"
-                + " now.inForce(kind).findFirst().flatMap(one -> one.lasts())));");
-    assertThat(found(mutant, 1)).contains("has no time");
+                + " now.inForce(kind).findFirst().flatMap(one -> one.lasts())))");
+    assertThat(found(mutant, 2)).contains("has no time");
   }
 }

@@ -62,6 +62,7 @@ final class Story implements AutoCloseable {
       story.recover(leader, successor);
       TakeoverFigures switchover = story.switchBack(successor, leader);
       story.mismatch(leader);
+      story.halt(leader);
       return story.judge(crash, switchover);
     }
   }
@@ -231,6 +232,21 @@ final class Story implements AutoCloseable {
     // An acceptance ends with the leadership, so later failovers of a kept cluster need true books.
     book(-SOLD_SHARES);
     narrator.say("The engine books the sale.");
+  }
+
+  private void halt(LabNode leader) {
+    narrator.chapter("A halt, and its request id again");
+    String[] halt = {"halt", "--request-id", "risk-1", "--reason", "risk limit", "--yes"};
+    var _ = operator.types(0, Waiting.PATIENCE, halt);
+    clients.expectSilence(QUIET);
+    long allowed = System.nanoTime();
+    var _ = operator.types(0, Waiting.PATIENCE, "unhalt", "--reason", "all is well");
+    var _ = clients.awaitFirst(leader, allowed);
+    narrator.say(
+        "Orders pass again. An id acts only once, so the same halt must not report success.");
+    if (!operator.types(3, Waiting.PATIENCE, halt).output().contains("NOT halted")) {
+      throw new LabException("The repeated halt does not say that trading is not halted");
+    }
   }
 
   private Figures judge(TakeoverFigures crash, TakeoverFigures switchover) {
