@@ -118,9 +118,12 @@ MAVEN_JVM=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerial
   "--add-exports=jdk.compiler/com.sun.tools.javac."{api,file,main,model,parser,processing,tree,util}"=ALL-UNNAMED"
   "--add-opens=jdk.compiler/com.sun.tools.javac."{code,comp}"=ALL-UNNAMED")
 
-# Maven leaves the jar of a removed module in target/lib, where its classes can hide those that moved to another module.
+# Maven leaves the jar of a removed module in target/lib, and that of a library's former version. Their classes can hide the right ones.
 remove_stale_jars() {
-  local jar name
+  local folder jar name
+  for folder in "$ROOT"/{node,controller,ops/bundle,ops/proof/*}/target/lib; do
+    [ ! "$ROOT/pom.xml" -nt "$folder" ] || rm -rf "$folder"
+  done
   for jar in "$ROOT"/{node,controller,ops/bundle,ops/proof/*}/target/lib/understudy-*.jar; do
     name=${jar##*/}
     grep -qF "<artifactId>${name%%-[0-9]*}</artifactId>" "$ROOT/pom.xml" || rm -f "$jar"

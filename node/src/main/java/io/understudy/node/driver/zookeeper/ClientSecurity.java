@@ -130,6 +130,7 @@ final class ClientSecurity implements AutoCloseable {
         trustStore = names.getSslTruststoreLocationProperty();
         setProperty(names.getSslKeystoreTypeProperty(), "PEM");
         setProperty(names.getSslTruststoreTypeProperty(), "PEM");
+        setProperty(names.getSslEnabledProtocolsProperty(), "TLSv1.3");
       }
     }
 

@@ -78,7 +78,10 @@ final class TestAuthority {
                 new GeneralName(GeneralName.dNSName, host),
                 new GeneralName(GeneralName.iPAddress, address),
                 // The tests let servers listen on the loopback address with the same last number.
-                new GeneralName(GeneralName.iPAddress, address.replace("10.77.0.", "127.77.0."))
+                new GeneralName(GeneralName.iPAddress, address.replace("10.77.0.", "127.77.0.")),
+                // Connections on loopback leave from here, and the quorum checks a caller's
+                // address.
+                new GeneralName(GeneralName.iPAddress, "127.0.0.1")
               }));
     }
   }

@@ -71,6 +71,12 @@ final class Tls {
     }
   }
 
+  String protocolAt(String address, int port) throws IOException {
+    try (SSLSocket socket = connect(address, port)) {
+      return socket.getSession().getProtocol();
+    }
+  }
+
   private SSLSocket connect(String address, int port) throws IOException {
     Socket plain = new Socket();
     plain.connect(new InetSocketAddress(address, port), TIMEOUT_MILLIS);

@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -156,12 +159,14 @@ class ZooKeeperConfTest {
     Tls stranger = new Tls(Materials.STEADY.coordinationTrust(), Optional.empty());
     assertThat(stranger.ask(loopback(Clusters.ALPHA), port, "srvr")).isEmpty();
     assertThat(negotiatedTimeout(port)).isEqualTo(6_000);
+    int election = cluster.ports().election();
+    assertThat(node.protocolAt(loopback(Clusters.ALPHA), port)).isEqualTo("TLSv1.3");
+    assertThat(node.protocolAt(loopback(Clusters.ALPHA), election)).isEqualTo("TLSv1.3");
 
     Identity renewed = Materials.renewedServer(Clusters.ALPHA);
     replace(Clusters.ALPHA, renewed);
     awaitServers()
         .until(() -> node.serialAt(loopback(Clusters.ALPHA), port).equals(renewed.serial()));
-    int election = cluster.ports().election();
     awaitServers()
         .until(() -> node.serialAt(loopback(Clusters.ALPHA), election).equals(renewed.serial()));
     assertThat(mode(node, Clusters.ALPHA, port)).isNotEmpty();
@@ -197,6 +202,8 @@ class ZooKeeperConfTest {
     }
     ZooKeeper after = session(port);
     assertThat(after.getData("/kept", false, null)).containsExactly(7);
+    // As many operations as a node with 256 gateways has in one reading, and more.
+    assertThat(after.multi(Collections.nCopies(3_000, Op.getData("/kept")))).hasSize(3_000);
     after.close();
   }
 
@@ -228,23 +235,37 @@ class ZooKeeperConfTest {
             .replace("10.77.0.", "127.77.0.")
             .replace(ETC, home + ETC)
             .replace(ZooKeeperConf.DATA, home + ZooKeeperConf.DATA));
-    Process server =
-        new ProcessBuilder(
+    ImmutableList<String> command =
+        ImmutableList.<String>builder()
+            .add(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
+                "--sun-misc-unsafe-memory-access=allow")
+            .addAll(propertiesOfTheStartScript())
+            .add(
                 "-cp",
                 System.getProperty("java.class.path"),
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 config.toString())
+            .build();
+    Process server =
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("server.log").toFile()))
             .start();
     servers.add(server);
     return server;
+  }
+
+  private static List<String> propertiesOfTheStartScript() throws IOException {
+    return Pattern.compile("-Dzookeeper\\.\\S+")
+        .matcher(Files.readString(Path.of("../../node/bin/understudy-zookeeper")))
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   /** As {@code install.sh} does it: beside the old file, then in its place. */
