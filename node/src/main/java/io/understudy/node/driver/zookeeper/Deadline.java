@@ -15,4 +15,9 @@ record Deadline(long nanoTime, Duration limit) {
   boolean passed() {
     return remainingNanos() == 0;
   }
+
+  /** Whether it has passed by more than its limit. */
+  boolean passedLongAgo() {
+    return System.nanoTime() - nanoTime > limit.toNanos();
+  }
 }

@@ -26,7 +26,8 @@ import org.apache.zookeeper.client.HostProvider;
  *
  * <p>The next server may be the one that fell silent, and the client would wait T/3 for it. So in
  * the first T after a loss, a server is passed over unless it {@linkplain #responds responds} at
- * once.
+ * once. If none does, this host is probably busy, and its own server is the only one that cannot be
+ * cut off.
  *
  * <p>ZooKeeper's client pauses for up to a second before it reconnects, so that thousands of
  * clients do not reconnect at once. A lease does not last that long, and there are few clients
@@ -88,9 +89,7 @@ final class PreferredServers implements HostProvider {
     Deadline pause = Deadline.in(Duration.ofMillis(choose(pauseMillis)));
     boolean hurry = hurry();
     if (hurry && !resolved().equals(before)) {
-      for (int i = 0; i < servers.size() && !responds.test(resolved()); i++) {
-        advance();
-      }
+      passOverSilentServers();
     }
     try {
       TimeUnit.NANOSECONDS.sleep(pause.remainingNanos());
@@ -133,6 +132,22 @@ final class PreferredServers implements HostProvider {
     boolean again = firstTries > 0 && firstTries % servers.size() == 0;
     firstTries++;
     return again ? pauseMillis : 0;
+  }
+
+  private void passOverSilentServers() {
+    for (int i = 0; i < servers.size(); i++) {
+      if (responds.test(resolved())) {
+        return;
+      }
+      advance();
+    }
+    advanceToOwn();
+  }
+
+  private synchronized void advanceToOwn() {
+    while (!current.equals(servers.getFirst())) {
+      advance();
+    }
   }
 
   private synchronized void advance() {

@@ -40,25 +40,26 @@ final class RenewalTimeout {
 
   /**
    * Returns the answer to the call. Without one in time the call fails, and the client leaves the
-   * server.
+   * server. But a call that ends long after its deadline shows that this process was paused, and
+   * nothing about the server.
    */
-  <T> T await(EnsembleConnection connection, Call<T> call) throws DriverException {
+  <T> T await(Runnable leaveServer, Call<T> call) throws DriverException {
     Deadline deadline = Deadline.in(slowWrites < LONG_LINE_AFTER ? current : max);
     try {
       return call.by(deadline);
     } catch (DriverException e) {
-      if (deadline.passed()) {
+      if (deadline.passed() && !deadline.passedLongAgo()) {
         current = shorter(current.multipliedBy(2), max);
-        connection.leaveServer();
+        leaveServer.run();
       }
       throw e;
     }
   }
 
   /** The same for a write. It needs a quorum, so its time shows how far the other hosts are. */
-  <T> T awaitWrite(EnsembleConnection connection, Call<T> write) throws DriverException {
+  <T> T awaitWrite(Runnable leaveServer, Call<T> write) throws DriverException {
     long begun = System.nanoTime();
-    T answer = await(connection, write);
+    T answer = await(leaveServer, write);
     boolean slow = System.nanoTime() - begun > roundTripMax.toNanos();
     slowWrites = slow ? Math.min(slowWrites + 1, LONG_LINE_AFTER) : 0;
     return answer;

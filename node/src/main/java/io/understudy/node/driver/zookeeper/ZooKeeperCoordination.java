@@ -138,7 +138,8 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
 
   @Override
   public SessionId renew(NodeRecord self) throws DriverException {
-    return renewalTimeout.awaitWrite(started().connection(), deadline -> renew(self, deadline));
+    return renewalTimeout.awaitWrite(
+        started().connection()::leaveServer, deadline -> renew(self, deadline));
   }
 
   private SessionId renew(NodeRecord self, Deadline deadline) throws DriverException {
@@ -156,7 +157,7 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
     Started all = started();
     SessionId _ =
         renewalTimeout.await(
-            all.connection(),
+            all.connection()::leaveServer,
             deadline -> all.registration().sync(all.connection().session(), deadline));
     renewalTimeout.reset();
   }

@@ -99,12 +99,12 @@ final class PreferredServersTest {
   }
 
   @Test
-  void whenNoServerRespondsInTimeTheNextOneIsAskedAnyway() {
+  void whenNoServerRespondsInTimeTheOneThatCannotBeCutOffIsAsked() {
     assertThat(next()).isEqualTo(LOCAL);
     servers.onConnected();
     silentHosts.addAll(Set.of(LOCAL, SECOND, THIRD));
     servers.leave();
-    assertThat(next()).isEqualTo(SECOND);
+    assertThat(next()).isEqualTo(LOCAL);
   }
 
   @Test
