@@ -1,6 +1,7 @@
 package io.understudy.node.driver.relay;
 
 import com.google.common.net.HostAndPort;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -52,6 +53,8 @@ import org.slf4j.LoggerFactory;
 final class NettyRelay implements TradingRelay {
   private static final Logger log = LoggerFactory.getLogger(NettyRelay.class);
   private static final Duration LOOP_ANSWER_MAX = Duration.ofSeconds(5);
+  private static final Duration PORT_WAIT_MAX = Duration.ofSeconds(1);
+  private static final Duration PORT_PAUSE = Duration.ofMillis(20);
   private static final int ACCEPT_BACKLOG = 1_024;
 
   /** How many checks of the gate pass between two attempts to get a port that was taken. */
@@ -186,8 +189,8 @@ final class NettyRelay implements TradingRelay {
   private void bind(Gate gate, Opening.Way way, long shutsSeen) throws DriverException {
     InetSocketAddress address = resolved(settings.listen());
     Opening next = new Opening(openings.incrementAndGet(), gate, way, settings, clients, lostPeers);
-    ChannelFuture bound = server(next).bind(address);
-    if (!bound.awaitUninterruptibly(LOOP_ANSWER_MAX.toMillis()) || !bound.isSuccess()) {
+    ChannelFuture bound = bindWhenFree(next, address);
+    if (!bound.isSuccess()) {
       gate.close();
       bound.channel().close().awaitUninterruptibly(LOOP_ANSWER_MAX.toMillis());
       throw DriverException.transientError(
@@ -201,6 +204,26 @@ final class NettyRelay implements TradingRelay {
       throw DriverException.transientError(
           "Relay of gateway " + gateway + ": shut while it opened, so it stays shut");
     }
+  }
+
+  /**
+   * A child that the daemon is just starting holds a copy of each socket until it runs its own
+   * program. So the port can stay in use for a moment after the relay has closed it.
+   */
+  private ChannelFuture bindWhenFree(Opening next, InetSocketAddress address) {
+    long begun = System.nanoTime();
+    while (true) {
+      ChannelFuture bound = server(next).bind(address);
+      var _ = bound.awaitUninterruptibly(LOOP_ANSWER_MAX.toMillis());
+      if (!isInUse(bound.cause()) || System.nanoTime() - begun > PORT_WAIT_MAX.toNanos()) {
+        return bound;
+      }
+      Uninterruptibles.sleepUninterruptibly(PORT_PAUSE);
+    }
+  }
+
+  private static boolean isInUse(@Nullable Throwable cause) {
+    return cause instanceof BindException && String.valueOf(cause.getMessage()).contains("in use");
   }
 
   @Override
@@ -485,7 +508,7 @@ final class NettyRelay implements TradingRelay {
     String portKey = settings.dialect().name(GatewayKeys.RELAY_LISTEN);
     String where = "port " + listen.getPort();
     String message = cause == null ? "" : String.valueOf(cause.getMessage());
-    if (cause instanceof BindException && message.contains("in use")) {
+    if (isInUse(cause)) {
       return where + " is in use by another program (stop it, or change " + portKey + ")";
     }
     if (cause instanceof BindException && message.contains("assign")) {

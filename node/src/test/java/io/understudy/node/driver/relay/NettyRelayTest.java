@@ -14,6 +14,7 @@ import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -453,6 +455,29 @@ final class NettyRelayTest {
     relay.open(SEVEN);
 
     assertThat(connect().isConnected()).isTrue();
+  }
+
+  /** Until a new child runs its own program, it holds a copy of each socket of this process. */
+  @Test
+  @SystemTier
+  void itOpensAgainWhileProgramsAreBeingStarted() throws Exception {
+    FutureTask<Void> programs =
+        new FutureTask<>(() -> {
+          for (int i = 0; i < 200; i++) {
+            assertThat(new ProcessBuilder("true").start().waitFor()).isZero();
+          }
+          return null;
+        });
+    Thread starter = Thread.ofPlatform().start(programs);
+    try {
+      while (!programs.isDone()) {
+        relay.open(SEVEN);
+        relay.shut();
+      }
+    } finally {
+      starter.join();
+    }
+    programs.get();
   }
 
   @Test
