@@ -73,6 +73,12 @@ final class CellLanes implements AutoCloseable {
   /** What may keep the gateway busy; none once something else is asked of it. */
   private volatile @Nullable EffectId patient;
 
+  /** Whether the driver is starting the program, or waiting for its turn to. */
+  private volatile boolean starting;
+
+  /** Whether the daemon is stopping. */
+  private volatile boolean stopping;
+
   private final RefusalWatch refusals;
 
   /** Whether trading programs may be connected. */
@@ -163,16 +169,38 @@ final class CellLanes implements AutoCloseable {
               try {
                 secrets.check();
                 cell.secrets().check();
-                GatewayStatus status = cell.gateway().start();
+                GatewayStatus status = startUnlessStopping();
                 log.debug("Started gateway={} process={}", cell.id(), status.process());
               } catch (DriverException e) {
-                log.warn(
-                    "Could not start the gateway program gateway={} reason=\"{}\"",
-                    cell.id(),
-                    e.getMessage());
+                if (!stopping) {
+                  log.warn(
+                      "Could not start the gateway program gateway={} reason=\"{}\"",
+                      cell.id(),
+                      e.getMessage());
+                }
                 throw e;
               }
             }));
+  }
+
+  private GatewayStatus startUnlessStopping() throws DriverException {
+    starting = true;
+    try {
+      if (stopping) {
+        throw DriverException.transientError("the daemon is stopping");
+      }
+      return cell.gateway().start();
+    } finally {
+      starting = false;
+    }
+  }
+
+  /** Refuses every later start, and cuts short one that is under way or waits for its turn. */
+  void startNoMore() {
+    stopping = true;
+    if (starting) {
+      fence.run(this::fenceProgram);
+    }
   }
 
   void probe(Effect.ProbeGateway effect) {
@@ -480,6 +508,7 @@ final class CellLanes implements AutoCloseable {
 
   /** Shuts and fences whatever the state; one that fails does not keep the other from happening. */
   boolean fenceNow() {
+    stopping = true;
     patient = null;
     openedUnder = Optional.empty();
     try {
@@ -487,6 +516,10 @@ final class CellLanes implements AutoCloseable {
     } catch (RuntimeException e) {
       log.error("Could not shut the relay gateway={}", cell.id(), e);
     }
+    return fenceProgram();
+  }
+
+  private boolean fenceProgram() {
     try {
       cell.gateway().fence(cell.fenceTimeout());
       return true;

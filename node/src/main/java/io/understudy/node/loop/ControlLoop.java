@@ -253,7 +253,10 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
       now = clocks.now();
       fold(observed, now);
       if (seen.stopRequested()) {
-        stoppingSince = Optional.of(stoppingSince.orElse(now.monotonic()));
+        if (stoppingSince.isEmpty()) {
+          stoppingSince = Optional.of(now.monotonic());
+          effects.startNoMore();
+        }
         if (now.monotonic().since(stoppingSince.orElseThrow()).compareTo(stopTimeout) > 0) {
           log.warn("Did not stop cleanly in time timeout={}", stopTimeout);
           return End.STOPPED_BY_FORCE;

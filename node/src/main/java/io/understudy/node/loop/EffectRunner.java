@@ -22,7 +22,11 @@ import io.understudy.node.spi.Secret;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -247,11 +251,28 @@ final class EffectRunner implements AutoCloseable {
    * @return whether all of it is certain
    */
   boolean fenceEverything() {
-    boolean certain = true;
-    for (CellLanes cell : cells.values()) {
-      certain &= cell.fenceNow();
-    }
-    return certain;
+    AtomicBoolean certain = new AtomicBoolean(true);
+    allAtOnce(cell -> {
+      if (!cell.fenceNow()) {
+        certain.set(false);
+      }
+    });
+    return certain.get();
+  }
+
+  /** The daemon is stopping: no gateway program starts from now on. */
+  void startNoMore() {
+    cells.values().forEach(CellLanes::startNoMore);
+  }
+
+  /** A stop has the time of one gateway, however many there are. Waits for all of them. */
+  private void allAtOnce(Consumer<CellLanes> step) {
+    Executor threads = task -> Thread.ofPlatform().name("stop-gateway").daemon().start(task);
+    CompletableFuture.allOf(
+            cells.values().stream()
+                .map(cell -> CompletableFuture.runAsync(() -> step.accept(cell), threads))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
   }
 
   @Override
@@ -260,6 +281,6 @@ final class EffectRunner implements AutoCloseable {
     coordinationLane.close();
     prohibitionLane.close();
     peers.close();
-    cells.values().forEach(CellLanes::close);
+    allAtOnce(CellLanes::close);
   }
 }

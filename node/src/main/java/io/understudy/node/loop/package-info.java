@@ -16,6 +16,7 @@
  *   <li>{@code probe-G}: probes the gateway, within the driver's timeouts.
  *   <li>{@code fence-G}: fences it at any moment, and cuts the other calls short. Takes {@code
  *       timings.fence-timeout} at most.
+ *   <li>{@code stop-gateway}: one for each gateway, when the daemon ends.
  *   <li>{@code relay-G}, {@code peer-G}: opens and shuts the relay; calls the former leader.
  *   <li>{@code order-ids-G}, {@code lost-peers}: for the relay, reserves order ids; reads the
  *       kernel's table of sockets.
