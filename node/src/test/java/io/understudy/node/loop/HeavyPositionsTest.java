@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -121,20 +121,25 @@ final class HeavyPositionsTest {
   }
 
   private List<String> compareWithTheDaemonsHeap() throws Exception {
-    Matcher heap =
-        Pattern.compile("-Xmx\\w+").matcher(Files.readString(Path.of("bin/understudyd")));
-    assertThat(heap.find()).isTrue();
+    // Also the size of the young generation: Java's default leaves a much smaller old one.
+    List<String> heap =
+        Pattern.compile("-Xm[nsx]\\w+")
+            .matcher(Files.readString(Path.of("bin/understudyd")))
+            .results()
+            .map(MatchResult::group)
+            .toList();
+    assertThat(heap).hasSize(3);
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                heap.group(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseCompactObjectHeaders",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Node.class.getName()));
+    command.addAll(1, heap);
     command.addAll(files);
     Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {

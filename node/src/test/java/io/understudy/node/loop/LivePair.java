@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
  */
 @SystemTier
 abstract class LivePair {
-  private static final int TICK_MILLIS = 200;
+  private static final int TICKS_PER_SESSION = 10;
   static final Duration PATIENCE = Duration.ofSeconds(40);
 
   final FakeBroker broker = new FakeBroker();
@@ -29,14 +29,21 @@ abstract class LivePair {
   TestNode a;
   TestNode b;
   private final SecondFactorKind secondFactor;
+  private final Duration sessionTimeout;
 
   LivePair(SecondFactorKind secondFactor) {
+    this(secondFactor, TestNode.SESSION_TIMEOUT);
+  }
+
+  LivePair(SecondFactorKind secondFactor, Duration sessionTimeout) {
     this.secondFactor = secondFactor;
+    this.sessionTimeout = sessionTimeout;
   }
 
   @BeforeEach
   void startPair() throws Exception {
-    server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true);
+    int tickMillis = Math.toIntExact(sessionTimeout.toMillis() / TICKS_PER_SESSION);
+    server = new TestingServer(ServerSpecs.withTick(tickMillis), true);
     a = node("a");
     a.logsInFirst();
     await().atMost(PATIENCE).until(a::serves);
@@ -54,6 +61,13 @@ abstract class LivePair {
   }
 
   final TestNode node(String name) throws Exception {
-    return new TestNode(name, server.getConnectString(), broker, nodes, secondFactor);
+    return new TestNode(
+        name,
+        server.getConnectString(),
+        broker,
+        nodes,
+        secondFactor,
+        new SilentJournal(),
+        sessionTimeout);
   }
 }

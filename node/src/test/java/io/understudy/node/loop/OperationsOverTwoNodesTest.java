@@ -33,6 +33,7 @@ import io.understudy.v1.Result;
 import io.understudy.v1.Result.Outcome;
 import io.understudy.v1.SetAutomationRequest;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -46,7 +47,8 @@ class OperationsOverTwoNodesTest extends LivePair {
   private InProcessApi apiOfB;
 
   OperationsOverTwoNodesTest() {
-    super(SecondFactorKind.NONE);
+    // No test here lets a session expire, and a busy machine must not cost a lease.
+    super(SecondFactorKind.NONE, Duration.ofSeconds(12));
   }
 
   @BeforeEach

@@ -68,7 +68,8 @@ class RecordedRunTest {
         broker,
         nodes,
         SecondFactorKind.TOTP,
-        new FileJournal(journals.resolve(name)));
+        new FileJournal(journals.resolve(name)),
+        TestNode.SESSION_TIMEOUT);
   }
 
   private void assertReplays(String name) throws Exception {

@@ -68,7 +68,7 @@ final class TestNode {
       Map<NodeId, TestNode> all,
       SecondFactorKind factor)
       throws DriverException {
-    this(name, connect, broker, all, factor, new SilentJournal());
+    this(name, connect, broker, all, factor, new SilentJournal(), SESSION_TIMEOUT);
   }
 
   TestNode(
@@ -77,14 +77,15 @@ final class TestNode {
       FakeBroker broker,
       Map<NodeId, TestNode> all,
       SecondFactorKind factor,
-      Journal journal)
+      Journal journal,
+      Duration sessionTimeout)
       throws DriverException {
     id = new NodeId(name);
     gateway = new FakeGateway(id, broker);
     coordination =
         new ZooKeeperCoordination(
             ZooKeeperSettings.of(
-                connect, "test", SESSION_TIMEOUT, ImmutableList.of(LIVE), Optional.empty()));
+                connect, "test", sessionTimeout, ImmutableList.of(LIVE), Optional.empty()));
     CellSettings cell =
         new CellSettings(
                 LIVE,
@@ -104,7 +105,7 @@ final class TestNode {
             new InstanceId(UUID.randomUUID().toString()),
             name + ":1",
             "test",
-            LeaseTimings.of(SESSION_TIMEOUT),
+            LeaseTimings.of(sessionTimeout),
             ImmutableList.of(cell));
     loop =
         new ControlLoop(
