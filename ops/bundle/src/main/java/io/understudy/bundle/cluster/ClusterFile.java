@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A cluster as its file describes it, checked: names and addresses are unique and within the
@@ -43,8 +44,10 @@ public record ClusterFile(
 
   /** What is allowed but may not work on the nodes, one sentence each. */
   public ImmutableList<String> warnings() {
-    return gateways.values().stream()
-        .flatMap(gateway -> GatewayWarnings.of(gateway, nodes().size()).stream())
+    return Stream.concat(
+            GatewayWarnings.ofCount(gateways.size()).stream(),
+            gateways.values().stream()
+                .flatMap(gateway -> GatewayWarnings.of(gateway, nodes().size()).stream()))
         .collect(ImmutableList.toImmutableList());
   }
 

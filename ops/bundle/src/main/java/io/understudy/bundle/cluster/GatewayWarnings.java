@@ -2,6 +2,7 @@ package io.understudy.bundle.cluster;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.settings.gateway.GatewayKeys;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -11,7 +12,18 @@ final class GatewayWarnings {
   private static final Pattern HIDDEN =
       Pattern.compile("/(?:home|root|run/user|tmp|var/tmp)(?:/.*)?");
 
+  /** The most with which a takeover was measured. */
+  private static final int TESTED_MAX = 10;
+
   private GatewayWarnings() {}
+
+  static Optional<String> ofCount(int gateways) {
+    return gateways <= TESTED_MAX
+        ? Optional.empty()
+        : Optional.of(
+            "gateways: %d are more than the %d that are supported, so a takeover may overload a node (divide them among several clusters)"
+                .formatted(gateways, TESTED_MAX));
+  }
 
   /** A sentence for each. */
   static ImmutableList<String> of(Gateway gateway, int nodes) {

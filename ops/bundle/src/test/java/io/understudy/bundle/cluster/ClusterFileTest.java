@@ -180,6 +180,13 @@ final class ClusterFileTest {
   }
 
   @Test
+  void moreThanTenGatewaysAreAWarning() {
+    assertThat(GatewayWarnings.ofCount(10)).isEmpty();
+    assertThat(GatewayWarnings.ofCount(11).orElseThrow())
+        .startsWith("gateways: 11 are more than the 10 that are supported");
+  }
+
+  @Test
   void aFileThatIsNotThereSaysHowToMakeOne() {
     assertThatThrownBy(() -> ClusterFile.load(Path.of("nowhere.yaml")))
         .isInstanceOf(ConfigException.class)
