@@ -4,6 +4,8 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.settings.gateway.GatewayKeys;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -47,33 +49,47 @@ record ContainerAccess(Place place, String bridge, int port) {
                 .formatted(opening.bridge, nodes, opening.port));
   }
 
-  /** For the input chain of the gate's table, which holds whatever another firewall allows. */
+  /** For the input chain of a node's gate table, which holds whatever another firewall allows. */
   static String othersRefused(Place place) {
-    return rules(
+    return forEachRelay(
         place,
-        place.host().role().node(),
-        opening ->
-            "    iifname != { \"lo\", \"%s\" } ip saddr != %s tcp dport %d drop comment \"other containers\"\n"
-                .formatted(opening.bridge, place.cluster().tunnel().subnet(), opening.port));
+        (port, bridge) ->
+            "    %s ip saddr != %s tcp dport %d drop comment \"other containers\"\n"
+                .formatted(
+                    bridge
+                        .map("iifname != { \"lo\", \"%s\" }"::formatted)
+                        .orElse("meta iifkind \"bridge\" ip daddr " + place.host().address()),
+                    place.cluster().tunnel().subnet(),
+                    port));
   }
 
   /**
    * A chain for the gate's table. Beside ufw, Docker forwards any container into the tunnel, where
-   * it has the address of this node.
+   * it has the address of this host. Only the declared bridge of a trading host may go that way.
    */
   static String noWayAround(Place place) {
-    String rules =
-        rules(
+    return "  chain forward {\n    type filter hook forward priority filter; policy accept;\n"
+        + forEachRelay(
             place,
-            place.host().role().node(),
-            opening ->
-                "    ip daddr %s tcp dport %d drop comment \"containers use the relay of their own node\"\n"
-                    .formatted(place.cluster().tunnel().subnet(), opening.port));
-    return rules.isEmpty()
-        ? ""
-        : "\n  chain forward {\n    type filter hook forward priority filter; policy accept;\n"
-            + rules
-            + "  }\n";
+            (port, bridge) ->
+                "    %sip daddr %s tcp dport %d drop comment \"other containers\"\n"
+                    .formatted(
+                        bridge
+                            .filter(_ -> place.host().role() == HostRole.TRADING)
+                            .map("iifname != \"%s\" "::formatted)
+                            .orElse(""),
+                        place.cluster().tunnel().subnet(),
+                        port))
+        + "  }\n";
+  }
+
+  /** The rule gets a relay's port, and the bridge that may reach it. */
+  private static String forEachRelay(
+      Place place, BiFunction<Integer, Optional<String>, String> rule) {
+    return place.cluster().gateways().values().stream()
+        .map(gateway ->
+            rule.apply(gateway.relayPort(), gateway.values().find(GatewayKeys.CONTAINER_NETWORK)))
+        .collect(Collectors.joining());
   }
 
   /** The rule of a node, as ufw prints it. */

@@ -101,6 +101,11 @@ final class Firewall {
                     && !onlyViews(place, host)));
   }
 
+  /** Whether the relays admit this host, which then has a {@link GateTable}. */
+  static boolean reachesRelays(Place place) {
+    return traders(place).contains(place.host().address());
+  }
+
   /** The devices of viewers, and the operators' hosts on which only viewers work. */
   static ImmutableList<String> viewers(Place place) {
     return addresses(place, host -> host.role() == HostRole.OPERATOR && onlyViews(place, host));
@@ -171,9 +176,9 @@ final class Firewall {
     return all.build();
   }
 
-  /** Both variants, of which {@code install.sh} applies one, and what a node has with either. */
+  /** Both variants, of which {@code install.sh} applies one, and what is loaded with either. */
   static ImmutableList<RenderedFile> of(Place place) {
-    return place.host().role().node()
+    return reachesRelays(place)
         ? ImmutableList.of(NftablesRules.of(place), UfwRules.of(place), GateTable.of(place))
         : ImmutableList.of(NftablesRules.of(place), UfwRules.of(place));
   }

@@ -31,10 +31,10 @@ final class FirewallUnit {
     return ImmutableList.of(unit(place), afterNftables(place));
   }
 
-  /** The unit's commands with this one for the firewall. A node loads its gate's table first. */
+  /** The unit's commands with this one for the firewall. The gate's table is loaded first. */
   static String commands(Place place, String firewall) {
     ImmutableList<String> commands =
-        place.host().role().node()
+        Firewall.reachesRelays(place)
             ? ImmutableList.of(GateTable.LOAD, firewall)
             : ImmutableList.of(firewall);
     return Stream.of("ExecStart=", "ExecReload=")

@@ -10,9 +10,10 @@ import io.understudy.settings.gateway.Driver;
 import java.util.Set;
 
 /**
- * {@code gate.nft} of a node: the table {@code inet understudy_gate}, which closes the ways around
- * the trading gate. It refuses nothing else, so it is loaded beside nftables, ufw or any other
- * firewall, and in containers. The user {@code understudy} must exist when it is loaded.
+ * {@code gate.nft} of a host that may reach a relay: the table {@code inet understudy_gate}, which
+ * closes the ways around the trading gate. It refuses nothing else, so it is loaded beside
+ * nftables, ufw or any other firewall, and in containers. On a node, the user {@code understudy}
+ * must exist when it is loaded.
  *
  * <p>A browser and its driver listen on ports that the kernel chooses, and run any command for
  * their clients. No rule can ask who owns a listening port, but the answer to a new connection
@@ -39,42 +40,50 @@ final class GateTable {
             delete table inet understudy_gate
 
             table inet understudy_gate {
-              chain input {
-                type filter hook input priority filter; policy accept;
-                iif != "lo" tcp dport { %1$s } drop comment "gateway programs"
-            %2$s%3$s%6$s  }
-            %7$s
-              chain output {
-                type filter hook output priority filter; policy accept;
-                oif "lo" tcp dport { %1$s } meta skuid != "understudy" reject with tcp reset comment "gateway programs"
-                oif "lo" tcp flags & (syn | ack) == syn jump calls
-                oif "lo" tcp flags & (syn | ack) == syn | ack jump answers
-              }
-
-              chain calls {
-                meta skuid "understudy" ct label set %4$d
-                meta skuid "understudy" accept
-                tcp dport { %1$s } reject with tcp reset comment "sockets of the kernel have no user"
-              }
-
-              chain answers {
-                meta skuid != "understudy" accept
-                tcp sport { %5$s } accept
-                ct label %4$d accept
-                ct state untracked accept
-                meta skuid "understudy" drop comment "other ports of the daemon's user, such as a browser's"
-                tcp sport >= 32768 drop comment "SYN cookies have no user; the caller tries again"
-              }
-            }
+            %s%s}
             """
                 .formatted(
-                    list(Firewall.programPorts(place)),
-                    firstLogin(place),
-                    viewers(place),
-                    LABEL,
-                    list(knownPorts(place)),
-                    ContainerAccess.othersRefused(place),
+                    place.host().role().node() ? ofNode(place) : "",
                     ContainerAccess.noWayAround(place)));
+  }
+
+  private static String ofNode(Place place) {
+    return """
+      chain input {
+        type filter hook input priority filter; policy accept;
+        iif != "lo" tcp dport { %1$s } drop comment "gateway programs"
+    %2$s%3$s%6$s  }
+
+      chain output {
+        type filter hook output priority filter; policy accept;
+        oif "lo" tcp dport { %1$s } meta skuid != "understudy" reject with tcp reset comment "gateway programs"
+        oif "lo" tcp flags & (syn | ack) == syn jump calls
+        oif "lo" tcp flags & (syn | ack) == syn | ack jump answers
+      }
+
+      chain calls {
+        meta skuid "understudy" ct label set %4$d
+        meta skuid "understudy" accept
+        tcp dport { %1$s } reject with tcp reset comment "sockets of the kernel have no user"
+      }
+
+      chain answers {
+        meta skuid != "understudy" accept
+        tcp sport { %5$s } accept
+        ct label %4$d accept
+        ct state untracked accept
+        meta skuid "understudy" drop comment "other ports of the daemon's user, such as a browser's"
+        tcp sport >= 32768 drop comment "SYN cookies have no user; the caller tries again"
+      }
+
+    """
+        .formatted(
+            list(Firewall.programPorts(place)),
+            firstLogin(place),
+            viewers(place),
+            LABEL,
+            list(knownPorts(place)),
+            ContainerAccess.othersRefused(place));
   }
 
   /**

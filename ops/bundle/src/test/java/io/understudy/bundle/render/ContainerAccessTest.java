@@ -75,11 +75,15 @@ class ContainerAccessTest {
 
   /** All processes end with the script. */
   private String run(Host host, String script) {
+    return run(CLUSTER, host, script);
+  }
+
+  private String run(ClusterFile cluster, Host host, String script) {
     Tool.assumeInstalled("nft", "nftables");
     Tool.assumeInstalled("ip", "iproute2");
     Tool.assumeInstalled("nc", "netcat-openbsd");
     Tool.assumeNamespaces();
-    Rendered.install(Rendered.bundle(CLUSTER, Materials.STEADY, host), root);
+    Rendered.install(Rendered.bundle(cluster, Materials.STEADY, host), root);
     Tool.Ended ended =
         Tool.run(
             "unshare",
@@ -117,22 +121,31 @@ class ContainerAccessTest {
         .isEqualTo("br-engine 10.77.0.1:4001\n".repeat(2));
   }
 
+  /**
+   * What containers reach beside a ufw that lets one bridge in, and forwards all as Docker makes it
+   * do. The tables are those that the firewall's unit loads.
+   */
+  private String reachedBesideUfw(ClusterFile cluster, Host host) {
+    Tool.assumeInstalled("ufw", "ufw");
+    return run(
+        cluster,
+        host,
+        """
+        /etc/understudy/firewall-ufw.sh >/dev/null
+        sed -n '/^ExecStart=.*nft/s/ExecStart=//p' \\
+          /etc/systemd/system/understudy-firewall.service.d/ufw.conf | sh -e
+        ufw allow in on br-other >/dev/null
+        iptables -I FORWARD -j ACCEPT
+        container br-engine 172.18.0
+        container br-other 172.19.0
+        reached $2
+        """);
+  }
+
   @Test
   @LongTier
   void theSameHoldsForRelaysBesideAUfwThatLetsOtherContainersPass() {
-    Tool.assumeInstalled("ufw", "ufw");
-    assertThat(
-            run(
-                Clusters.ALPHA,
-                """
-                nft -f /etc/understudy/gate.nft
-                /etc/understudy/firewall-ufw.sh >/dev/null
-                ufw allow in on br-other >/dev/null
-                iptables -I FORWARD -j ACCEPT
-                container br-engine 172.18.0
-                container br-other 172.19.0
-                reached $2
-                """))
+    assertThat(reachedBesideUfw(CLUSTER, Clusters.ALPHA))
         .isEqualTo(
             """
             br-engine 10.77.0.1:4001
@@ -140,6 +153,22 @@ class ContainerAccessTest {
             br-other 10.77.0.1:7443
             br-other 10.77.0.2:7443
             """);
+  }
+
+  @Test
+  @LongTier
+  void withoutANamedBridgeNoContainerReachesARelayBesideUfw() {
+    assertThat(reachedBesideUfw(Clusters.withGateway(Clusters.WEB_API), Clusters.ALPHA))
+        .contains("br-other 10.77.0.1:7443", "br-other 10.77.0.2:7443")
+        .doesNotContain(":4001");
+  }
+
+  @Test
+  @LongTier
+  void onATradingHostOnlyTheNamedBridgeReachesTheRelaysBesideUfw() {
+    assertThat(reachedBesideUfw(CLUSTER, Clusters.ENGINE))
+        .contains("br-engine 10.77.0.2:4001", "br-other 10.77.0.2:7443")
+        .doesNotContain("br-other 10.77.0.2:4001");
   }
 
   @Test

@@ -144,6 +144,7 @@ class RendererTest {
             "/etc/systemd/system/understudy-own-firewall.service",
             "/etc/understudy/firewall-ufw.sh",
             "/etc/understudy/firewall.nft",
+            "/etc/understudy/gate.nft",
             "/etc/understudy/host.json",
             "/etc/understudy/own-firewall.sh",
             "/etc/understudy/tls/authority.crt",
