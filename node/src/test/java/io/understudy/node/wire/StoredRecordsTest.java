@@ -58,6 +58,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -523,6 +524,19 @@ final class StoredRecordsTest {
     assertThat(StoredRecords.decodeCustody(bytes)).contains(alone);
     assertThat(StoredCustody.parseFrom(bytes).getFormat()).isEqualTo(1);
     assertThat(StoredCustody.parseFrom(withdrawn).getFormat()).isZero();
+  }
+
+  /** A single node that crashes before an upgrade or a rollback leaves format 1 behind. */
+  @Test
+  void bothReleasedFormatsOfTheCustodyKeepTheirBytes() throws Exception {
+    byte[] format0 = HexFormat.of().parseHex("0a01611203612d311807220b08c2bb80d80610959aef3a");
+    byte[] format1 =
+        HexFormat.of().parseHex("0a01611203612d311807220b08c2bb80d80610959aef3a28017801");
+    Custody alone = new Custody(NODE, INSTANCE, EPOCH, AT, true);
+
+    assertThat(StoredRecords.decodeCustody(format0)).contains(alone.withoutAlone());
+    assertThat(StoredRecords.decodeCustody(format1)).contains(alone);
+    assertThat(StoredRecords.encodeCustody(Optional.of(alone))).isEqualTo(format1);
   }
 
   @Test

@@ -98,7 +98,7 @@ public final class LabWorld {
             pki.issue(home(host.name()), "coordination", Pki.Role.COORDINATION, VALIDITY, host));
     long begun = System.nanoTime();
     zookeeper =
-        ZooKeeperEnsemble.start(processes, installation, directory, settings.timing(), machines());
+        ZooKeeperEnsemble.start(processes, daemons, directory, settings.timing(), machines());
     pace = Pace.of(ENSEMBLE_START, Duration.ofNanos(System.nanoTime() - begun));
     settings.ensembleLeader().ifPresent(zookeeper::placeLeader);
     installers.forEach(LabWorld::checkInstalled);
@@ -114,7 +114,8 @@ public final class LabWorld {
   /**
    * The same for daemons of another build.
    *
-   * @param daemons that build, which also renders their configuration and plays IBKR
+   * @param daemons that build, which also renders their configuration, has the ZooKeeper servers
+   *     and plays IBKR
    */
   static LabWorld start(
       LabProcesses processes,

@@ -72,6 +72,9 @@ public final class ZooKeeperEnsemble {
   private final ImmutableList<Member> members;
   private final Map<String, LabProcess> servers = new ConcurrentHashMap<>();
 
+  /** By host, the build that was installed after the start. */
+  private final Map<String, Installation> installed = new ConcurrentHashMap<>();
+
   private ZooKeeperEnsemble(
       LabProcesses processes,
       Installation installation,
@@ -116,6 +119,13 @@ public final class ZooKeeperEnsemble {
     return ensemble;
   }
 
+  /** The machines that run a server. */
+  public ImmutableList<String> hosts() {
+    return members.stream()
+        .map(member -> member.host().name())
+        .collect(ImmutableList.toImmutableList());
+  }
+
   /** For a client: {@code ADDRESS:PORT,…}. */
   public String connectString() {
     return String.join(",", members.stream().map(Member::clientAddress).toList());
@@ -145,6 +155,19 @@ public final class ZooKeeperEnsemble {
       throw new IllegalStateException(server(host).name() + " runs");
     }
     launch(member(host));
+  }
+
+  /** Ends the server on that machine, starts that of another build, and waits until all serve. */
+  public void replace(String host, Installation build) {
+    var _ = server(host).stop(START_LIMIT);
+    installed.put(host, build);
+    restart(host);
+    awaitQuorum();
+  }
+
+  /** The version that the server on that machine says it has, such as {@code 3.9.7}. */
+  public String version(String host) {
+    return field(member(host), "Zookeeper version: ").replaceFirst("-.*", "");
   }
 
   /** Where the server on that machine stores its data. */
@@ -222,7 +245,7 @@ public final class ZooKeeperEnsemble {
     PrivateFiles.write(data.resolve("myid"), member.id() + "\n");
     ImmutableList<String> command =
         JavaCommand.script(
-            installation.coordinationServer(),
+            installed.getOrDefault(member.host().name(), installation).coordinationServer(),
             "UNDERSTUDY_ZOOKEEPER_JAVA_OPTIONS",
             ImmutableList.of(),
             config.toString());
@@ -287,10 +310,14 @@ public final class ZooKeeperEnsemble {
 
   /** What the server says that it is: leader, follower, or nothing while it serves no client. */
   private static String mode(Member member) {
+    return field(member, "Mode: ");
+  }
+
+  private static String field(Member member, String label) {
     return ask(member, "srvr")
         .lines()
-        .filter(line -> line.startsWith("Mode: "))
-        .map(line -> line.substring("Mode: ".length()))
+        .filter(line -> line.startsWith(label))
+        .map(line -> line.substring(label.length()))
         .findFirst()
         .orElse("");
   }

@@ -6,6 +6,7 @@ import io.understudy.lab.cluster.BrokerJournal;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.Operator;
+import io.understudy.lab.cluster.ZooKeeperEnsemble;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,7 +37,10 @@ final class UpgradeSteps implements AutoCloseable {
   /** It must have lasted for a minute before it is reported. */
   private static final Duration SKEW_LIMIT = Duration.ofSeconds(100);
 
-  /** Nothing that is done to the standby may be felt by who trades; builds may run beside. */
+  /**
+   * Nothing that is done to the standby or to a server may be felt by who trades; builds may run
+   * beside.
+   */
   private static final Duration PAUSE_MAX = Duration.ofSeconds(3);
 
   private static final int ANSWERS_MIN = 20;
@@ -84,6 +89,10 @@ final class UpgradeSteps implements AutoCloseable {
         "standby-to-new",
         "it becomes ready; orders pass",
         () -> replace(b, a, present, Ending.RESTART));
+    table.tell(
+        "servers-to-new",
+        "ZooKeeper's servers, one at a time; orders pass",
+        () -> replaceServers(a, b, present));
     table.tell("version-skew", "the nodes say that they differ", this::skew);
     table.tell(
         "switchover-to-new",
@@ -92,6 +101,10 @@ final class UpgradeSteps implements AutoCloseable {
     table.tell("former-leader-to-new", "likewise", () -> replace(a, b, present, Ending.RESTART));
     table.tell("skew-over", "the nodes agree again", this::skewOver);
     table.tell("switchover-back", "between two of the new", () -> switchover(b, a, present));
+    table.tell(
+        "servers-to-old",
+        "the old ones read the data of the new; orders pass",
+        () -> replaceServers(a, b, former));
     table.tell(
         "rollback-standby",
         "the old one reads what the new one has stored",
@@ -127,8 +140,7 @@ final class UpgradeSteps implements AutoCloseable {
 
   /** As the package manager and the service manager do it: files first, then a restart. */
   private String replace(LabNode standby, LabNode leader, Build build, Ending ending) {
-    TradingClient client = clients.at(leader);
-    int before = client.answered();
+    int before = clients.at(leader).answered();
     standby.install(build.installation());
     long start = System.nanoTime();
     switch (ending) {
@@ -141,23 +153,28 @@ final class UpgradeSteps implements AutoCloseable {
     expectService(leader, standby);
     Duration ready = Duration.ofNanos(System.nanoTime() - start);
     expectAnswers(leader);
-    TradingLog log =
-        new TradingLog(
-            client.answersFrom(before).stream()
-                .map(answer -> new TradingLog.Answer(answer.at(), answer.connection()))
-                .collect(ImmutableList.toImmutableList()));
-    if (log.connections() != 1 || log.longestPause().compareTo(PAUSE_MAX) > 0) {
-      throw new LabException(
-          "Trading through %s suffered: %d connections, longest pause %s"
-              .formatted(leader.id(), log.connections(), Narrator.seconds(log.longestPause())));
-    }
+    Duration pause = expectNoBreak(leader, before);
     judge();
     return "%s runs the %s one, seen ready by both command lines after %s; longest pause between two answers %s"
-        .formatted(
-            standby.id(),
-            build.name(),
-            Narrator.seconds(ready),
-            Narrator.seconds(log.longestPause()));
+        .formatted(standby.id(), build.name(), Narrator.seconds(ready), Narrator.seconds(pause));
+  }
+
+  /** The ensemble's leader is among them, so there is at least one election. */
+  private String replaceServers(LabNode leader, LabNode standby, Build build) {
+    ZooKeeperEnsemble ensemble = cluster.zookeeper();
+    int before = clients.at(leader).answered();
+    List<String> changes = new ArrayList<>();
+    for (String host : ensemble.hosts()) {
+      String was = ensemble.version(host);
+      ensemble.replace(host, build.installation());
+      changes.add("%s from %s to %s".formatted(host, was, ensemble.version(host)));
+      expectService(leader, standby);
+      expectAnswers(leader);
+    }
+    Duration pause = expectNoBreak(leader, before);
+    judge();
+    return "%s; longest pause between two answers %s"
+        .formatted(String.join(", ", changes), Narrator.seconds(pause));
   }
 
   private String skew() {
@@ -267,6 +284,21 @@ final class UpgradeSteps implements AutoCloseable {
     if (!Waiting.until(READ_LIMIT, () -> client.answered() >= before + ANSWERS_MIN)) {
       throw new LabException("The trading client gets no answers through node " + leader.id());
     }
+  }
+
+  /** Returns the longest pause since the client had so many answers. */
+  private Duration expectNoBreak(LabNode leader, int before) {
+    TradingLog log =
+        new TradingLog(
+            clients.at(leader).answersFrom(before).stream()
+                .map(answer -> new TradingLog.Answer(answer.at(), answer.connection()))
+                .collect(ImmutableList.toImmutableList()));
+    if (log.connections() != 1 || log.longestPause().compareTo(PAUSE_MAX) > 0) {
+      throw new LabException(
+          "Trading through %s suffered: %d connections, longest pause %s"
+              .formatted(leader.id(), log.connections(), Narrator.seconds(log.longestPause())));
+    }
+    return log.longestPause();
   }
 
   private void judge() {
