@@ -73,7 +73,10 @@ final class MarketControl {
     for (JsonNode row : holdings.orders()) {
       ObjectNode order = identity(row).put("side", row.path("side").asText());
       order.put("quantity", number(row, "totalSize")).put("filled", number(row, "filledQuantity"));
-      orders.add(order.put("price", number(row, "price")).set("status", row.get("status")));
+      // The TWS API has a stop's price in a field of its own.
+      BigDecimal limit = number(row, "price");
+      order.put("price", limit.signum() == 0 ? number(row, "auxPrice") : limit);
+      orders.add(order.set("status", row.get("status")));
     }
     ArrayNode executions = book.putArray("executions");
     for (JsonNode trade : holdings.trades()) {

@@ -15,7 +15,8 @@ import javax.swing.SwingUtilities;
  * <ul>
  *   <li>{@code show WINDOW} opens one of {@code windows.txt}, and logs its answer; {@code ask
  *       WINDOW} at the beginning of a login also holds the login up until a button is pressed
- *   <li>{@code at-login ORDER} carries that out at each later login of this process
+ *   <li>{@code at-login ORDER} carries that out at each later login of this process; {@code
+ *       dismiss} ends that, and closes the window that holds a login up
  *   <li>{@code hang} stops the event thread and the API, {@code freeze} the event thread alone;
  *       {@code resume} ends both
  *   <li>{@code exit N}, {@code stubborn}: ends at once; ignores SIGTERM
@@ -28,6 +29,7 @@ final class Orders {
   private final Predicate<List<String>> session;
   private final LauncherLog log;
   private final List<String> atLogin = new CopyOnWriteArrayList<>();
+  private volatile Optional<Prompt> asking = Optional.empty();
   private volatile CountDownLatch frozen = new CountDownLatch(0);
 
   /** {@code session} carries out what concerns the session or the API. */
@@ -65,7 +67,11 @@ final class Orders {
       case "show" -> {
         var _ = show(argument);
       }
-      case "ask" -> show(argument).ifPresent(Orders::await);
+      case "ask" -> show(argument).ifPresent(this::ask);
+      case "dismiss" -> {
+        atLogin.clear();
+        asking.ifPresent(prompt -> prompt.answer(Prompt.CLOSED));
+      }
       case "at-login" -> atLogin.add(order.substring(words.getFirst().length()).strip());
       case "freeze" -> freeze();
       case "hang" -> {
@@ -97,6 +103,11 @@ final class Orders {
             .name("notice")
             .start(() -> log.info("Window " + name + " got: " + await(prompt))));
     return shown;
+  }
+
+  private void ask(Prompt prompt) {
+    asking = Optional.of(prompt);
+    var _ = await(prompt);
   }
 
   private static String await(Prompt prompt) {

@@ -100,11 +100,16 @@ public record Differences(ImmutableSet<Difference> all) {
 
   /** For a terminal, and valid as Markdown. */
   public ImmutableList<String> lines() {
+    return ImmutableList.<String>builder().add(CONDITIONS).addAll(settings()).build();
+  }
+
+  /** The same without the conditions. */
+  public ImmutableList<String> settings() {
     String head =
         all.isEmpty()
             ? "The nodes have the settings of an installed cluster; only addresses and paths differ."
             : "Besides addresses and paths, these settings differ from an installed cluster:";
-    return Stream.concat(Stream.of(CONDITIONS, head), all.stream().map(each -> "- " + each))
+    return Stream.concat(Stream.of(head), all.stream().map(each -> "- " + each))
         .collect(ImmutableList.toImmutableList());
   }
 

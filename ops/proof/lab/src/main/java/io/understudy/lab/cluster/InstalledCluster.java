@@ -97,11 +97,14 @@ final class InstalledCluster {
         gateway.set("relay-port", FIRST_RELAY_PORT + i);
         gateway.set("program-port", FIRST_PROGRAM_PORT + i);
       }
-      // The hour at which a lab runs must not change its result.
-      gateway.remove("maintenance-region");
+      if (settings.windows() == LabSettings.Windows.NONE) {
+        gateway.remove("maintenance-region");
+      }
       gateway.set(driver.program().brokerKey(), broker.toString());
-      gateway.set("positions.source", "json-file");
-      gateway.set("positions.path", positions);
+      if (settings.books() != LabSettings.Books.NONE) {
+        gateway.set("positions.source", "json-file");
+        gateway.set("positions.path", positions);
+      }
     }
     return file;
   }

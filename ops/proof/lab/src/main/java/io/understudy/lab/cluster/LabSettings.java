@@ -36,6 +36,7 @@ public record LabSettings(
     DrillMeans drillMeans,
     Shortcuts shortcuts,
     Books books,
+    Windows windows,
     Desktop desktop,
     ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
@@ -82,7 +83,16 @@ public record LabSettings(
     /** In one file, as on a shared disk. */
     SHARED,
     /** Each in a file of its own. At first, only that of the first node is current. */
-    ON_EACH_NODE
+    ON_EACH_NODE,
+    /** Nowhere. */
+    NONE
+  }
+
+  /** Whether the gateways know IBKR's maintenance windows. */
+  public enum Windows {
+    /** So that the hour at which a lab runs cannot change its result. */
+    NONE,
+    AS_INSTALLED
   }
 
   /** How the stand-in of IB Gateway behaves. */
@@ -181,6 +191,7 @@ public record LabSettings(
         DrillMeans.OWN,
         shortcuts,
         Books.SHARED,
+        Windows.NONE,
         Desktop.QUICK,
         ImmutableList.of(),
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));

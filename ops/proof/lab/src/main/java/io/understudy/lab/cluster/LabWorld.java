@@ -221,7 +221,7 @@ public final class LabWorld {
   /** The file in which that node reads them. */
   Path expectedPositions(String node) {
     return switch (settings.books()) {
-      case SHARED -> expectedPositions();
+      case SHARED, NONE -> expectedPositions();
       case ON_EACH_NODE -> home(node).resolve(expectedPositions().getFileName());
     };
   }

@@ -221,6 +221,11 @@ public final class SimulatedBroker {
     var _ = call("POST", "third-party-logout/" + user, "{}");
   }
 
+  /** That person leaves. A gateway that has taken the session back keeps it. */
+  public void leaveElsewhere(String user) {
+    var _ = call("POST", "third-party-logout/" + user, "{\"ifHeld\": true}");
+  }
+
   private boolean answers() {
     try {
       return send("GET", "report", "").statusCode() == 200;

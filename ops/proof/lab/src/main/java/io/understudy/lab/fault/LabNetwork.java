@@ -1,7 +1,10 @@
 package io.understudy.lab.fault;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multiset;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Host;
 import io.understudy.lab.process.JavaCommand;
@@ -40,6 +43,7 @@ public final class LabNetwork {
   private static final String NOBODY = "02:00:00:00:00:01";
 
   private final ImmutableMap<String, Host> hosts;
+  private final Multiset<ImmutableSet<String>> cuts = HashMultiset.create();
   private Optional<Slowed> slowed = Optional.empty();
 
   /** The host whose cable passes through a relay that delays. */
@@ -83,6 +87,27 @@ public final class LabNetwork {
     drop(from, host(to).coordinationAddress());
   }
 
+  /** Nothing passes between the two until they were joined as often as they were cut. */
+  public void cut(String one, String other) {
+    cuts.add(ImmutableSet.of(one, other));
+    dropBetween(one, other);
+    dropBetween(other, one);
+  }
+
+  public void join(String one, String other) {
+    if (cuts.remove(ImmutableSet.of(one, other), 1) == 1) {
+      restore(one, other);
+      restore(other, one);
+    }
+  }
+
+  /** The hosts that this one reaches through its tunnel. */
+  public static ImmutableList<String> behindTunnel(String host) {
+    return NAMES.stream()
+        .filter(other -> !other.equals(host) && !other.equals(BROKER))
+        .collect(ImmutableList.toImmutableList());
+  }
+
   /** Nothing of ZooKeeper passes between this host and the others; all else does. */
   void cutCoordination(String host) {
     for (String other : ENSEMBLE) {
@@ -95,11 +120,9 @@ public final class LabNetwork {
 
   /** As a cut of its tunnel: only the broker is still reached. */
   void cutTunnel(String host) {
-    for (String other : NAMES) {
-      if (!other.equals(host) && !other.equals(BROKER)) {
-        dropBetween(host, other);
-        dropBetween(other, host);
-      }
+    for (String other : behindTunnel(host)) {
+      dropBetween(host, other);
+      dropBetween(other, host);
     }
   }
 
@@ -166,6 +189,12 @@ public final class LabNetwork {
             + " lladdr "
             + NOBODY
             + " dev eth0 nud permanent");
+  }
+
+  private void restore(String from, String to) {
+    for (String address : List.of(host(to).address(), host(to).coordinationAddress())) {
+      ip(namespace(host(from).name()) + "neigh flush to " + address + " nud permanent dev eth0");
+    }
   }
 
   private static Host connect(String name, int number) {

@@ -96,6 +96,7 @@ final class ScenarioWorld implements AutoCloseable {
         LabSettings.DrillMeans.ALL,
         LabSettings.Shortcuts.ALL,
         LabSettings.Books.SHARED,
+        LabSettings.Windows.NONE,
         LabSettings.Desktop.QUICK,
         scenario.switchedOn(),
         scenario.stepsClocks() ? clocks(directory) : ImmutableMap.of());

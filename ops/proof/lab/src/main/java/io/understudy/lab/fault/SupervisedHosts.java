@@ -42,6 +42,10 @@ public final class SupervisedHosts implements AutoCloseable {
         cluster.nodes().stream().collect(ImmutableMap.toImmutableMap(LabNode::id, this::supervise));
   }
 
+  public LabNetwork network() {
+    return network;
+  }
+
   /** The daemon on that host, its gateway program, or both, as far as they live. */
   public ImmutableList<Long> pids(String host, boolean daemon, boolean gateway) {
     long own = cluster.node(host).daemon().pid();

@@ -8,6 +8,7 @@ import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.LabPositions;
+import io.understudy.lab.cluster.LabSettings;
 import io.understudy.lab.fault.ForeignClient;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
@@ -42,24 +43,32 @@ final class Engine {
 
   static Engine start(LabCluster cluster, int seed) {
     ObjectNode settings = JSON.createObjectNode();
-    settings.put("api", cluster.settings().drivers().contains(Driver.IB_GATEWAY) ? "tws" : "rest");
     if (cluster.settings().drivers().contains(Driver.IB_GATEWAY)) {
       settings.put("shares", ABOVE_PRECAUTION);
     }
-    settings.put("account", LabCluster.ACCOUNT).put("seed", Math.abs((long) seed));
-    settings.put("authority", cluster.authority().toString());
     settings.putRawValue("books", new RawValue(LabPositions.expected()));
+    return start(cluster, seed, "engine", settings);
+  }
+
+  /**
+   * @param name of its files
+   * @param settings what it trades, and its books at first
+   */
+  static Engine start(LabCluster cluster, long seed, String name, ObjectNode settings) {
+    settings.put("api", cluster.settings().drivers().contains(Driver.IB_GATEWAY) ? "tws" : "rest");
+    settings.put("account", LabCluster.ACCOUNT).put("seed", Math.abs(seed));
+    settings.put("authority", cluster.authority().toString());
     for (LabNode node : cluster.nodes()) {
-      settings
-          .withArrayProperty("nodes")
-          .addObject()
-          .put("name", node.id())
-          .put("host", node.host().address())
-          .put("port", node.endpoints().relay())
-          .put("leader", "http://" + node.endpoints().httpAddress() + "/leader")
-          .put("books", cluster.expectedPositions(node).toString());
+      ObjectNode relay = settings.withArrayProperty("nodes").addObject();
+      relay.put("name", node.id()).put("host", node.host().address());
+      relay.put("port", node.endpoints().relay());
+      if (cluster.settings().books() != LabSettings.Books.NONE) {
+        relay.put("leader", "http://" + node.endpoints().httpAddress() + "/leader");
+        relay.put("books", cluster.expectedPositions(node).toString());
+      }
     }
-    Path file = PrivateFiles.write(cluster.directory().resolve("engine.json"), settings.toString());
+    Path file =
+        PrivateFiles.write(cluster.directory().resolve(name + ".json"), settings.toString());
     ImmutableList<String> command =
         ImmutableList.<String>builder()
             .addAll(ForeignClient.node(Installation.find().root(), Engine.class, "engine.cjs"))
@@ -68,7 +77,7 @@ final class Engine {
     return new Engine(
         cluster
             .processes()
-            .start("the engine", command, cluster.directory().resolve("engine.log")));
+            .start("the " + name, command, cluster.directory().resolve(name + ".log")));
   }
 
   /** What it has done so far. */
@@ -86,6 +95,11 @@ final class Engine {
 
   void stop() {
     process.kill();
+  }
+
+  /** It sends nothing new, and prints its resting orders. */
+  void idle() {
+    Signals.send("HUP", ImmutableList.of(process.pid()));
   }
 
   void moveToNextRelay() {

@@ -32,9 +32,13 @@ public record EngineLog(ImmutableList<JsonNode> lines) {
 
   /** One log of the texts that several instances have printed. */
   public static EngineLog merged(List<String> texts) {
+    return joined(texts.stream().map(EMPTY::grownTo).toList());
+  }
+
+  static EngineLog joined(List<EngineLog> logs) {
     return new EngineLog(
-        texts.stream()
-            .flatMap(text -> EMPTY.grownTo(text).lines().stream())
+        logs.stream()
+            .flatMap(log -> log.lines().stream())
             .sorted(Comparator.comparing(EngineLog::at))
             .collect(ImmutableList.toImmutableList()));
   }

@@ -29,7 +29,7 @@ public final class EngineOnLeader {
   public EngineOnLeader(SimulatedBroker broker, Supplier<EngineLog> log, int seed) {
     this.broker = broker;
     this.log = log;
-    this.market = new Market(broker, seed);
+    this.market = new Market(broker, seed, Market.Flow.QUIET);
     broker.addFault(Trading.FORGETFUL);
     awaitTrades(Instant.EPOCH);
     await("the first fill", () -> !log.get().of("booked").isEmpty());

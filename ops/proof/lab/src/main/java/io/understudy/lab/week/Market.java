@@ -14,26 +14,39 @@ final class Market {
   /** Every fill is a multiple of this, so fills cannot explain any other difference. */
   static final int LOT = 5;
 
-  private static final int LOTS_MAX = 4;
-  private static final int PAUSE_MAX_MILLIS = 10_000;
-
   /** Random fills leave so many orders alone, so that a long gap does not use them up. */
   private static final int ORDERS_SPARED = 2;
 
   private final SimulatedBroker broker;
   private final Random random;
+  private final Flow flow;
   private long next = System.nanoTime();
 
-  Market(SimulatedBroker broker, int seed) {
+  /**
+   * How orders are filled.
+   *
+   * @param lotsMax of one fill
+   * @param wholeOneIn one of so many fills takes the rest of its order; 0 for none
+   */
+  record Flow(Duration pauseMax, int lot, int lotsMax, int wholeOneIn) {
+    static final Flow QUIET = new Flow(Duration.ofSeconds(10), LOT, 4, 5);
+
+    /** Equal lots, about one a second. */
+    static final Flow BUSY = new Flow(Duration.ofMillis(1_500), 100, 1, 0);
+  }
+
+  Market(SimulatedBroker broker, int seed, Flow flow) {
     this.broker = broker;
     this.random = new Random(seed);
+    this.flow = flow;
   }
 
   /** Fills a part of an order, or its rest, if the moment has come. */
   void move() {
     if (System.nanoTime() - next >= 0) {
-      next = System.nanoTime() + Duration.ofMillis(random.nextInt(PAUSE_MAX_MILLIS)).toNanos();
-      var _ = tryFill(ORDERS_SPARED, random.nextInt(5) == 0);
+      next = System.nanoTime() + random.nextLong(flow.pauseMax().toNanos());
+      var _ =
+          tryFill(ORDERS_SPARED, flow.wholeOneIn() > 0 && random.nextInt(flow.wholeOneIn()) == 0);
     }
   }
 
@@ -51,7 +64,7 @@ final class Market {
     }
     JsonNode order = working.get(random.nextInt(working.size()));
     int rest = order.path("quantity").asInt() - order.path("filled").asInt();
-    int quantity = whole ? rest : Math.min(rest, LOT * (1 + random.nextInt(LOTS_MAX)));
+    int quantity = whole ? rest : Math.min(rest, flow.lot() * (1 + random.nextInt(flow.lotsMax())));
     try {
       broker.fill(LabCluster.USER, order.path("permId").asLong(), quantity);
       return true;
@@ -69,7 +82,7 @@ final class Market {
         .book(LabCluster.USER)
         .path("orders")
         .valueStream()
-        .filter(order -> order.path("status").asText().endsWith("Submitted"))
+        .filter(Audit::works)
         .collect(ImmutableList.toImmutableList());
   }
 }

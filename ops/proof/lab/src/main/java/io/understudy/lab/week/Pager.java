@@ -22,7 +22,7 @@ final class Pager {
   static final String NEEDS_OPERATOR =
       "understudy_cell_phase{gateway=\"live\",phase=\"needs_operator\"}";
   static final String GATE_OPEN = "understudy_gate_open{gateway=\"live\"}";
-  private static final String LOCKED = "understudy_login_locked{gateway=\"live\"}";
+  static final String LOCKED = "understudy_login_locked{gateway=\"live\"}";
 
   /** As long as the alert about different positions waits. */
   private static final Duration WAKES_AFTER = Duration.ofSeconds(30);

@@ -41,7 +41,7 @@ final class Trading implements AutoCloseable {
     this.narrator = narrator;
     broker.addFault(FORGETFUL);
     this.engine = Engine.start(cluster, seed);
-    this.market = new Market(broker, seed);
+    this.market = new Market(broker, seed, Market.Flow.QUIET);
     this.pager = new Pager(cluster);
     awaitTrades(Instant.EPOCH, Waiting.PATIENCE);
     await("the first fill", Waiting.PATIENCE, () -> !engine.log().of("booked").isEmpty());
@@ -143,6 +143,11 @@ final class Trading implements AutoCloseable {
 
   void checkOrdersAndLogins() {
     expectNone(audit().ofOrders());
+    checkLogins(broker);
+  }
+
+  /** Fails if the broker has seen a promise broken. */
+  static void checkLogins(SimulatedBroker broker) {
     JsonNode report = broker.report();
     expectNone(report.path("violationList").valueStream().map(JsonNode::toString).toList());
     if (report.path("bans").asInt() > 0) {
@@ -154,7 +159,10 @@ final class Trading implements AutoCloseable {
   }
 
   String summary() {
-    EngineLog log = engine.log();
+    return summary(engine.log(), broker);
+  }
+
+  static String summary(EngineLog log, SimulatedBroker broker) {
     return "%d orders, %d changes, %d cancellations, %d fills booked, %d logins"
         .formatted(
             broker.book(LabCluster.USER).path("orders").size(),

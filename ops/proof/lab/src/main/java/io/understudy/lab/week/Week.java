@@ -22,17 +22,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Runs a week, or some of its events, on the hosts of the fault lab, and judges it. */
+/** Runs a week, some of its events, or a storm on the hosts of the fault lab, and judges it. */
 @Command(
     name = "week",
     mixinStandardHelpOptions = true,
     description = "A trading engine on a cluster without an operator.")
 public final class Week implements Callable<Integer> {
   private static final int USAGE = 2;
+
+  /** The broker keeps every order, and its lists have a limit. */
+  private static final int MINUTES_MAX = 60;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       paramLabel = "EVENT",
@@ -49,8 +57,20 @@ public final class Week implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Decides the order of events, the engine's orders and the fills.")
+      description = "Decides the events or faults, the engine's orders and the fills.")
   private int seed = new Random().nextInt(1_000_000);
+
+  @Option(names = "--storm", description = "Faults that overlap, in place of the events.")
+  private boolean storm;
+
+  @Option(
+      names = "--minutes",
+      paramLabel = "M",
+      description = "How long the storm lasts. Default: ${DEFAULT-VALUE}")
+  private int minutes = 10;
+
+  @Option(names = "--plan", description = "Prints the storm's faults, and runs nothing.")
+  private boolean planOnly;
 
   private final PrintStream out = System.out;
   private final Narrator narrator = new Narrator(out);
@@ -65,25 +85,61 @@ public final class Week implements Callable<Integer> {
   public Integer call() {
     ImmutableList<Event> events = named.isEmpty() ? Event.week(seed) : ImmutableList.copyOf(named);
     try {
-      if (events.subList(0, events.size() - 1).contains(Event.PLANTED_DIFFERENCE)) {
-        throw new LabException(Event.PLANTED_DIFFERENCE + " ends the trading, so name it last");
-      }
-      Engine.checkLibrary(driver);
+      check(events);
     } catch (LabException e) {
       System.err.println("lab: " + e.getMessage());
       return USAGE;
     }
-    out.printf("A week with %s, seed %d: %s%n", driver, seed, events);
-    return LoopbackRun.of(out, (processes, directory) -> run(events, processes, directory));
+    if (!storm) {
+      out.printf("A week with %s, seed %d: %s%n", driver, seed, events);
+      return onCluster((cluster, hosts) -> live(events, cluster, hosts));
+    }
+    StormPlan plan = StormPlan.of(seed, Duration.ofMinutes(minutes));
+    out.printf("A storm of %d minutes with %s, seed %d:%n", minutes, driver, seed);
+    plan.blows().forEach(blow -> narrator.say(blow.toString()));
+    return planOnly ? 0 : onCluster((cluster, hosts) -> Storm.blow(plan, cluster, hosts, narrator));
   }
 
-  private void run(ImmutableList<Event> events, LabProcesses processes, LabDirectory directory) {
+  private void check(ImmutableList<Event> events) {
+    if (events.subList(0, events.size() - 1).contains(Event.PLANTED_DIFFERENCE)) {
+      throw new LabException(Event.PLANTED_DIFFERENCE + " ends the trading, so name it last");
+    }
+    if (storm && !named.isEmpty()) {
+      throw new LabException("a storm has no events; leave out --storm or " + named);
+    }
+    if (!storm && (planOnly || spec.commandLine().getParseResult().hasMatchedOption("minutes"))) {
+      throw new LabException("--minutes and --plan need --storm");
+    }
+    if (minutes < 1 || minutes > MINUTES_MAX) {
+      throw new LabException("--minutes %d (expected: 1 to %d)".formatted(minutes, MINUTES_MAX));
+    }
+    if (!planOnly) {
+      Engine.checkLibrary(driver);
+    }
+  }
+
+  private int onCluster(BiConsumer<LabCluster, SupervisedHosts> story) {
+    return LoopbackRun.of(out, (processes, directory) -> run(story, processes, directory));
+  }
+
+  private void run(
+      BiConsumer<LabCluster, SupervisedHosts> story,
+      LabProcesses processes,
+      LabDirectory directory) {
     long start = System.nanoTime();
     LabNetwork network = LabNetwork.create();
     try (LabCluster cluster =
             LabCluster.start(processes, Installation.find(), directory.path(), settings(network));
-        SupervisedHosts hosts = new SupervisedHosts(network, cluster);
-        Trading trading = new Trading(cluster, seed, narrator)) {
+        SupervisedHosts hosts = new SupervisedHosts(network, cluster)) {
+      story.accept(cluster, hosts);
+    }
+    out.printf(
+        "%nPassed with %s, seed %d, in %d s%n",
+        driver, seed, Duration.ofNanos(System.nanoTime() - start).toSeconds());
+  }
+
+  private void live(ImmutableList<Event> events, LabCluster cluster, SupervisedHosts hosts) {
+    try (Trading trading = new Trading(cluster, seed, narrator)) {
       cluster.differences().lines().forEach(narrator::say);
       EventRunner.shortened().forEach(narrator::say);
       EventRunner happenings = new EventRunner(cluster, hosts, trading, narrator);
@@ -93,7 +149,7 @@ public final class Week implements Callable<Integer> {
         try {
           table.add("%-20s %s".formatted(event, happenings.play(event)));
         } catch (LabException e) {
-          if (!processes.interrupted()) {
+          if (!cluster.processes().interrupted()) {
             narrator.command(cluster.commandLine().run(Waiting.PATIENCE, "status"));
           }
           throw new LabException(event + ", seed " + seed + ": " + e.getMessage(), e);
@@ -103,9 +159,6 @@ public final class Week implements Callable<Integer> {
       table.forEach(narrator::say);
       narrator.say(trading.summary());
     }
-    out.printf(
-        "%nPassed with %s, seed %d, in %d s%n",
-        driver, seed, Duration.ofNanos(System.nanoTime() - start).toSeconds());
   }
 
   /** Those of an installed cluster, whose engine sends an unanswered order again. */
@@ -123,8 +176,9 @@ public final class Week implements Callable<Integer> {
         ImmutableList.of(driver),
         LabSettings.DrillMeans.OWN,
         LabSettings.Shortcuts.NONE,
-        LabSettings.Books.ON_EACH_NODE,
-        LabSettings.Desktop.DEMANDING,
+        storm ? LabSettings.Books.NONE : LabSettings.Books.ON_EACH_NODE,
+        storm ? LabSettings.Windows.AS_INSTALLED : LabSettings.Windows.NONE,
+        storm ? LabSettings.Desktop.QUICK : LabSettings.Desktop.DEMANDING,
         ImmutableList.of("orders-once"),
         ImmutableMap.of());
   }

@@ -134,7 +134,7 @@ async function send(order) {
   const sent = Date.now();
   say('sent', { reference, request: wanted.price ? 'change' : wanted });
   if (wanted === 'place') {
-    order.id = await connection.place(order);
+    order.id = await connection.place(order) ?? order.id;
     confirm(order);
     return say('placed', { reference, sent });
   }
@@ -160,7 +160,7 @@ async function send(order) {
 function step() {
   if (idle) return say('resting', { orders: [...orders.values()].map(order => ({ ...order, children: undefined })) });
   // Brackets are left to the market.
-  const single = [...orders.values()].filter(order => order.children?.length === 0);
+  const single = [...orders.values()].filter(order => order.children?.length === 0 && order.id);
   if (single.length < 2 || orders.size < RESTING_MIN || (orders.size < RESTING_MAX && random(3) === 0)) return send(newOrder());
   const order = single[random(single.length)];
   order.wanted = orders.size > RESTING_MIN && random(3) === 0 ? 'cancel' : { price: price() };
@@ -173,7 +173,8 @@ async function readLists() {
   return open;
 }
 
-/** Learns what became of the orders while there was no connection. An order is sent again only if IBKR shows no trace of it. */
+/** Learns what became of the orders while there was no connection. Where it could be placed twice, an order is sent again only if
+ * IBKR shows no trace of it. */
 async function catchUp() {
   const known = [...orders.values()];
   const listed = Date.now() - LIST_LAG;
@@ -190,7 +191,7 @@ async function catchUp() {
   const hasTrace = order => open.has(order.reference) || order.filled > 0;
   for (const order of known) {
     order.id = open.get(order.reference) ?? order.id;
-    if (order.wanted === 'place' && [order, ...order.children].some(hasTrace)) confirm(order);
+    if (order.wanted === 'place' && !connection.placesOnce && [order, ...order.children].some(hasTrace)) confirm(order);
   }
   for (const { reference, confirmedAt } of known) {
     if (confirmedAt && !open.has(reference) && orders.delete(reference)) say('ended', { reference });

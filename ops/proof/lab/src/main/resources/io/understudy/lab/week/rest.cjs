@@ -60,8 +60,8 @@ module.exports = class {
   async place(order) {
     const orders = [{ ...this.fields(order), cOID: order.reference }, ...order.children.map(child => ({ ...this.fields(child), parentId: order.reference }))];
     const answer = await this.ask('POST', `/iserver/account/${this.account}/orders`, { orders });
-    if (!answer[0]?.order_id) throw refusal(answer);
-    return answer[0].order_id;
+    if (!answer[0]?.order_id && !answer.error?.includes('already registered')) throw refusal(answer);
+    return answer[0]?.order_id;
   }
 
   async change(order) {
@@ -92,7 +92,7 @@ module.exports = class {
         try {
           const text = Buffer.concat(await answer.toArray()).toString();
           if (answer.statusCode === 200) resolve(JSON.parse(text));
-          else reject(Object.assign(new Error(`${page}: ${answer.statusCode} ${text}`), { refused: answer.statusCode === 400 }));
+          else reject(new Error(`${page}: ${answer.statusCode} ${text}`));
         } catch (problem) {
           reject(problem);
         }

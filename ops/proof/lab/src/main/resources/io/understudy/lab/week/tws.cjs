@@ -5,6 +5,8 @@ const CLIENT_ID = 7;
 const SILENCE_MAX = 10000;
 const ID_IN_USE = 326;
 const IBKR_LOST = 1100;
+/** It may only mean that the gateway has lost IBKR, so the request is repeated on the next connection. */
+const REJECTED = 201;
 const CANCELLED = 202;
 /** Above all order ids, so that an error about market data is not taken for one about an order. */
 const REQUEST = 2000000000;
@@ -28,7 +30,7 @@ module.exports = class {
     this.ib.on(EventName.error, (error, code, id) => {
       if (code >= 500 && code < 600) this.lose(`${code} ${error.message}`);
       else if (id === this.awaited?.id && code !== CANCELLED) {
-        this.awaited?.end(Object.assign(new Error(`${code} ${error.message}`), { refused: true }));
+        this.awaited?.end(Object.assign(new Error(`${code} ${error.message}`), { refused: code !== REJECTED }));
       }
     });
     // Like most engines, it takes the gateway's word for the next id.

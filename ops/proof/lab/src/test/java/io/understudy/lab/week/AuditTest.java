@@ -3,6 +3,7 @@ package io.understudy.lab.week;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -74,8 +75,56 @@ final class AuditTest {
         .containsExactly("the engine's books say {265598=105}, and IBKR holds {265598=98}");
   }
 
+  @Test
+  void findsAnOrderThatPassedInAHalt() throws Exception {
+    String engine =
+        """
+        {"at":10,"event":"sent","reference":"week-1","request":"place"}
+        {"at":20,"event":"sent","reference":"week-1","request":"place"}
+        {"at":31,"event":"changed","reference":"week-0","sent":30}
+        """;
+    Audit audit = audit(engine, BROKER);
+
+    assertThat(audit.ofHalt(Instant.ofEpochMilli(9), Instant.ofEpochMilli(25)))
+        .containsExactly("the order week-1 reached IBKR during a halt");
+    assertThat(audit.ofHalt(Instant.ofEpochMilli(15), Instant.ofEpochMilli(25))).isEmpty();
+    assertThat(audit.ofHalt(Instant.ofEpochMilli(25), Instant.ofEpochMilli(35)))
+        .containsExactly("the order week-0 reached IBKR during a halt");
+  }
+
+  @Test
+  void findsRestingOrdersThatDiffer() throws Exception {
+    String order =
+        """
+        "reference":"week-1","side":"BUY","quantity":200,"conid":8314,"filled":100,"price":180.5\
+        """;
+    String engine = "{\"at\":1,\"event\":\"resting\",\"orders\":[{" + order + "}]}\n";
+    String broker = "{\"orders\":[{\"status\":\"Submitted\"," + order + "}]}";
+
+    assertThat(audit(engine, broker).ofResting()).isEmpty();
+    assertThat(audit(engine, broker.replace("180.5", "181")).ofResting()).hasSize(2);
+    assertThat(audit(engine, broker.replace("Submitted", "Cancelled")).ofResting())
+        .containsExactly("IBKR lacks the order week-1 (BUY 200 of 8314, 100 filled, at 180.50)");
+  }
+
+  @Test
+  void findsAnOrderThatItsProgramGaveUpWithoutReason() throws Exception {
+    String ended = ENGINE + "{\"at\":4,\"event\":\"ended\",\"reference\":\"week-1\"}\n";
+    String withStatus = BROKER.replace("\"week-1\"", "\"week-1\", \"status\": \"X\"");
+
+    assertThat(findings(ended, withStatus.replace("X", "Filled"))).isEmpty();
+    assertThat(findings(ended, withStatus.replace("X", "Submitted")))
+        .containsExactly("the order week-1 works, unknown to its program");
+    assertThat(findings(ended, withStatus.replace("X", "Cancelled")))
+        .containsExactly("the order week-1 was cancelled, and not by its program");
+  }
+
+  private static Audit audit(String engine, String broker) throws Exception {
+    return new Audit(EngineLog.EMPTY.grownTo(engine), new JsonMapper().readTree(broker));
+  }
+
   private static List<String> findings(String engine, String broker) throws Exception {
-    Audit audit = new Audit(EngineLog.EMPTY.grownTo(engine), new JsonMapper().readTree(broker));
+    Audit audit = audit(engine, broker);
     return Stream.concat(audit.ofOrders().stream(), audit.ofBooks().stream()).toList();
   }
 }

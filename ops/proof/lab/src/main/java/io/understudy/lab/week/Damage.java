@@ -1,0 +1,283 @@
+package io.understudy.lab.week;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.ImmutableList;
+import io.understudy.lab.cluster.Driver;
+import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
+import io.understudy.lab.cluster.SimulatedBroker;
+import io.understudy.lab.fault.LabNetwork;
+import io.understudy.lab.fault.SupervisedHosts;
+import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.Signals;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Deals the faults of a storm, mends them, and knows which are in force. Closing thaws what is
+ * frozen. One thread.
+ */
+final class Damage implements AutoCloseable {
+  private static final String EVERYBODY = "all";
+
+  /** A person whose session was taken back logs in again after this time. */
+  private static final Duration PERSON_RETURNS = Duration.ofSeconds(8);
+
+  private static final ImmutableList<String> LISTS =
+      ImmutableList.of("/portfolio", "/iserver/account/orders", "/iserver/account/trades");
+
+  /** Something that is in force until {@code isOver}. */
+  private record Harm(Blow.Kind kind, String host, BooleanSupplier isOver, Runnable mend) {}
+
+  private final LabCluster cluster;
+  private final SupervisedHosts hosts;
+  private final SimulatedBroker broker;
+  private final StatusWatch watch;
+  private final Timeline timeline;
+  private final Driver driver;
+  private final List<Harm> harms = new ArrayList<>();
+  private Instant personReturns = Instant.MAX;
+  private Instant lastTouched = Instant.EPOCH;
+  private String lastStruck = "";
+
+  Damage(LabCluster cluster, SupervisedHosts hosts, StatusWatch watch, Timeline timeline) {
+    this.cluster = cluster;
+    this.hosts = hosts;
+    this.broker = cluster.broker();
+    this.watch = watch;
+    this.timeline = timeline;
+    this.driver = cluster.settings().drivers().getFirst();
+  }
+
+  /** Returns whether it concerns more than a bystander of a healthy leader. */
+  boolean deal(Blow blow) {
+    String host = victim(blow.victim());
+    if (has(host, Blow.Kind::silences)) {
+      timeline.event(blow.kind() + ": " + host + " is away already");
+      return false;
+    }
+    boolean bystander =
+        watch.leader().map(StatusWatch.Status::node).filter(this::isHealthy).stream()
+            .anyMatch(leader -> !host.equals(leader) && !host.equals(EVERYBODY));
+    Instant end = blow.lasts().map(Instant.now()::plus).orElse(Instant.MAX);
+    timeline.event(blow.kind() + (host.equals(EVERYBODY) ? "" : ": " + host));
+    harms.add(harm(blow, host, () -> !Instant.now().isBefore(end)));
+    lastTouched = Instant.now();
+    lastStruck = blow.victim() == Blow.Victim.LEADER ? host : lastStruck;
+    return !bystander;
+  }
+
+  /** Mends what is over. */
+  void goOn() {
+    if (Instant.now().isAfter(personReturns)) {
+      personReturns = Instant.MAX;
+      broker.logInElsewhere(LabCluster.USER);
+    }
+    for (Harm harm : List.copyOf(harms)) {
+      if (harm.isOver().getAsBoolean()) {
+        harm.mend().run();
+        harms.remove(harm);
+        lastTouched = Instant.now();
+        if (harm.kind() != Blow.Kind.KILL) {
+          String where = harm.host().equals(EVERYBODY) ? "" : " of " + harm.host();
+          timeline.event("the " + harm.kind() + where + " is over");
+        }
+      }
+    }
+  }
+
+  /** The next order, change or cancellation is carried out, and its answer is lost. */
+  void loseAnswer(boolean silently) {
+    if (driver == Driver.IB_GATEWAY) {
+      watch
+          .leader()
+          .filter(leader -> leader.phase().equals("SERVING") && isHealthy(leader.node()))
+          .ifPresent(leader -> tell(leader.node(), "lose-answer"));
+    } else {
+      ObjectNode fault = fault(silently ? "answer-withheld" : "answer-dropped", Optional.empty());
+      add(fault.put("path", "/iserver/account/" + LabCluster.ACCOUNT + "/order").put("count", 1));
+    }
+  }
+
+  Gaps.Weather weather() {
+    if (has(EVERYBODY, Blow.Kind::isOutage)) {
+      return Gaps.Weather.OUTAGE;
+    }
+    long votesLost =
+        harms.stream().filter(harm -> harm.kind().takesVote()).map(Harm::host).distinct().count();
+    return votesLost > 1
+            || has(EVERYBODY, Blow.Kind.COMPETING_SESSION::equals)
+            || nodes().noneMatch(this::isHealthy)
+        ? Gaps.Weather.FOUL
+        : Gaps.Weather.FAIR;
+  }
+
+  /** Whether the leader has a fault for which it has to make way. */
+  boolean isLeaderLame() {
+    return watch.leader().filter(leader -> has(leader.node(), Blow.Kind::lames)).isPresent();
+  }
+
+  /** Whether no fault was in force since that moment. */
+  boolean isCalmSince(Instant moment) {
+    return harms.isEmpty() && lastTouched.isBefore(moment);
+  }
+
+  @Override
+  public void close() {
+    harms.stream().filter(harm -> harm.kind() == Blow.Kind.FREEZE).forEach(h -> h.mend().run());
+  }
+
+  private Harm harm(Blow blow, String host, BooleanSupplier due) {
+    if (driver == Driver.IB_GATEWAY && blow.kind() == Blow.Kind.NO_LISTS) {
+      return spoilProgram(blow.kind(), host, due, "api no-lists", "api none");
+    }
+    if (driver == Driver.IB_GATEWAY && blow.kind() == Blow.Kind.ODD_LOGIN_PAGE) {
+      return spoilProgram(blow.kind(), host, due, "at-login ask unknown-frame", "dismiss");
+    }
+    Runnable mend =
+        switch (blow.kind()) {
+          case KILL -> {
+            cluster.node(host).killDaemon();
+            yield () -> {};
+          }
+          case FREEZE -> {
+            List<Long> daemon = List.of(cluster.node(host).daemon().pid());
+            Signals.send("STOP", daemon);
+            yield () -> Signals.send("CONT", daemon);
+          }
+          case LOST_HOST -> {
+            hosts.powerOff(host);
+            yield () -> hosts.powerOn(host);
+          }
+          case CUT_LINE -> cut(host, LabNetwork.behindTunnel(host));
+          case CUT_FROM_IBKR -> cut(host, List.of(LabNetwork.BROKER));
+          case NO_LISTS -> {
+            LISTS.forEach(
+                path -> add(fault("hang", blow.lasts()).put("source", host).put("path", path)));
+            yield () -> {};
+          }
+          case ODD_LOGIN_PAGE -> {
+            add(oddPage(host, blow.lasts()));
+            yield () -> {};
+          }
+          case COMPETING_SESSION -> {
+            broker.logInElsewhere(LabCluster.USER);
+            personReturns = Instant.now().plus(PERSON_RETURNS);
+            yield () -> broker.leaveElsewhere(LabCluster.USER);
+          }
+          case OUTAGE, UNSEEN_OUTAGE -> {
+            add(fault("outage", Optional.empty()).put("unseen", blow.kind() != Blow.Kind.OUTAGE));
+            yield () -> broker.removeFaults("outage");
+          }
+          case HALT -> throw new IllegalArgumentException("A halt is no fault");
+        };
+    return new Harm(blow.kind(), host, due, mend);
+  }
+
+  /** As users report, the restart of IB Gateway mends it too. */
+  private Harm spoilProgram(
+      Blow.Kind kind, String host, BooleanSupplier due, String order, String remedy) {
+    List<ProcessHandle> program =
+        hosts.pids(host, false, true).stream()
+            .flatMap(pid -> ProcessHandle.of(pid).stream())
+            .toList();
+    boolean told = tell(host, order);
+    BooleanSupplier lasts = () -> told && program.stream().anyMatch(ProcessHandle::isAlive);
+    return new Harm(
+        kind,
+        host,
+        () -> !lasts.getAsBoolean() || (due.getAsBoolean() && isReached(host)),
+        () -> {
+          if (lasts.getAsBoolean()) {
+            var _ = tell(host, remedy);
+          }
+        });
+  }
+
+  private boolean isReached(String host) {
+    return !has(host, Blow.Kind.CUT_FROM_IBKR::equals);
+  }
+
+  private boolean tell(String node, String order) {
+    try {
+      broker.tellGateway(node, order);
+      return true;
+    } catch (LabException e) {
+      if (!String.valueOf(e.getMessage()).contains("no gateway is present")) {
+        throw e;
+      }
+      timeline.event("IB Gateway does not run on " + node + ", and misses: " + order);
+      return false;
+    }
+  }
+
+  /** The Web API has no page, so there it comes in place of a token. */
+  private ObjectNode oddPage(String host, Optional<Duration> lasts) {
+    return driver == Driver.WEB_API
+        ? fault("status", lasts)
+            .put("source", cluster.node(host).host().address())
+            .put("path", "/oauth")
+            .put("status", 200)
+            .put("body", "<html><body>Please wait.</body></html>")
+        : fault("page", lasts).put("source", host).put("variant", "stale-selectors");
+  }
+
+  private Runnable cut(String host, List<String> others) {
+    others.forEach(other -> hosts.network().cut(host, other));
+    return () -> others.forEach(other -> hosts.network().join(host, other));
+  }
+
+  private static ObjectNode fault(String kind, Optional<Duration> lasts) {
+    ObjectNode fault = JsonNodeFactory.instance.objectNode().put("kind", kind);
+    lasts.ifPresent(time -> fault.put("for", time.toSeconds() + "s"));
+    return fault;
+  }
+
+  private void add(ObjectNode fault) {
+    broker.addFault(fault.toString());
+  }
+
+  private String victim(Blow.Victim victim) {
+    return switch (victim) {
+      case LEADER -> leader();
+      case STANDBY -> cluster.other(cluster.node(leader())).id();
+      case WITNESS -> LabNetwork.WITNESS;
+      case ALL -> EVERYBODY;
+    };
+  }
+
+  /** While none leads, the one that is most likely to be next. */
+  private String leader() {
+    Predicate<String> present = node -> !has(node, Blow.Kind::silences);
+    return watch
+        .leader()
+        .map(StatusWatch.Status::node)
+        .filter(present)
+        .or(() -> nodes().filter(present).filter(node -> !node.equals(lastStruck)).findFirst())
+        .or(() -> nodes().filter(present).findFirst())
+        .orElse(LabNetwork.PRIMARY);
+  }
+
+  /** A node that has only to restart its program is healthy. */
+  private boolean isHealthy(String node) {
+    boolean curable = driver == Driver.IB_GATEWAY;
+    return !has(
+        node,
+        kind -> kind.silences() || kind == Blow.Kind.CUT_FROM_IBKR || (kind.lames() && !curable));
+  }
+
+  private boolean has(String host, Predicate<Blow.Kind> kind) {
+    return harms.stream().anyMatch(harm -> harm.host().equals(host) && kind.test(harm.kind()));
+  }
+
+  private Stream<String> nodes() {
+    return cluster.nodes().stream().map(LabNode::id);
+  }
+}

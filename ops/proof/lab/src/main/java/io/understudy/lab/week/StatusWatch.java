@@ -1,0 +1,126 @@
+package io.understudy.lab.week;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
+import io.understudy.lab.process.Probe;
+import io.understudy.lab.process.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What each node says of itself. Owns a thread for each, since a lost one is slow to answer;
+ * closing ends them. Thread-safe.
+ */
+final class StatusWatch implements AutoCloseable {
+  private static final Duration POLL_PAUSE = Duration.ofMillis(700);
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** Reading the metrics costs more than reading the status. */
+  private static final int METRICS_EVERY = 5;
+
+  private final Map<String, Status> statuses = new ConcurrentHashMap<>();
+  private final Timeline timeline;
+  private volatile Optional<String> operatorNeeded = Optional.empty();
+  private volatile boolean closed;
+
+  /**
+   * @param reason the code of {@code why}
+   */
+  record Status(String node, String phase, long epoch, String reason, String why) {
+    private static final Pattern PAUSE =
+        Pattern.compile("(?:next login[^;]* by|waiting to log in until) (\\d{4}-\\S+Z)");
+
+    boolean leads() {
+      return !phase.equals("STANDBY") && !phase.equals("SELF_FENCING");
+    }
+
+    /** A pause counts until the time that it names. */
+    boolean announcesWait(Instant now) {
+      Matcher pause = PAUSE.matcher(why);
+      return reason.equals("CodeStepAwaited")
+          || (pause.find() && now.isBefore(Instant.parse(pause.group(1))));
+    }
+
+    @Override
+    public String toString() {
+      return "%s, %s: %s".formatted(phase, reason, why);
+    }
+  }
+
+  StatusWatch(LabCluster cluster, Timeline timeline) {
+    this.timeline = timeline;
+    Pager pager = new Pager(cluster);
+    for (LabNode node : cluster.nodes()) {
+      read(node);
+      Thread.ofPlatform().daemon().name("status-" + node.id()).start(() -> watch(node, pager));
+    }
+  }
+
+  /** The one with the newest epoch among those that answer and lead. */
+  Optional<Status> leader() {
+    return statuses.values().stream()
+        .filter(Status::leads)
+        .max(Comparator.comparingLong(Status::epoch));
+  }
+
+  /** The first need for an operator that a node has shown. */
+  Optional<String> operatorNeeded() {
+    return operatorNeeded;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+
+  private void watch(LabNode node, Pager pager) {
+    for (int turn = 0; !closed; turn++) {
+      read(node);
+      if (turn % METRICS_EVERY == 0 && pager.shows(node, Pager.LOCKED)) {
+        need("Logins are locked, says node " + node.id());
+      }
+      Waiting.pause(POLL_PAUSE);
+    }
+  }
+
+  private void read(LabNode node) {
+    Optional<Status> status =
+        Probe.read(node.host(), node.endpoints().http(), "/health")
+            .flatMap(text -> parse(node.id(), text));
+    status.ifPresentOrElse(now -> statuses.put(node.id(), now), () -> statuses.remove(node.id()));
+    timeline.status(node.id(), status.map(Status::toString).orElse("no answer"));
+    status
+        .filter(now -> now.phase().equals("NEEDS_OPERATOR"))
+        .ifPresent(now -> need("Node " + node.id() + " needs an operator: " + now.why()));
+  }
+
+  private synchronized void need(String sentence) {
+    operatorNeeded = operatorNeeded.or(() -> Optional.of(sentence));
+  }
+
+  /** Empty if the node died while it answered. */
+  private static Optional<Status> parse(String node, String text) {
+    try {
+      return Optional.of(JSON.readTree(text).at("/gateways/0"))
+          .filter(JsonNode::isObject)
+          .map(cell ->
+              new Status(
+                  node,
+                  cell.path("phase").asText(),
+                  cell.path("epoch").asLong(),
+                  cell.path("reason").asText(),
+                  cell.path("why").asText()));
+    } catch (JsonProcessingException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.understudy.lab.week;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class StormPlanTest {
+  private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
+
+  @Test
+  void theSeedAloneDecidesTheBlows() {
+    assertThat(StormPlan.of(7, TEN_MINUTES)).isEqualTo(StormPlan.of(7, TEN_MINUTES));
+    assertThat(plans(10).map(StormPlan::blows)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void noMinuteIsCalm() {
+    assertThat(plansOfAnyLength())
+        .allSatisfy(plan -> {
+          Duration last = Duration.ZERO;
+          for (Blow blow : plan.blows()) {
+            assertThat(blow.at().minus(last)).isBetween(Duration.ZERO, Duration.ofSeconds(59));
+            last = blow.at();
+          }
+          assertThat(plan.length().minus(last)).isBetween(Duration.ZERO, Duration.ofSeconds(59));
+        });
+  }
+
+  @Test
+  void oneFaultOfOneNodeIsNeverMendedAndNoOtherOutlastsTheStorm() {
+    assertThat(plansOfAnyLength())
+        .allSatisfy(plan -> {
+          assertThat(plan.blows())
+              .filteredOn(blow -> blow.lasts().isEmpty())
+              .singleElement()
+              .extracting(Blow::victim)
+              .isIn(Blow.Victim.LEADER, Blow.Victim.STANDBY);
+          assertThat(plan.blows().stream().filter(blow -> blow.kind() != Blow.Kind.HALT))
+              .allMatch(blow -> blow.end().orElse(blow.at()).compareTo(plan.length()) <= 0);
+        });
+  }
+
+  @Test
+  void tenMinutesHaveMostKinds() {
+    assertThat(plans(10))
+        .allSatisfy(plan ->
+            assertThat(plan.blows().stream().map(Blow::kind).distinct())
+                .as("seed %d", plan.seed())
+                .hasSizeGreaterThanOrEqualTo(7));
+  }
+
+  @Test
+  void halfOfTheOutagesAreUnseen() {
+    assertThat(plans(10))
+        .allSatisfy(plan ->
+            assertThat(plan.blows().stream().map(Blow::kind).filter(Blow.Kind::isOutage))
+                .containsExactlyInAnyOrder(Blow.Kind.OUTAGE, Blow.Kind.UNSEEN_OUTAGE));
+  }
+
+  private static Stream<StormPlan> plansOfAnyLength() {
+    return Stream.of(1, 2, 5, 10, 30).flatMap(StormPlanTest::plans);
+  }
+
+  private static Stream<StormPlan> plans(int minutes) {
+    return IntStream.range(0, 500)
+        .mapToObj(seed -> StormPlan.of(seed, Duration.ofMinutes(minutes)));
+  }
+}
