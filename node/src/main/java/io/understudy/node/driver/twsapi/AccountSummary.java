@@ -9,13 +9,11 @@ import java.util.Optional;
 /**
  * The account summary of one connection. It is subscribed to once, and the gateway then sends what
  * has changed every three minutes. Current gateways do not free a cancelled subscription, and
- * refuse the third of a connection (error 322).
+ * refuse the third of a connection (error 322). It is subscribed to again after an outage, since it
+ * may have ended even if the gateway says that no data was lost.
  */
 final class AccountSummary {
   private static final int VALUES_MAX = 50_000;
-
-  /** IBKR is back, and the gateway has lost its subscriptions. */
-  private static final int DATA_LOST = 1101;
 
   private record Key(String account, String tag, String currency) {}
 
@@ -58,7 +56,7 @@ final class AccountSummary {
     } else if (answer instanceof TwsResponse.SummaryEnd(long of) && of == request) {
       current = true;
     } else if (answer instanceof TwsResponse.Notified(Notice notice)
-        && (notice.code() == DATA_LOST
+        && (notice.kind() == Notice.Kind.CONNECTION_RESTORED
             || (notice.request() == request && request != Notice.NO_REQUEST))) {
       current = false;
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A session with a gateway that answers as real ones did. */
 @SystemTier
@@ -63,8 +64,9 @@ final class TwsClientTest {
     }
   }
 
-  @Test
-  void subscribesToTheSummaryOnceAndAgainOnlyAfterTheGatewayHasLostItsData() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1101, 1102})
+  void subscribesToTheSummaryOnceAndAgainOnlyAfterAnOutage(int code) throws Exception {
     ImmutableList<String> tags = ImmutableList.of("NetLiquidation");
     AtomicReference<String> pushed = new AtomicReference<>("");
     PlayedTws.Play play =
@@ -83,7 +85,7 @@ final class TwsClientTest {
           .hasSize(3)
           .contains(new AccountValue(ACCOUNT, "NetLiquidation", "5.00", "USD"));
 
-      pushed.set("4|2|-1|1101|Connectivity has been restored - data lost.||");
+      pushed.set("4|2|-1|" + code + "|Connectivity has been restored.||");
       var _ = client.openOrders();
       assertThat(client.accountSummary(tags))
           .contains(new AccountValue(ACCOUNT, "NetLiquidation", "246447.83", "USD"));
