@@ -68,7 +68,10 @@ final class Forwarder {
         sessions.begin();
         yield response;
       }
-      default -> stages.send(request, caller);
+      // A program may cancel its orders and exit at once.
+      default ->
+          stages.send(
+              request, OrderPages.cancels(request) ? caller.waitingWhile(() -> true) : caller);
     };
   }
 

@@ -32,6 +32,10 @@ final class OrderPages {
     return posted(ORDERING, request).isPresent();
   }
 
+  static boolean cancels(Request request) {
+    return request.method().equals("DELETE") && ORDERING.matcher(request.page()).matches();
+  }
+
   /** Whether the selected account decides what a request reads or does. */
   static boolean usesSelectedAccount(Request request) {
     boolean namesAccount =

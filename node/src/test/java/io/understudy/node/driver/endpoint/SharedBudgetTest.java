@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trading programs and the daemon before a broker that enforces IBKR's limits. */
 @Timeout(180)
@@ -70,6 +73,42 @@ final class SharedBudgetTest {
       assertThat(refusal.body()).contains("IBKR refuses every request");
       assertThat(cancel(played, second).statusCode()).isEqualTo(200);
       assertThat(played.limits().shutOut()).as("after a good answer").isEmpty();
+    }
+  }
+
+  @SystemTier
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWaitingCancellationOutlastsItsProgramButNotAHalt(boolean halted) throws Exception {
+    try (PlayedEndpoint played = open(Driver.WEB_API)) {
+      played.control("limits", "{\"on\": false}");
+      List<String> rows =
+          IntStream.rangeClosed(0, 30).mapToObj("{\"orderId\": %d}"::formatted).toList();
+      played.control("users/" + PlayedEndpoint.USER, "{\"orders\": " + rows + "}");
+      List<RawProgram> programs = new ArrayList<>();
+      while (programs.size() < 30) {
+        programs.add(RawProgram.at(played));
+        var _ = programs.getLast().ask("GET / HTTP/1.1\r\nHost: relay\r\n\r\n");
+      }
+      for (int id = 1; id <= 30; id++) {
+        try (RawProgram program = programs.get(id - 1)) {
+          program.send("DELETE " + ACCOUNT + "/order/" + id + " HTTP/1.1\r\nHost: relay\r\n\r\n");
+        }
+      }
+      Callable<String> book = () -> played.control("GET", "orders/" + PlayedEndpoint.USER, "");
+      await("the first ones are sent").until(book, orders -> orders.contains("Cancelled"));
+      if (halted) {
+        played.gate().shut();
+        played.gate().open();
+      }
+
+      // It has its turn after all that still wait.
+      try (RawProgram last = RawProgram.at(played)) {
+        var _ = last.ask("DELETE " + ACCOUNT + "/order/0 HTTP/1.1\r\nHost: relay\r\n\r\n");
+      }
+
+      await("orders are left only after a halt")
+          .until(book, orders -> orders.contains("Submitted") == halted);
     }
   }
 
