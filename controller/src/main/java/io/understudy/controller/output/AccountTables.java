@@ -127,6 +127,7 @@ final class AccountTables {
   private static Cell result(Cancellation.Entry entry) {
     return switch (entry.getOutcome()) {
       case OUTCOME_CANCELLED -> Cell.of("cancelled", Style.GOOD);
+      case OUTCOME_INACTIVE -> Cell.of("inactive: " + entry.getSentence(), Style.BUSY);
       case OUTCOME_FILLED -> Cell.of("filled meanwhile", Style.BUSY);
       case OUTCOME_STILL_OPEN -> Cell.of("still open: " + entry.getSentence(), Style.BAD);
       case OUTCOME_UNSPECIFIED, UNRECOGNIZED ->

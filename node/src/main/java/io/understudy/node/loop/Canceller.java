@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Cancels the open orders, once: lists them, asks the broker, and lists them again until nothing
- * changes. Only a list says what became of an order, never the answer to a request.
+ * Cancels the orders, once: asks the broker to cancel all, then each one that it still lists, until
+ * nothing changes. Only a list says what became of an order, never the answer to a request.
  */
 final class Canceller {
   /** An order that was on its way when the gate shut takes a moment to appear in the list. */
@@ -34,6 +34,9 @@ final class Canceller {
 
   /** How long after the last request the broker may take to confirm. */
   static final Duration WAIT_MAX = Duration.ofSeconds(20);
+
+  /** How long the request for all orders waits for a list, which only serves to name them. */
+  static final Duration FIRST_LIST_MAX = Duration.ofSeconds(1);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int TRIES_MAX = 3;
@@ -58,8 +61,11 @@ final class Canceller {
   private final Set<String> accepted = new HashSet<>();
   private final Multiset<String> tries = HashMultiset.create();
 
+  /** The ids that were inactive when they were last listed. */
+  private final Set<String> inactive = new HashSet<>();
+
   /** The ids in the last list; empty if it failed, or requests were sent since. */
-  private Optional<ImmutableSet<String>> open = Optional.empty();
+  private Optional<ImmutableSet<String>> listed = Optional.empty();
 
   private String doubt = "";
   private boolean hopeless;
@@ -74,55 +80,72 @@ final class Canceller {
   }
 
   Cancellation run(Supplier<MonotonicTime> clock, Consumer<Duration> pause) {
-    MonotonicTime settled = clock.get().plus(SETTLING);
+    MonotonicTime late = clock.get().plus(FIRST_LIST_MAX);
+    var _ = list(() -> clock.get().isBefore(late) && mayGoOn());
+    var _ = askForAll();
+    listed = Optional.empty();
+    pause.accept(SETTLING);
     MonotonicTime giveUp = clock.get().plus(WAIT_MAX);
     while (true) {
       Optional<String> stop = obstacle.get();
       if (stop.isPresent()) {
         return result(stop.get());
       }
-      boolean isSettled = !clock.get().isBefore(settled);
-      ImmutableList<WorkingOrder> due = list();
+      ImmutableList<WorkingOrder> due = list(this::mayGoOn);
       if (!due.isEmpty()) {
         ask(due);
         giveUp = clock.get().plus(WAIT_MAX);
-      } else if (hopeless || (isSettled && (isDone() || clock.get().isAfter(giveUp)))) {
-        if (open.isEmpty() && !hopeless) {
-          // A broker that cancels all orders at once needs no list for that.
-          ask(ImmutableList.of());
-        }
-        return result(doubt);
+      } else if (hopeless || isDone() || clock.get().isAfter(giveUp)) {
+        // A list in doubt may hide an order that came after the first request.
+        return result(doubt.isEmpty() ? "" : doubt + "; " + askForAll());
       }
       pause.accept(PAUSE);
     }
   }
 
+  /** Returns what came of the request. */
+  private String askForAll() {
+    try {
+      var _ = asking.cancel(ImmutableList.of(), this::mayGoOn);
+      return "IBKR took the request to cancel all orders";
+    } catch (DriverException e) {
+      return "the request to cancel all orders failed: " + e.getMessage();
+    }
+  }
+
   /** Reads the list, and returns the orders to ask for. */
-  private ImmutableList<WorkingOrder> list() {
+  private ImmutableList<WorkingOrder> list(BooleanSupplier mayGoOn) {
     try {
       Orders orders =
-          listing.orders(
-              Sets.difference(seen.keySet(), ended.keySet()).immutableCopy(), this::mayGoOn);
-      orders.open().forEach(order -> seen.put(order.id(), order));
-      open =
+          listing.orders(Sets.difference(seen.keySet(), ended.keySet()).immutableCopy(), mayGoOn);
+      orders.all().forEach(order -> seen.put(order.id(), order));
+      orders.open().forEach(order -> inactive.remove(order.id()));
+      orders.inactive().forEach(order -> inactive.add(order.id()));
+      listed =
           Optional.of(
-              orders.open().stream().map(WorkingOrder::id).collect(ImmutableSet.toImmutableSet()));
+              orders.all().stream().map(WorkingOrder::id).collect(ImmutableSet.toImmutableSet()));
       ended.putAll(orders.ended());
-      ended.keySet().removeAll(open.orElseThrow());
+      ended.keySet().removeAll(listed.orElseThrow());
       doubt = orders.doubt();
-      return orders.open().stream()
-          .filter(order -> !accepted.contains(order.id()) && tries.count(order.id()) < TRIES_MAX)
+      hopeless = false;
+      return orders.all().stream()
+          .filter(order -> isDue(order.id()))
           .collect(ImmutableList.toImmutableList());
     } catch (DriverException e) {
-      open = Optional.empty();
+      listed = Optional.empty();
       doubt = String.valueOf(e.getMessage());
       hopeless = e.kind() == DriverException.Kind.PERMANENT;
       return ImmutableList.of();
     }
   }
 
+  /** Most inactive orders were rejected, and stay in the list whatever is asked. */
+  private boolean isDue(String id) {
+    return !accepted.contains(id) && tries.count(id) < (inactive.contains(id) ? 1 : TRIES_MAX);
+  }
+
   private void ask(ImmutableList<WorkingOrder> orders) {
-    open = Optional.empty();
+    listed = Optional.empty();
     orders.forEach(order -> tries.add(order.id()));
     try {
       ImmutableMap<String, String> refused = asking.cancel(orders, this::mayGoOn);
@@ -137,15 +160,17 @@ final class Canceller {
     }
   }
 
-  /** Whether each order has ended, or is open and was refused for the last time. */
+  /** Whether each order has ended, is inactive, or is open and was refused for the last time. */
   private boolean isDone() {
-    return doubt.isEmpty()
+    return listed.isPresent()
         && seen.keySet().stream()
-            .allMatch(id -> ended.containsKey(id) || (isOpen(id) && !accepted.contains(id)));
+            .allMatch(id ->
+                ended.containsKey(id)
+                    || (isListed(id) && (inactive.contains(id) || !accepted.contains(id))));
   }
 
-  private boolean isOpen(String id) {
-    return open.filter(ids -> ids.contains(id)).isPresent();
+  private boolean isListed(String id) {
+    return listed.filter(ids -> ids.contains(id)).isPresent();
   }
 
   private boolean mayGoOn() {
@@ -163,18 +188,18 @@ final class Canceller {
       return new Entry(
           order, ending == Orders.Ending.FILLED ? Outcome.FILLED : Outcome.CANCELLED, "");
     }
-    if (isOpen(order.id())) {
+    if (isListed(order.id())) {
       return new Entry(
           order,
-          Outcome.STILL_OPEN,
+          inactive.contains(order.id()) ? Outcome.INACTIVE : Outcome.STILL_OPEN,
           refusals.getOrDefault(
               order.id(), "IBKR took the request, and lists the order as " + order.status()));
     }
     return new Entry(
         order,
         Outcome.UNKNOWN,
-        open.isPresent()
+        listed.isPresent()
             ? "IBKR no longer lists it, and does not say how it ended"
-            : refusals.getOrDefault(order.id(), "IBKR took the request, and has not confirmed it"));
+            : refusals.getOrDefault(order.id(), "IBKR has not confirmed its end"));
   }
 }

@@ -54,10 +54,7 @@ final class Comparer {
    * @param orders empty where they are not to be compared
    */
   private record Held(
-      Instant at,
-      Instant until,
-      ImmutableList<Position> positions,
-      Optional<ImmutableList<WorkingOrder>> orders) {}
+      Instant at, Instant until, ImmutableList<Position> positions, Optional<Orders> orders) {}
 
   /**
    * The broker's executions.
@@ -126,14 +123,25 @@ final class Comparer {
   /** A list that is only shown never keeps the gate shut. */
   private OrderListing listing(BooleanSupplier mayWait) {
     try {
-      Orders orders = cell.account().orders(ImmutableSet.of(), mayWait);
-      return orders.open().isEmpty() && !orders.doubt().isEmpty()
-          ? OrderListing.failed(orders.doubt())
-          : OrderListing.of(orders.open());
+      return shown(cell.account().orders(ImmutableSet.of(), mayWait));
     } catch (DriverException e) {
       return OrderListing.failed(
           failure(e, mayWait) + (mayWait.getAsBoolean() ? "" : "; try `understudy positions`"));
     }
+  }
+
+  /** A list that is known to be incomplete can contradict the books, but not confirm them. */
+  private static OptionalInt toCompare(KnownBooks.Newest books, Orders orders) {
+    OptionalInt expected = books.expected().openOrders();
+    return orders.defect().isEmpty() || !expected.equals(OptionalInt.of(orders.open().size()))
+        ? expected
+        : OptionalInt.empty();
+  }
+
+  /** A list that may be incomplete is not shown as the number of open orders. */
+  private static OrderListing shown(Orders orders) {
+    String doubt = orders.open().isEmpty() ? orders.doubt() : orders.defect();
+    return doubt.isEmpty() ? OrderListing.of(orders.open()) : OrderListing.failed(doubt);
   }
 
   private static String failure(DriverException e, BooleanSupplier mayWait) {
@@ -219,7 +227,7 @@ final class Comparer {
             wall.instant(),
             positions,
             compare.strict() && books.expected().openOrders().isPresent()
-                ? Optional.of(cell.account().openOrders(policy.forHoldings()))
+                ? Optional.of(cell.account().orders(ImmutableSet.of(), policy.forHoldings()))
                 : Optional.empty());
     Assessment found = assessed(compare, books, held, new Listed(Executions.UNKNOWN, ""));
     // Books that name their last execution are checked against the fills each time.
@@ -242,12 +250,13 @@ final class Comparer {
   private Assessment assessed(
       Effect.ComparePositions compare, KnownBooks.Newest books, Held held, Listed listed)
       throws DriverException {
+    ImmutableList<WorkingOrder> open = held.orders().map(Orders::open).orElse(ImmutableList.of());
     Comparison comparison =
         Reconciliation.compare(
             byConid(books.expected().positions(), held, listed),
-            held.orders().isPresent() ? books.expected().openOrders() : OptionalInt.empty(),
+            held.orders().map(orders -> toCompare(books, orders)).orElse(OptionalInt.empty()),
             held.positions(),
-            held.orders().map(ImmutableList::size).orElse(0),
+            open.size(),
             cell.tolerances(),
             compare.accepted());
     Fills.Moments moments =
@@ -258,12 +267,7 @@ final class Comparer {
             ? Fills.of(listed.executions(), moments, compare.leniency())
             : Fills.unknown(listed.failure());
     Assessment found =
-        Assessor.assess(
-            comparison,
-            compare.allowances(),
-            compare.leniency(),
-            fills,
-            held.orders().orElse(ImmutableList.of()));
+        Assessor.assess(comparison, compare.allowances(), compare.leniency(), fills, open);
     if (found.booksAreCurrent()) {
       cell.books().agreed(books.version().digest(), held.at());
     }
@@ -273,7 +277,7 @@ final class Comparer {
             .with(
                 new Basis(
                     held.at(), Optional.of(books.version().writtenAt()), books.carriedFrom()));
-    return found.with(held.orders().map(OrderListing::of).map(report::with).orElse(report));
+    return found.with(held.orders().map(Comparer::shown).map(report::with).orElse(report));
   }
 
   private static ImmutableList<Position> byConid(

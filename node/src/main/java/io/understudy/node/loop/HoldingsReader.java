@@ -68,7 +68,8 @@ final class HoldingsReader {
 
   private Part<WorkingOrder> orders(BooleanSupplier mayGoOn) throws DriverException {
     Orders orders = account.orders(ImmutableSet.of(), mayGoOn);
-    return Part.of(orders.open(), orders.doubt());
+    Part<WorkingOrder> all = Part.of(orders.all(), orders.doubt());
+    return new Part<>(all.shown(), orders.open().size(), all.doubt());
   }
 
   private Part<Execution> executions(BooleanSupplier mayGoOn) throws DriverException {

@@ -78,7 +78,7 @@ final class TradesReader {
     if (ids(orders).size() < orders.open().size()) {
       return "IBKR lists orders without a number of their own";
     }
-    return blank(orders) ? "" : orders.doubt();
+    return orders.defect();
   }
 
   /** The same in any order, and with or without the positions that were closed today. */

@@ -379,7 +379,7 @@ public enum MeterName {
       Kind.COUNTER,
       "",
       by("gateway", "outcome"),
-      "Orders that a halt tried to cancel: cancelled, filled, still_open or unknown"),
+      "Orders that a halt tried to cancel: cancelled, inactive, filled, still_open or unknown"),
   CERTIFICATE_EXPIRY(
       "understudy.certificate.expiry.timestamp",
       Kind.GAUGE,

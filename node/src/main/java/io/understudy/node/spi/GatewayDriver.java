@@ -98,9 +98,11 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
    * Asks the broker to cancel these orders. It may cancel all others, too. Only {@link #orders}
    * shows what came of it.
    *
+   * @param orders none stands for all orders of all accounts, listed or not
    * @param mayGoOn asked by the calling thread immediately before each request
    * @return by id: why the request for an order was not accepted, in the broker's words if any
-   * @throws DriverException if no request was accepted; permanent if none can be
+   * @throws DriverException if no request was accepted, or that for all orders of an account was
+   *     not; permanent if none can be
    */
   ImmutableMap<String, String> cancel(ImmutableList<WorkingOrder> orders, BooleanSupplier mayGoOn)
       throws DriverException;

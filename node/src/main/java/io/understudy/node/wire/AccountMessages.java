@@ -124,6 +124,7 @@ public final class AccountMessages {
   private static Outcome outcome(Cancellation.Outcome outcome) {
     return switch (outcome) {
       case CANCELLED -> Outcome.OUTCOME_CANCELLED;
+      case INACTIVE -> Outcome.OUTCOME_INACTIVE;
       case FILLED -> Outcome.OUTCOME_FILLED;
       case STILL_OPEN -> Outcome.OUTCOME_STILL_OPEN;
       case UNKNOWN -> Outcome.OUTCOME_UNSPECIFIED;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** The broker here treats an order as its id says. */
@@ -27,6 +28,9 @@ final class CancellerTest {
   private final Set<String> open = new LinkedHashSet<>();
   private final Map<String, Orders.Ending> ended = new HashMap<>();
   private final List<List<String>> asked = new ArrayList<>();
+  private final List<Duration> askedAt = new ArrayList<>();
+  private boolean cancelsAll;
+  private Duration listTakes = Duration.ZERO;
   private Duration passed = Duration.ZERO;
   private String doubt = "";
   private Optional<DriverException> failure = Optional.empty();
@@ -35,8 +39,7 @@ final class CancellerTest {
 
   private Cancellation cancel(String... ids) {
     open.addAll(List.of(ids));
-    return new Canceller(
-            (followed, _) -> list(followed), (orders, _) -> ask(orders), () -> obstacle)
+    return new Canceller(this::list, (orders, _) -> ask(orders), () -> obstacle)
         .run(
             () -> new MonotonicTime(0).plus(passed),
             pause -> {
@@ -45,25 +48,39 @@ final class CancellerTest {
             });
   }
 
-  private Orders list(ImmutableSet<String> followed) throws DriverException {
+  private Orders list(ImmutableSet<String> followed, BooleanSupplier mayGoOn)
+      throws DriverException {
+    for (int second = 0; second < listTakes.toSeconds(); second++) {
+      passed = passed.plusSeconds(1);
+      if (!mayGoOn.getAsBoolean()) {
+        throw DriverException.transientError("cut short");
+      }
+    }
     if (failure.isPresent()) {
       throw failure.get();
     }
     return new Orders(
-        open.stream()
-            .map(id -> new WorkingOrder(id, "U1", "1", "BUY", "1", "PendingCancel", ""))
-            .collect(ImmutableList.toImmutableList()),
+        listed(false),
+        listed(true),
         ImmutableMap.copyOf(Maps.filterKeys(ended, followed::contains)),
         doubt);
+  }
+
+  private ImmutableList<WorkingOrder> listed(boolean inactive) {
+    return open.stream()
+        .filter(id -> id.equals("inactive") == inactive)
+        .map(id -> new WorkingOrder(id, "U1", "1", "BUY", "1", "PendingCancel", ""))
+        .collect(ImmutableList.toImmutableList());
   }
 
   private ImmutableMap<String, String> ask(ImmutableList<WorkingOrder> orders) {
     List<String> ids = orders.stream().map(WorkingOrder::id).toList();
     asked.add(ids);
+    askedAt.add(passed);
     ImmutableMap.Builder<String, String> refusals = ImmutableMap.builder();
-    for (String id : ids) {
+    for (String id : ids.isEmpty() && cancelsAll ? List.copyOf(open) : ids) {
       switch (id) {
-        case "refused" -> refusals.put(id, "IBKR refused: too late");
+        case "refused", "inactive" -> refusals.put(id, "IBKR refused: too late");
         case "pending" -> {}
         case "vanishes" -> open.remove(id);
         default -> {
@@ -87,7 +104,7 @@ final class CancellerTest {
             "pending STILL_OPEN IBKR took the request, and lists the order as PendingCancel",
             "fills FILLED ",
             "plain CANCELLED ");
-    assertThat(asked.subList(1, asked.size()))
+    assertThat(asked.subList(2, asked.size()))
         .containsExactly(List.of("refused"), List.of("refused"));
     assertThat(result.sentence())
         .isEqualTo("1 cancelled, 1 filled meanwhile, 2 still open, 1 unknown");
@@ -110,13 +127,44 @@ final class CancellerTest {
   }
 
   @Test
-  void anEmptyListThatMayBeIncompleteIsNoSuccess() {
+  void allAreAskedForFirstAndThoseThatWereListedAreNamed() {
+    cancelsAll = true;
+
+    assertThat(cancel("plain", "fills").sentence()).isEqualTo("1 cancelled, 1 filled meanwhile");
+    assertThat(asked).containsExactly(List.of());
+  }
+
+  @Test
+  void aSlowListDoesNotHoldUpTheRequestForAll() {
+    cancelsAll = true;
+    listTakes = Duration.ofSeconds(5);
+
+    assertThat(cancel("plain").sentence()).isEqualTo("no order is open");
+    assertThat(askedAt).containsExactly(Canceller.FIRST_LIST_MAX);
+  }
+
+  @Test
+  void anInactiveOrderIsAskedForOnceAndShownButIsNotOpen() {
+    Cancellation result = cancel("inactive", "plain");
+
+    assertThat(asked).containsExactly(List.of(), List.of("plain", "inactive"));
+    assertThat(result.sentence()).isEqualTo("1 cancelled, 1 inactive");
+    assertThat(result.outcome()).isEqualTo(Outcome.CANCELLED);
+  }
+
+  @Test
+  void aListThatMayBeIncompleteIsNoSuccessAndAllAreAskedForOnceMore() {
     doubt = "not loaded";
 
     Cancellation result = cancel();
 
     assertThat(result.outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(result.sentence()).isEqualTo("it is unknown whether orders are open: not loaded");
+    assertThat(result.sentence())
+        .isEqualTo(
+            "it is unknown whether orders are open: not loaded;"
+                + " IBKR took the request to cancel all orders");
+    assertThat(askedAt).containsExactly(Duration.ZERO, Canceller.SETTLING);
+    assertThat(passed).isEqualTo(Canceller.SETTLING);
   }
 
   @Test
@@ -131,13 +179,14 @@ final class CancellerTest {
   }
 
   @Test
-  void withoutAListTheBrokerIsStillAskedUnlessItIsReadOnly() {
+  void withoutAListTheBrokerIsStillAsked() {
     failure = Optional.of(DriverException.permanentError("read-only"));
-    assertThat(cancel("plain").sentence()).endsWith("read-only");
-    assertThat(asked).isEmpty();
+    assertThat(cancel("plain").sentence()).contains("read-only");
+    assertThat(passed).isLessThan(Canceller.WAIT_MAX);
 
+    asked.clear();
     failure = Optional.of(DriverException.transientError("no answer"));
     assertThat(cancel("plain").outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(asked).containsExactly(List.of());
+    assertThat(asked).containsExactly(List.of(), List.of());
   }
 }

@@ -234,6 +234,22 @@ final class ComparingPositionsTest {
   }
 
   @Test
+  void aListThatIsCutNeverConfirmsTheNumberOfOpenOrders() throws Exception {
+    gateway.lists(Optional.of(ImmutableList.of()));
+    gateway.doubts("it is cut");
+    PositionSource none = () -> new PositionSource.Expected(shares(1200), OptionalInt.of(0));
+    PositionSource one = () -> new PositionSource.Expected(shares(1200), OptionalInt.of(1));
+
+    ReconciliationReport report =
+        outcome(Optional.of(none), /* strict= */ true).report().orElseThrow();
+
+    assertThat(report.expectedOpenOrders()).as("not compared").isNegative();
+    assertThat(report.orders()).contains(OrderListing.failed("it is cut"));
+    assertThat(outcome(Optional.of(one), /* strict= */ true).report().orElseThrow().clean())
+        .isFalse();
+  }
+
+  @Test
   void aSlowListOfOrdersIsPutOffOnlyWhereTheGateWouldWaitForIt() throws Exception {
     gateway.listsOrdersSlowly();
     gateway.lists(Optional.of(ImmutableList.of()));

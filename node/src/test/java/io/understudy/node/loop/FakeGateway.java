@@ -60,6 +60,7 @@ final class FakeGateway implements GatewayDriver {
   private final AtomicInteger waits = new AtomicInteger();
   private volatile boolean listsLater;
   private final AtomicInteger executionsAsked = new AtomicInteger();
+  private volatile ImmutableList<WorkingOrder> inactive = ImmutableList.of();
   private volatile String doubt = "";
   private final Map<String, Orders.Ending> ended = new ConcurrentHashMap<>();
   private volatile Optional<Executions> executions = Optional.of(Executions.UNKNOWN);
@@ -240,6 +241,7 @@ final class FakeGateway implements GatewayDriver {
     }
     return new Orders(
         orders.orElseThrow(() -> DriverException.transientError("The API is read-only")),
+        inactive,
         ImmutableMap.copyOf(Maps.filterKeys(ended, followed::contains)),
         doubt);
   }
@@ -270,6 +272,10 @@ final class FakeGateway implements GatewayDriver {
             Execution.Origin.API,
             order.description());
     executed(Optional.of(new Executions(ImmutableList.of(fill), Optional.of(Instant.EPOCH))));
+  }
+
+  void listsAsInactive(WorkingOrder order) {
+    inactive = ImmutableList.of(order);
   }
 
   /** Why its lists of orders may be incomplete from now on. */

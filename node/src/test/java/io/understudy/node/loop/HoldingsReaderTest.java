@@ -10,6 +10,7 @@ import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Holdings;
 import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,15 @@ final class HoldingsReaderTest {
         "",
         Execution.Origin.API,
         Instrument.UNKNOWN);
+  }
+
+  @Test
+  void anInactiveOrderIsShownAndNotCounted() {
+    WorkingOrder order = new WorkingOrder("7", "U1", "1", "SELL", "1", "Inactive", "");
+    gateway.lists(Optional.of(ImmutableList.of()));
+    gateway.listsAsInactive(order);
+
+    assertThat(read().orders()).isEqualTo(new Holdings.Part<>(ImmutableList.of(order), 0, ""));
   }
 
   @Test

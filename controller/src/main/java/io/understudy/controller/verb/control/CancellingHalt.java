@@ -85,7 +85,7 @@ final class CancellingHalt {
 
   private static ExitCode exitCode(Cancellation cancellation) {
     return switch (cancellation.getOutcome()) {
-      case OUTCOME_CANCELLED -> ExitCode.DONE;
+      case OUTCOME_CANCELLED, OUTCOME_INACTIVE -> ExitCode.DONE;
       case OUTCOME_FILLED, OUTCOME_STILL_OPEN -> ExitCode.DEGRADED;
       case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> ExitCode.UNKNOWN;
     };

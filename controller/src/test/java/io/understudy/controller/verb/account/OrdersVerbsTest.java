@@ -77,6 +77,7 @@ final class OrdersVerbsTest {
   @ParameterizedTest
   @CsvSource({
     "OUTCOME_CANCELLED, 0, cancelled",
+    "OUTCOME_INACTIVE, 0, inactive: IBKR's words",
     "OUTCOME_FILLED, 3, filled meanwhile",
     "OUTCOME_STILL_OPEN, 3, still open: IBKR's words",
     "OUTCOME_UNSPECIFIED, 4, unknown: IBKR's words"

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * The result of cancelling the open orders.
  *
- * @param entries each order that was seen open, the worst first
+ * @param entries each order that was seen open or inactive, the worst first
  * @param doubt why other orders may be open; empty if none is
  */
 @Immutable
@@ -18,6 +18,7 @@ public record Cancellation(ImmutableList<Entry> entries, String doubt) {
   /** The best first. */
   public enum Outcome {
     CANCELLED("cancelled"),
+    INACTIVE("inactive"),
     FILLED("filled meanwhile"),
     STILL_OPEN("still open"),
     UNKNOWN("unknown");
@@ -32,7 +33,7 @@ public record Cancellation(ImmutableList<Entry> entries, String doubt) {
   /**
    * One order.
    *
-   * @param sentence why it is still open or unknown
+   * @param sentence why it is inactive, still open or unknown
    */
   @Immutable
   public record Entry(WorkingOrder order, Outcome outcome, String sentence) {
@@ -48,12 +49,13 @@ public record Cancellation(ImmutableList<Entry> entries, String doubt) {
     doubt = Sentence.cut(doubt);
   }
 
-  /** {@code CANCELLED} only if no order is open, and each one that was is certainly cancelled. */
+  /** {@code CANCELLED} only if no order is open, and each one that was is cancelled or inactive. */
   public Outcome outcome() {
     if (!doubt.isEmpty()) {
       return Outcome.UNKNOWN;
     }
-    return entries.isEmpty() ? Outcome.CANCELLED : entries.getFirst().outcome();
+    Outcome worst = entries.isEmpty() ? Outcome.CANCELLED : entries.getFirst().outcome();
+    return worst == Outcome.INACTIVE ? Outcome.CANCELLED : worst;
   }
 
   public long count(Outcome outcome) {
@@ -68,7 +70,7 @@ public record Cancellation(ImmutableList<Entry> entries, String doubt) {
             .map(outcome -> count(outcome) + " " + outcome.words)
             .collect(Collectors.joining(", "));
     if (doubt.isEmpty()) {
-      return entries.isEmpty() ? "no order was open" : counts;
+      return entries.isEmpty() ? "no order is open" : counts;
     }
     return entries.isEmpty()
         ? "it is unknown whether orders are open: " + doubt

@@ -19,7 +19,7 @@ public record Holdings(
   /**
    * One list.
    *
-   * @param count how many were read, of which at most {@link #SHOWN_MAX} are kept
+   * @param count how many were read, without inactive orders; at most {@link #SHOWN_MAX} are kept
    * @param doubt why there may be more; empty if there are none
    */
   @Immutable(containerOf = "T")

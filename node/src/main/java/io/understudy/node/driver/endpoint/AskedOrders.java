@@ -1,5 +1,6 @@
 package io.understudy.node.driver.endpoint;
 
+import com.google.common.collect.ImmutableList;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,6 +52,14 @@ final class AskedOrders {
 
   synchronized Optional<Placement> about(String id) {
     return Optional.ofNullable(questions.get(id)).map(Asked::placement);
+  }
+
+  /** The orders of all other questions. Confirming this one can place them, even if void. */
+  synchronized ImmutableList<OrderBook.Id> besides(Placement placement) {
+    return questions.values().stream()
+        .flatMap(asked -> asked.placement().ids().stream())
+        .filter(id -> !placement.ids().contains(id))
+        .collect(ImmutableList.toImmutableList());
   }
 
   synchronized boolean isReplaced(String id) {

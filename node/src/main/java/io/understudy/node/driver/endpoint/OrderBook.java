@@ -63,8 +63,10 @@ final class OrderBook {
   private final InstantSource wallClock;
   private final Map<Id, Entry> orders = bounded(ORDERS_MAX);
 
-  /** By account: the mark of its last complete list. */
+  /** By account: the mark of its last list, and of its last one that was whole. */
   private final Map<String, Long> listed = bounded(ACCOUNTS_MAX);
+
+  private final Map<String, Long> listedWhole = bounded(ACCOUNTS_MAX);
 
   private long executionsListed;
   private long marks;
@@ -128,6 +130,11 @@ final class OrderBook {
     return mark == 0 || listed.getOrDefault(account, 0L) > mark;
   }
 
+  /** Whether a list that was read after a mark shows which orders an account does not have. */
+  synchronized boolean provesAbsence(String account, long mark) {
+    return mark == 0 || listedWhole.getOrDefault(account, 0L) > mark;
+  }
+
   synchronized boolean areExecutionsRead(long mark) {
     return mark == 0 || executionsListed > mark;
   }
@@ -143,6 +150,13 @@ final class OrderBook {
   /** Whether this node sent the order in a former session, and got no answer. */
   synchronized boolean isLeftFromFormerSession(Id id) {
     return fate(id).orElse(null) instanceof Unanswered(long sent) && sent < session;
+  }
+
+  /** IBKR may place an order now, without saying so. */
+  synchronized void suspect(Id id) {
+    if (entry(id).isEmpty()) {
+      note(id, new Unanswered(mark()));
+    }
   }
 
   /** Notes what is not known yet; an order that IBKR has stays so, with its first number. */
@@ -186,6 +200,9 @@ final class OrderBook {
     firstList = firstList.or(() -> Optional.of(clock.instant()));
     if (loaded && isPast(sessionSince, SETTLING)) {
       list.covered().ifPresent(account -> listed.put(account, mark()));
+      list.covered()
+          .filter(_ -> list.extent() == OrderList.Extent.WHOLE)
+          .ifPresent(account -> listedWhole.put(account, mark()));
     }
   }
 

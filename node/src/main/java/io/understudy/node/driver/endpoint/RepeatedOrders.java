@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Places an order once, however often a trading program sends it: after a takeover, the program
@@ -31,7 +32,7 @@ final class RepeatedOrders implements RequestStage {
   /** Below the 10 s after which common clients give up. */
   static final Duration WAIT_MAX = Duration.ofSeconds(8);
 
-  /** On the answer to an order that was sent although the lists could not be read. */
+  /** On the answer to an order that was sent although the lists did not rule it out. */
   static final String UNCHECKED = "Understudy-Unchecked";
 
   private static final Logger LOG = LoggerFactory.getLogger(RepeatedOrders.class);
@@ -150,20 +151,21 @@ final class RepeatedOrders implements RequestStage {
         await(
             () ->
                 isPlaced(placement)
-                    || isCleared(placement)
+                    || areListsRead(placement)
                     || !search.pursue(placement.account(), doubt(placement), caller),
             caller,
             deadline);
     // Asked first: the list that clears it may also be the one that shows it.
-    boolean cleared = isCleared(placement);
+    boolean read = areListsRead(placement);
+    boolean proven = book.provesAbsence(placement.account(), doubt(placement));
     if (isPlaced(placement)) {
       return firstResult(placement, caller, deadline);
     }
-    if (cleared) {
+    if (read && proven) {
       return forward(placement, request, caller);
     }
-    return ended
-        ? unchecked(placement, request, caller)
+    return ended || read
+        ? unchecked(placement, request, caller, read)
         : notSent(caller, "IBKR's lists do not show yet whether a former session has this order");
   }
 
@@ -171,7 +173,7 @@ final class RepeatedOrders implements RequestStage {
     return placement.ids().stream().mapToLong(book::doubtfulUntil).max().orElse(0);
   }
 
-  private boolean isCleared(Placement placement) {
+  private boolean areListsRead(Placement placement) {
     return book.isRead(placement.account(), doubt(placement));
   }
 
@@ -179,23 +181,32 @@ final class RepeatedOrders implements RequestStage {
     return placement.ids().stream().anyMatch(id -> book.fate(id).orElse(null) instanceof Placed);
   }
 
-  /** Trading goes on without the lists, except for an order that is known to be a repetition. */
-  private Response unchecked(Placement placement, Request request, Caller caller) {
+  /**
+   * Trading goes on without proof, except for an order that is known to be a repetition.
+   *
+   * @param read whether the lists were read, and are empty or incomplete
+   */
+  private Response unchecked(Placement placement, Request request, Caller caller, boolean read) {
+    String flaw = read ? "may be incomplete" : "cannot be read";
     if (placement.ids().stream().anyMatch(book::isLeftFromFormerSession)) {
       LOG.warn(
-          "Refused a repeated order, because IBKR's lists cannot be read gateway={} id={}",
+          "Refused a repeated order, because IBKR's lists {} gateway={} id={}",
+          flaw,
           gateway,
           name(placement));
       return Response.problem(
           409,
-          "Not passed on: a former session may have placed this order, and IBKR's lists cannot be"
-              + " read. Look for it before you send it with a new id.");
+          "Not passed on: a former session may have placed this order, and IBKR's lists "
+              + flaw
+              + ". Look for it before you send it with a new id.");
     }
-    LOG.warn(
-        "Passed on an order without looking for it, because IBKR's lists cannot be read"
-            + " gateway={} id={}",
-        gateway,
-        name(placement));
+    // The first orders of each day meet an empty list.
+    LOG.atLevel(read ? Level.INFO : Level.WARN)
+        .log(
+            "Passed on an order unchecked, because IBKR's lists {} gateway={} id={}",
+            flaw,
+            gateway,
+            name(placement));
     Response response = forward(placement, request, caller);
     if (!response.ok()) {
       search.retrySoon(placement.account());
@@ -207,6 +218,7 @@ final class RepeatedOrders implements RequestStage {
     if (isPlaced(placement)) {
       return firstResult(placement, caller, Countdown.of(waitMax));
     }
+    asked.besides(placement).forEach(book::suspect);
     return asked.isReplaced(question)
         ? Response.problem(
             409, "Not passed on: the order was sent again after this question was asked.")

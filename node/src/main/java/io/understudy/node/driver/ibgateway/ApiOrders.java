@@ -21,16 +21,20 @@ final class ApiOrders {
    * @param followed the second list is read only if one of these is missing in the first
    */
   static Orders read(TwsClient client, ImmutableSet<String> followed) throws DriverException {
-    ImmutableList<WorkingOrder> open =
-        client.openOrders().stream().map(OpenOrder::shown).collect(ImmutableList.toImmutableList());
+    ImmutableList.Builder<WorkingOrder> open = ImmutableList.builder();
+    ImmutableList.Builder<WorkingOrder> inactive = ImmutableList.builder();
     Set<String> gone = new HashSet<>(followed);
-    open.forEach(order -> gone.remove(order.id()));
+    for (OpenOrder order : client.openOrders()) {
+      (order.status() == OpenOrder.Status.INACTIVE ? inactive : open).add(order.shown());
+      gone.remove(order.shown().id());
+    }
     ImmutableMap.Builder<String, Orders.Ending> ended = ImmutableMap.builder();
     if (!gone.isEmpty()) {
       client
           .completedOrders()
           .forEach((id, status) -> {
-            if (status.isFinal() && gone.contains(id.toString())) {
+            if ((status.isFinal() || status == OpenOrder.Status.INACTIVE)
+                && gone.contains(id.toString())) {
               ended.put(
                   id.toString(),
                   status == OpenOrder.Status.FILLED
@@ -40,7 +44,8 @@ final class ApiOrders {
           });
     }
     return new Orders(
-        open,
+        open.build(),
+        inactive.build(),
         ended.buildOrThrow(),
         client.isBrokerConnected() ? "" : "IB Gateway has lost its connection to IBKR");
   }

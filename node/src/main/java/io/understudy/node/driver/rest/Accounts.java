@@ -106,10 +106,15 @@ public final class Accounts {
     return orderLists.orders(pages, accounts(pages), followed);
   }
 
-  /** Asks IBKR to cancel them; returns by id why a request was not accepted. */
+  /** As {@link io.understudy.node.spi.GatewayDriver#cancel}. */
   public ImmutableMap<String, String> cancel(
-      Calls calls, ImmutableList<WorkingOrder> orders, BooleanSupplier isAborted) {
-    return Cancellations.send(source(calls, isAborted), orders, isAborted);
+      Calls calls, ImmutableList<WorkingOrder> orders, BooleanSupplier isAborted)
+      throws DriverException {
+    Pages.Source ibkr = source(calls, isAborted);
+    if (orders.isEmpty()) {
+      Cancellations.sendForAll(ibkr, accounts(new Pages(ibkr)), isAborted);
+    }
+    return Cancellations.send(ibkr, orders, isAborted);
   }
 
   Executions executions(Calls calls, Instant since, Instant now, BooleanSupplier isAborted)

@@ -10,6 +10,33 @@ import java.util.Optional;
  * @param filtered whether the request asked for less than all orders
  */
 public record OrderList(Optional<String> account, boolean filtered, JsonNode answer) {
+  static final int ROWS_MAX = 1_000;
+
+  /** Whether a list shows that IBKR has no other order in its account. Only a whole one does. */
+  public enum Extent {
+    WHOLE,
+    /** Users have seen an empty list while an order was working, also as a "snapshot". */
+    EMPTY,
+    /** Empty, and not marked as loaded. */
+    LOADING,
+    /** As long as a list can be. IBKR does not say which orders it leaves out. */
+    CUT,
+    /** About another account: IBKR documents the list only for the selected one. */
+    FOREIGN
+  }
+
+  /** The one judgement of a list that is not filtered, for all of its readers. */
+  public Extent extent() {
+    if (rows().isEmpty()) {
+      return isLoaded() ? Extent.EMPTY : Extent.LOADING;
+    }
+    if (account.isPresent()
+        && rows().valueStream().map(this::accountOf).noneMatch(account.get()::equals)) {
+      return Extent.FOREIGN;
+    }
+    return rows().size() < ROWS_MAX ? Extent.WHOLE : Extent.CUT;
+  }
+
   public JsonNode rows() {
     return answer.path("orders");
   }
@@ -19,7 +46,7 @@ public record OrderList(Optional<String> account, boolean filtered, JsonNode ans
     return !rows().isEmpty() || answer.path("snapshot").asBoolean(false);
   }
 
-  /** The account whose orders are all in it, once it is loaded. */
+  /** The account whose orders were asked for, unless only some of them were. */
   public Optional<String> covered() {
     return filtered || !rows().isArray()
         ? Optional.empty()

@@ -11,8 +11,10 @@ import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -24,8 +26,6 @@ import java.util.function.Consumer;
  * while. For one thread.
  */
 final class OrderLists {
-  private static final int ROWS_MAX = 1_000;
-
   private final Duration loadTimeout;
   private final Consumer<OrderList> reader;
 
@@ -67,20 +67,18 @@ final class OrderLists {
   }
 
   /**
-   * The orders of all accounts; reads lists again that may not be loaded yet.
-   *
-   * <p>IBKR documents a list of all working orders, and those of a former session were recorded in
-   * it. But users have seen an empty list while an order was working, and IBKR does not say that a
-   * "snapshot" is complete. So only a row, of any account or status, shows that it works.
+   * The orders of all accounts; reads lists again that may not be loaded yet. No account's list
+   * vouches for another.
    *
    * @param followed ids of those whose end matters
    */
   Orders orders(Pages pages, ImmutableSet<String> accounts, ImmutableSet<String> followed)
       throws DriverException {
     Map<String, WorkingOrder> open = new LinkedHashMap<>();
+    Map<String, WorkingOrder> inactive = new LinkedHashMap<>();
     Map<String, Orders.Ending> ended = new LinkedHashMap<>();
     String doubt = "";
-    boolean anyRow = false;
+    List<String> empty = new ArrayList<>();
     Queue<String> left = new ArrayDeque<>(accounts);
     while (!left.isEmpty()) {
       String account = left.remove();
@@ -89,27 +87,40 @@ final class OrderLists {
         left.add(account);
         continue;
       }
-      if (!list.get().isLoaded()) {
-        doubt = "IBKR may still be loading the orders of an account";
-      } else if (list.get().rows().size() >= ROWS_MAX) {
-        doubt = "IBKR lists at most " + ROWS_MAX + " of the day's orders";
+      doubt =
+          switch (list.get().extent()) {
+            case WHOLE, EMPTY -> doubt;
+            case LOADING -> "IBKR may still be loading the orders of " + account;
+            case CUT -> "IBKR lists at most " + OrderList.ROWS_MAX + " of the day's orders";
+            case FOREIGN -> "IBKR lists the orders of another account for " + account;
+          };
+      if (list.get().rows().isEmpty()) {
+        empty.add(account);
       }
       for (JsonNode order : list.get().rows()) {
-        anyRow = true;
         String id = order.path("orderId").asText("");
         OrderState state = OrderState.of(order);
         if (state == OrderState.OPEN) {
           open.putIfAbsent(id, shown(order, account));
+        } else if (OrderState.isInactive(order)) {
+          inactive.putIfAbsent(id, shown(order, account));
         } else if (followed.contains(id)) {
           ended.put(
               id, state == OrderState.FILLED ? Orders.Ending.FILLED : Orders.Ending.CANCELLED);
         }
       }
     }
-    if (!anyRow) {
+    if (empty.size() == accounts.size()) {
       doubt = Orders.BLANK;
+    } else if (doubt.isEmpty() && !empty.isEmpty()) {
+      String others = empty.size() > 1 ? " and " + (empty.size() - 1) + " more" : "";
+      doubt = "for " + empty.getFirst() + others + ", " + Orders.BLANK;
     }
-    return new Orders(ImmutableList.copyOf(open.values()), ImmutableMap.copyOf(ended), doubt);
+    return new Orders(
+        ImmutableList.copyOf(open.values()),
+        ImmutableList.copyOf(inactive.values()),
+        ImmutableMap.copyOf(ended),
+        doubt);
   }
 
   private static WorkingOrder shown(JsonNode order, String account) {

@@ -30,6 +30,10 @@ enum OrderState {
     };
   }
 
+  static boolean isInactive(JsonNode order) {
+    return word(order, "status").equals("inactive");
+  }
+
   private static String word(JsonNode order, String field) {
     return order.path(field).asText("").toLowerCase(Locale.ROOT).replace(" ", "");
   }

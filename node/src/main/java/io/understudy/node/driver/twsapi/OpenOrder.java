@@ -66,7 +66,7 @@ public record OpenOrder(
       return UNKNOWN;
     }
 
-    /** Whether the order has ended for certain. In doubt it counts as open. */
+    /** Whether the order has ended for certain. In doubt it stays in the list. */
     public boolean isFinal() {
       return this == CANCELLED || this == FILLED;
     }

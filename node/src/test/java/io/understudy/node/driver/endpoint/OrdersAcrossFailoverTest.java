@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.node.driver.rest.RestSession;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.testing.IndependentTest;
 import io.understudy.testing.SystemTier;
@@ -83,13 +84,45 @@ final class OrdersAcrossFailoverTest {
     }
   }
 
+  @IndependentTest
+  void anOrderThatItsVoidQuestionPlacedIsNotPlacedAgain() throws Exception {
+    try (PlayedEndpoint node = PlayedEndpoint.open(Driver.WEB_API, ORDERS_ONCE)) {
+      node.control("limits", "{\"on\": false}");
+      for (String fault : List.of("forgetful-sessions", "order-question", "revived-questions")) {
+        node.control("faults", "{\"kind\": \"" + fault + "\"}");
+      }
+      var _ = question(node, "one");
+      var _ = question(node, "two");
+      String reply = "/v1/api/iserver/reply/" + question(node, "confirmed");
+      assertThat(node.ask("POST", reply, "{\"confirmed\": true}").body()).contains("order_id");
+      List<String> numbers =
+          atBroker(node).stream().map(row -> row.path("orderId").asText()).toList();
+      assertThat(numbers).hasSize(3);
+
+      // The new session accepts the ids again.
+      node.control("third-party-logout/" + USER, "");
+      assertThat(node.ask("POST", RestSession.INIT, "{}").statusCode()).isEqualTo(200);
+
+      assertThat(placed(node, order(node, "one"))).isEqualTo(numbers.get(0));
+      assertThat(placed(node, order(node, "two"))).isEqualTo(numbers.get(1));
+      assertThat(atBroker(node)).hasSize(3);
+    }
+  }
+
+  private static String question(PlayedEndpoint node, String name) throws Exception {
+    return JSON.readTree(passedOn(node, order(node, name)).body()).path(0).path("id").asText();
+  }
+
+  private static HttpResponse<String> passedOn(PlayedEndpoint node, HttpRequest order) {
+    return await("the order is passed on")
+        .until(
+            () -> node.client().send(order, BodyHandlers.ofString()),
+            each -> each.statusCode() != 503);
+  }
+
   /** Sends the order until it is passed on, and returns its number. */
   private static String placed(PlayedEndpoint node, HttpRequest order) throws Exception {
-    HttpResponse<String> answer =
-        await("the order is passed on")
-            .until(
-                () -> node.client().send(order, BodyHandlers.ofString()),
-                each -> each.statusCode() != 503);
+    HttpResponse<String> answer = passedOn(node, order);
     String number = JSON.readTree(answer.body()).path(0).path("order_id").asText("");
     assertThat(number).as(answer.body()).isNotEmpty();
     assertThat(answer.headers().firstValue("Understudy-Unchecked")).isEmpty();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.understudy.node.driver.rest.OrderTally;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,6 +17,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RepeatedOrdersTest {
   private static final String PLACE = "account/U1/orders";
@@ -287,6 +290,31 @@ final class RepeatedOrdersTest {
           return send(order("one")).ok();
         });
     assertThat(ibkr.bodies(PLACE)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, U1", "1000, U1", "1, U2"})
+  void aListThatIsEmptyCutOrForeignClearsNoOrderAndHoldsUpNoNewOne(int rows, String account) {
+    ibkr.answers(PLACE, () -> LOST);
+    var _ = send(order("one"));
+    ibkr.answers(PLACE, ACCEPTED);
+    ibkr.answers(LIST, filled(rows, account));
+    orders.beginSession(true);
+    pass(OrderBook.SETTLING);
+
+    assertThat(send(order("two")).header(RepeatedOrders.UNCHECKED)).isPresent();
+    assertThat(send(order("one")).status()).isEqualTo(409);
+    assertThat(ibkr.bodies(PLACE)).hasSize(2);
+
+    ibkr.answers(LIST, filled(999, "U1"));
+    var _ = send(get(LIST));
+    assertThat(send(order("one")).header(RepeatedOrders.UNCHECKED)).isEmpty();
+    assertThat(ibkr.bodies(PLACE)).hasSize(3);
+  }
+
+  private static String filled(int rows, String account) {
+    String row = "{'account': '" + account + "', 'orderId': 1, 'status': 'Filled'}";
+    return "{'snapshot': true, 'orders': " + Collections.nCopies(rows, row) + "}";
   }
 
   @Test

@@ -16,11 +16,14 @@ import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.loop.PlayedHalt;
 import io.understudy.node.program.LocalPort;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.AccountSourceContract;
@@ -378,6 +381,29 @@ class IbGatewayDriverTest {
     assertThat(ibkr().configuration())
         .contains("read-only=false", "restart=true", "time=12\\:05", "morning=true")
         .contains("master-client=10007");
+  }
+
+  @IndependentTest
+  void inactiveOrdersAreCancelledAndShownButAreNotOpen() throws Exception {
+    IbGatewayDriver driver = started();
+    ibkr()
+        .control(
+            "users/" + PlayedDesktop.USER,
+            """
+            {"orders": [
+              {"orderId": 71, "conid": 265598, "status": "Submitted"},
+              {"orderId": 72, "conid": 265598, "status": "Inactive"},
+              {"orderId": 73, "conid": 265598, "status": "Inactive", "cannot_cancel_order": true}]}
+            """);
+    var _ = loggedIn(driver);
+    assertThat(driver.openOrders(() -> true)).extracting(WorkingOrder::id).containsExactly("71");
+
+    Cancellation result = PlayedHalt.cancelOrders(driver);
+
+    assertThat(result.sentence()).isEqualTo("2 cancelled, 1 inactive");
+    assertThat(result.outcome()).isEqualTo(Cancellation.Outcome.CANCELLED);
+    assertThat(ibkr().orders().findValuesAsText("status"))
+        .containsExactly("Cancelled", "Cancelled", "Inactive");
   }
 
   @IndependentTest

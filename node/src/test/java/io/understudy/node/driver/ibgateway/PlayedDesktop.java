@@ -2,6 +2,7 @@ package io.understudy.node.driver.ibgateway;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -254,6 +255,14 @@ final class PlayedDesktop implements AutoCloseable {
 
   JsonNode report() {
     return broker.report();
+  }
+
+  /** The user's orders in the broker's own book. */
+  JsonNode orders() throws IOException, InterruptedException {
+    URI book = URI.create("http://127.0.0.1:" + broker.port() + "/simulator/orders/" + USER);
+    HttpRequest request = HttpRequest.newBuilder(book).build();
+    return new ObjectMapper()
+        .readTree(client.send(request, HttpResponse.BodyHandlers.ofString()).body());
   }
 
   void control(String path, String json) {

@@ -1,9 +1,11 @@
 package io.understudy.node.driver.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.WorkingOrder;
 import java.util.ArrayList;
@@ -32,7 +34,20 @@ final class CancellationsTest {
     assertThat(Cancellations.send(this::ibkr, orders, () -> false))
         .containsOnlyKeys("1", "")
         .containsEntry("1", "IBKR refused: OrderID 1 is filled");
-    assertThat(sent).containsExactly("DELETE U1/order/1", "DELETE U2/order/2?manualIndicator=true");
+    assertThat(sent)
+        .containsExactly(
+            "DELETE U1/order/1", "DELETE U2/order/2?manualIndicator=true&extOperator=understudy");
+  }
+
+  @Test
+  void anAccountThatRefusesToCancelAllStopsNoOther() {
+    Pages.Source refusing =
+        (method, path) -> path.contains("U1") ? PlayedPages.reply(503, "{}") : ibkr(method, path);
+
+    assertThatThrownBy(
+            () -> Cancellations.sendForAll(refusing, ImmutableSet.of("U1", "U2"), () -> false))
+        .hasMessageContaining("503 (U1)");
+    assertThat(sent).singleElement().asString().startsWith("DELETE U2/order/-1?");
   }
 
   @Test

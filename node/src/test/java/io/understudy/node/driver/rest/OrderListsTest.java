@@ -146,14 +146,16 @@ final class OrderListsTest {
   }
 
   @Test
-  void anIdleAccountBesideOneWithOrdersIsDoubtedOnlyUntilItIsLoaded() throws Exception {
+  void anIdleAccountBesideOneWithOrdersIsDoubtedByItself() throws Exception {
     OrderLists lists = new OrderLists(Duration.ZERO, _ -> {});
     ImmutableSet<String> both = ImmutableSet.of("U1", "U2");
     orders("U1", COLD, LOADED);
     orders("U2", listOf("Submitted"));
 
     assertThat(lists.orders(ibkr.pages(), both, ImmutableSet.of()).doubt()).contains("loading");
-    assertThat(lists.orders(ibkr.pages(), both, ImmutableSet.of()).doubt()).isEmpty();
+    Orders loaded = lists.orders(ibkr.pages(), both, ImmutableSet.of());
+    assertThat(loaded.doubt()).startsWith("for U1, IBKR lists no order");
+    assertThat(loaded.defect()).isEmpty();
   }
 
   @Test

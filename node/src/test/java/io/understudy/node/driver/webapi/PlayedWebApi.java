@@ -1,6 +1,7 @@
 package io.understudy.node.driver.webapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -42,6 +43,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -191,18 +193,29 @@ final class PlayedWebApi implements AutoCloseable {
     return broker.report();
   }
 
+  /** The user's orders in the broker's own book. */
+  List<JsonNode> orders() throws IOException, InterruptedException {
+    return new ObjectMapper().readTree(ask("GET", "orders/" + USER, "")).valueStream().toList();
+  }
+
   /** Sends a command to the simulator, e.g. {@code faults}. */
   void control(String path, String json) throws IOException, InterruptedException {
+    var _ = ask("POST", path, json);
+  }
+
+  private String ask(String method, String path, String json)
+      throws IOException, InterruptedException {
     HttpResponse<String> answer =
         client.send(
             HttpRequest.newBuilder(
                     URI.create("http://127.0.0.1:" + broker.port() + "/simulator/" + path))
-                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .method(method, HttpRequest.BodyPublishers.ofString(json))
                 .build(),
             HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() != 200) {
       throw new IllegalStateException(path + ": " + answer.statusCode() + " " + answer.body());
     }
+    return answer.body();
   }
 
   @Override
