@@ -36,7 +36,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -108,16 +107,15 @@ final class GatewayDrivers implements AutoCloseable {
 
   /**
    * What follows the clients of the gateway's relay.
-   *
-   * @param single whether this is the only node that the cluster may have
    */
-  RelayTap tap(GatewayConfig gateway, OrderIdStore store, BooleanSupplier single) {
+  RelayTap tap(GatewayConfig gateway, OrderIdStore store, LeaseGuard guard) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL, WEB_API -> RelayTap.NONE;
       case IB_GATEWAY ->
           new TwsTap(
               orders(gateway),
-              orderIds.computeIfAbsent(gateway.id(), id -> new OrderIdKeeper(id, store, single)));
+              orderIds.computeIfAbsent(gateway.id(), id -> new OrderIdKeeper(id, store, () -> guard.alone(id))),
+() -> guard.refusesOrders(gateway.id()));
     };
   }
 

@@ -31,6 +31,11 @@ record RelayGate(
   }
 
   @Override
+  public boolean refusesOrders() {
+    return relay.get().filter(TradingRelay::refusesOrders).isPresent();
+  }
+
+  @Override
   public String reason() {
     return status.get().map(this::reason).orElse("this node is starting");
   }

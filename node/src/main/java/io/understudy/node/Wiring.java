@@ -444,7 +444,7 @@ final class Wiring {
               gateway,
               gatewayDrivers.relayTarget(gateway),
               gatewayDrivers.tap(
-                  gateway, coordination.orderIds(gateway.id()), () -> guard.alone(gateway.id())));
+                  gateway, coordination.orderIds(gateway.id()), guard));
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }

@@ -47,4 +47,9 @@ public interface LeaseGuard {
   default boolean alone(GatewayId gateway) {
     return false;
   }
+
+  /** Whether trading programs may only read at this instant, because positions differ. */
+  default boolean refusesOrders(GatewayId gateway) {
+    return false;
+  }
 }

@@ -29,6 +29,13 @@ public interface RelayTap {
       return new Passage(bytes, Optional.empty());
     }
 
+    /**
+     * For a tap that answers the client by itself.
+     *
+     * @param wake makes the relay call {@link #toClient} soon, even if the gateway sends nothing
+     */
+    default void wakeWith(Runnable wake) {}
+
     default void end() {}
   }
 
@@ -38,6 +45,12 @@ public interface RelayTap {
    * @param bytes to pass on now; the buffer that was given stands for all of its bytes
    * @param pause if present, the relay reads no more in this direction. When it completes, the
    *     relay calls again with what the tap has left in the buffer, even if that is nothing
+   * @param mayTrade whether the bytes are not known to be harmless. If orders are refused before
+   *     they have left, the relay resets the connection
    */
-  record Passage(ByteBuffer bytes, Optional<CompletableFuture<Void>> pause) {}
+  record Passage(ByteBuffer bytes, Optional<CompletableFuture<Void>> pause, boolean mayTrade) {
+    public Passage(ByteBuffer bytes, Optional<CompletableFuture<Void>> pause) {
+      this(bytes, pause, false);
+    }
+  }
 }

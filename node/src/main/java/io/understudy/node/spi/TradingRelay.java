@@ -34,6 +34,9 @@ public interface TradingRelay extends AutoCloseable {
    */
   long servingOpening();
 
+  /** {@link LeaseGuard#refusesOrders} for its gateway. */
+  boolean refusesOrders();
+
   /** Whether its port is open, or about to be, wherever it leads. */
   boolean listens();
 

@@ -69,6 +69,11 @@ final class FakeRelay implements TradingRelay {
   }
 
   @Override
+  public boolean refusesOrders() {
+    return false;
+  }
+
+  @Override
   public boolean listens() {
     return isOpen();
   }

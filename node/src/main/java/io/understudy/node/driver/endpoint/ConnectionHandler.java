@@ -210,7 +210,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     Caller caller = new Caller(this::isAdmitted, channel::isActive);
-    StreamBridge bridge = new StreamBridge(channel, caller);
+    StreamBridge bridge = new StreamBridge(channel, caller, gate);
     await(
         () -> forwarder.openStream(request, bridge, caller),
         refusal ->

@@ -45,6 +45,9 @@ public final class Endpoint implements AutoCloseable {
     /** The number of the relay's opening to this node; 0 while it is shut or the lease is over. */
     long opening();
 
+    /** Whether programs may only read at this instant. */
+    boolean refusesOrders();
+
     /** Why programs are not served now: a sentence without its full stop. */
     String reason();
   }
@@ -72,7 +75,7 @@ public final class Endpoint implements AutoCloseable {
     this.shared = shared;
     this.channels = new DefaultChannelGroup(shared.events.next(), /* stayClosed= */ true);
     this.connections = new Connections(settings.places());
-    RequestStage exchange = new GuardedExchange(this::upstream, shared.answers);
+    RequestStage exchange = new GuardedExchange(this::upstream, gate, shared.answers);
     RequestPipeline stages =
         new RequestPipeline(exchange, settings, gate, choices, sessions, shared);
     sessions.watch(stages);

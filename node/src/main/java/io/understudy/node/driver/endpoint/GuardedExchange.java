@@ -1,5 +1,6 @@
 package io.understudy.node.driver.endpoint;
 
+import java.util.function.BooleanSupplier;
 import com.google.common.primitives.Bytes;
 import io.understudy.node.driver.rest.GuardedBody;
 import io.understudy.node.program.Countdown;
@@ -43,6 +44,7 @@ final class GuardedExchange implements RequestStage {
   private static final String UNKNOWN = ": whether IBKR has the request is not known.";
 
   private final Supplier<Optional<Upstream>> upstream;
+  private final Endpoint.Gate gate;
   private final ByteBudget memory;
 
   /** This node stopped waiting for an answer. */
@@ -54,16 +56,22 @@ final class GuardedExchange implements RequestStage {
     }
   }
 
-  GuardedExchange(Supplier<Optional<Upstream>> upstream, ByteBudget memory) {
+  GuardedExchange(Supplier<Optional<Upstream>> upstream, Endpoint.Gate gate, ByteBudget memory) {
+    this.gate = gate;
     this.upstream = upstream;
     this.memory = memory;
   }
 
   @Override
   public Response send(Request request, Caller caller) {
+    // Orders may have been allowed when the request began to wait for its turn.
+    if (ReadsOnly.refuses(gate, request)) {
+      return ReadsOnly.REFUSAL;
+    }
+    BooleanSupplier mayLeave = () -> caller.isAdmitted() && !ReadsOnly.refuses(gate, request);
     HttpRequest.Builder builder = HttpRequest.newBuilder();
     try {
-      builder.method(request.method(), new GuardedBody(request.body(), caller.gate()));
+      builder.method(request.method(), new GuardedBody(request.body(), mayLeave));
       request
           .headers()
           .map()

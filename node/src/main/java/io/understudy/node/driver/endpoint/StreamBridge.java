@@ -41,7 +41,11 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
   private final Channel program;
   private final Caller caller;
   private final CompletableFuture<WebSocket> broker = new CompletableFuture<>();
+  private final Endpoint.Gate gate;
+
+  // Guarded by this: whether a message of IBKR is half passed on, and a refusal waits for its end.
   private boolean continues;
+  private boolean owesRefusal;
 
   /** Ends when the last message of the trading program has left; event loop only. */
   private CompletableFuture<?> sending = broker;
@@ -49,7 +53,8 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
   /**
    * @param caller its gate is checked for each frame
    */
-  StreamBridge(Channel program, Caller caller) {
+  StreamBridge(Channel program, Caller caller, Endpoint.Gate gate) {
+    this.gate = gate;
     this.program = program;
     this.caller = caller;
     program.closeFuture().addListener(_ -> abort());
@@ -89,11 +94,11 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
     switch (frame) {
       case TextWebSocketFrame text -> {
         String message = text.text();
-        send(socket -> socket.sendText(message, true));
+        send(socket -> ReadsOnly.refuses(gate, message) ? refuse() : socket.sendText(message, true));
       }
       case BinaryWebSocketFrame binary -> {
         ByteBuffer message = ByteBuffer.wrap(ByteBufUtil.getBytes(binary.content()));
-        send(socket -> socket.sendBinary(message, true));
+        send(socket -> gate.refusesOrders() ? refuse() : socket.sendBinary(message, true));
       }
       case PingWebSocketFrame ping -> {
         // A program that reads nothing gets no further answers.
@@ -128,6 +133,24 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
             program.eventLoop());
   }
 
+  private synchronized CompletableFuture<WebSocket> refuse() {
+    owesRefusal = true;
+    sendRefusal();
+    return broker;
+  }
+
+  /** As a task, so that it follows the frames that IBKR's thread has given to the event loop. */
+  private void sendRefusal() {
+    if (owesRefusal && !continues && program.isWritable()) {
+      owesRefusal = false;
+      program
+          .eventLoop()
+          .execute(() -> {
+            var _ = program.writeAndFlush(new TextWebSocketFrame(ReadsOnly.REFUSAL.text()));
+          });
+    }
+  }
+
   /** What the program sent before it closed still leaves, unless IBKR does not take it. */
   private void abort() {
     var _ =
@@ -152,7 +175,7 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
   }
 
   @Override
-  public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
+  public synchronized @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
     String text = data.toString();
     pass(
         socket,
@@ -160,12 +183,13 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
             ? new ContinuationWebSocketFrame(last, 0, text)
             : new TextWebSocketFrame(last, 0, text));
     continues = !last;
+    sendRefusal();
     return null;
   }
 
   /** IBKR sends some of its JSON this way. */
   @Override
-  public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
+  public synchronized @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
     var copy = Unpooled.copiedBuffer(data);
     pass(
         socket,
@@ -173,6 +197,7 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
             ? new ContinuationWebSocketFrame(last, 0, copy)
             : new BinaryWebSocketFrame(last, 0, copy));
     continues = !last;
+    sendRefusal();
     return null;
   }
 

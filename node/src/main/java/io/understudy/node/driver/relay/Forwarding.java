@@ -7,7 +7,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.channel.socket.SocketChannel;
 import io.understudy.node.spi.RelayTap.Passage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,11 +25,12 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
 
   private final Connection connection;
   private final Channel own;
-  private final Channel other;
+  private final GuardedSocketChannel other;
   private final AtomicLong bytes;
   private final Function<ByteBuffer, Passage> tap;
   private int writing;
   private boolean paused;
+  private boolean woken;
   private boolean inputEnded;
 
   /**
@@ -44,7 +44,7 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
       Function<ByteBuffer, Passage> tap) {
     this.connection = connection;
     this.own = own;
-    this.other = other;
+    this.other = (GuardedSocketChannel) other;
     this.bytes = bytes;
     this.tap = tap;
   }
@@ -64,6 +64,7 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
   }
 
   private void forward(ByteBuf buffer) {
+    woken = false;
     ByteBuffer read = buffer.nioBuffer();
     Passage passage = tap.apply(read);
     @SuppressWarnings("ReferenceEquality") // The tap's way to say "unchanged", which needs no copy.
@@ -76,7 +77,16 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
     }
     int length = passed.readableBytes();
     writing++;
-    other.writeAndFlush(passed).addListener((ChannelFuture written) -> written(written, length));
+    (passage.mayTrade() ? other.writeTrading(passed) : other.writeAndFlush(passed))
+        .addListener((ChannelFuture written) -> written(written, length));
+  }
+
+  /** Asks the tap for bytes of its own, as soon as the last ones are in the socket. */
+  void wake() {
+    woken = true;
+    if (writing == 0 && !paused) {
+      resume(Unpooled.EMPTY_BUFFER);
+    }
   }
 
   private void resume(ByteBuf rest) {
@@ -92,7 +102,9 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
       return;
     }
     bytes.addAndGet(length);
-    if (inputEnded) {
+    if (woken) {
+      wake();
+    } else if (inputEnded) {
       passOnTheEnd();
     } else if (writing == 0 && !paused) {
       own.read();
@@ -110,7 +122,7 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
   /** The sender has finished: the other side's output ends, too, once everything is written. */
   private void passOnTheEnd() {
     if (writing == 0 && !paused) {
-      ((SocketChannel) other)
+      other
           .shutdownOutput()
           .addListener(ended -> {
             if (ended.isSuccess()) {

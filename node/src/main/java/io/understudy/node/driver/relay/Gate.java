@@ -29,6 +29,10 @@ final class Gate {
     return !closed && guard.permits(gateway, epoch);
   }
 
+  boolean refusesOrders() {
+    return guard.refusesOrders(gateway);
+  }
+
   /** Whether it was shut on purpose, or is about to be. */
   boolean shutOnPurpose() {
     return closed || guard.givenUp(gateway, epoch);

@@ -1,5 +1,7 @@
 package io.understudy.node.driver.relay;
 
+import io.netty.channel.ChannelFuture;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -43,6 +45,9 @@ final class GuardedSocketChannel extends NioSocketChannel {
 
   private final Gate gate;
 
+  /** How many of the writes that wait may trade. */
+  private int trading;
+
   /** Towards the gateway. */
   GuardedSocketChannel(Gate gate) {
     this.gate = gate;
@@ -75,9 +80,15 @@ final class GuardedSocketChannel extends NioSocketChannel {
     config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
   }
 
+  /** Writes bytes that must not leave while orders are refused. */
+  ChannelFuture writeTrading(ByteBuf bytes) {
+    trading++;
+    return writeAndFlush(bytes, newPromise().addListener(_ -> trading--));
+  }
+
   @Override
   protected void doWrite(ChannelOutboundBuffer pending) throws Exception {
-    if (!pending.isEmpty() && !gate.permits()) {
+    if (!pending.isEmpty() && (!gate.permits() || (trading > 0 && gate.refusesOrders()))) {
       throw new IOException("the trading gate is shut");
     }
     super.doWrite(pending);

@@ -256,6 +256,11 @@ final class NettyRelay implements TradingRelay {
   }
 
   @Override
+  public boolean refusesOrders() {
+    return guard.refusesOrders(gateway);
+  }
+
+  @Override
   public boolean listens() {
     return binding || opening != null;
   }

@@ -189,11 +189,10 @@ final class Opening {
           RelayTap.Conversation talk = tap.begin();
           upstream.closeFuture().addListener(closed -> talk.end());
           Counters counters = way.counters();
-          upstream
-              .pipeline()
-              .addLast(
-                  new Forwarding(
-                      connection, upstream, client, counters.bytesToClients, talk::toClient));
+          Forwarding answers =
+              new Forwarding(connection, upstream, client, counters.bytesToClients, talk::toClient);
+          upstream.pipeline().addLast(answers);
+          talk.wakeWith(answers::wake);
           client
               .pipeline()
               .addLast(

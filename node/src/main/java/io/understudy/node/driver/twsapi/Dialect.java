@@ -32,6 +32,8 @@ final class Dialect {
   private static final int OPEN_ORDER_WITHOUT_VERSION = 145;
   private static final int PLACED_ORDER_WITHOUT_VERSION = 145;
   private static final int NOTICES_ESCAPED = 153;
+  private static final int NOTICES_WITH_DETAILS = 166;
+  private static final int CANCELLATION_WITHOUT_VERSION = 192;
   private static final int NOTICES_WITHOUT_VERSION = 194;
 
   private static final Splitter COMMAS = Splitter.on(',').trimResults().omitEmptyStrings();
@@ -80,6 +82,21 @@ final class Dialect {
     Fields fields = new Fields(request);
     fields.skip(serverVersion < PLACED_ORDER_WITHOUT_VERSION ? 2 : 1, "a new order");
     return fields.number("the id of a new order");
+  }
+
+  /** The order id in a client's request to cancel an order. */
+  long cancelledOrder(byte[] request) throws DriverException {
+    Fields fields = new Fields(request);
+    fields.skip(serverVersion < CANCELLATION_WITHOUT_VERSION ? 2 : 1, "a cancellation");
+    return fields.number("the id of a cancelled order");
+  }
+
+  /** The fields of a notice that follow its kind. */
+  String written(Notice notice, Instant at) {
+    String fields = notice.request() + "\0" + notice.code() + "\0" + notice.text() + "\0";
+    return serverVersion < NOTICES_WITHOUT_VERSION
+        ? "2\0" + fields + (serverVersion < NOTICES_WITH_DETAILS ? "" : "\0")
+        : fields + "\0" + at.toEpochMilli() + "\0";
   }
 
   /** The order id in the status of an order; 0 if another client has placed it. */

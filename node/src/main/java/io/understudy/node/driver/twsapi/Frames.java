@@ -28,6 +28,11 @@ final class Frames {
     /** Decides by the start of a message, which is enough for {@link Message#kind}. */
     boolean wants(Message start);
 
+    /** Decides by the start of a message, too; see {@link Passage#mayTrade}. */
+    default boolean mayTrade(Message start) {
+      return false;
+    }
+
     /** Called again with the same message after each pause. */
     Verdict read(Message message);
 
@@ -41,6 +46,11 @@ final class Frames {
   record Pass(Message message) implements Verdict {}
 
   record Pause(CompletableFuture<Void> until) implements Verdict {}
+
+  /** The message does not pass, and the next one is not read before that. */
+  record Drop(CompletableFuture<Void> until) implements Verdict {}
+
+  private record Insertion(Message message, CompletableFuture<Void> passed) {}
 
   private enum Part {
     LENGTH,
@@ -58,6 +68,17 @@ final class Frames {
   /** How many bytes pass unread before the next frame. */
   private int passing;
 
+  /** Whether those bytes belong to a message that was dropped. */
+  private boolean dropping;
+
+  /** Whether they belong to one that may trade. */
+  private boolean trading;
+
+  /** Whether anything in the passage that is being made may trade. */
+  private boolean mayTrade;
+
+  private Optional<Insertion> insertion = Optional.empty();
+
   /**
    * @param preamble how many bytes come before the first frame
    */
@@ -66,23 +87,51 @@ final class Frames {
     this.reader = reader;
   }
 
+  /**
+   * Adds a message to the next passage that reaches the end of a frame. One at a time.
+   *
+   * @return completes when it has passed
+   */
+  CompletableFuture<Void> insert(Message message) {
+    insertion = Optional.of(new Insertion(message, new CompletableFuture<>()));
+    return insertion.orElseThrow().passed();
+  }
+
   Passage pass(ByteBuffer in) {
     ByteArrayOutputStream out = new ByteArrayOutputStream(in.remaining());
     Optional<CompletableFuture<Void>> pause = Optional.empty();
+    mayTrade = false;
+    addInsertion(out);
     while (pause.isEmpty() && (in.hasRemaining() || !kept.hasRemaining())) {
       if (part == Part.NO_FRAME) {
         out.writeBytes(take(in, in.remaining()));
       } else if (passing > 0) {
         byte[] unread = take(in, passing);
         passing -= unread.length;
-        out.writeBytes(unread);
+        if (!dropping) {
+          out.writeBytes(unread);
+          mayTrade |= trading;
+        }
       } else if (kept.hasRemaining()) {
         kept.put(take(in, kept.remaining()));
       } else {
         pause = endPart(out);
       }
+      addInsertion(out);
     }
-    return new Passage(ByteBuffer.wrap(out.toByteArray()), pause);
+    return new Passage(
+        ByteBuffer.wrap(out.toByteArray()), pause, mayTrade || part == Part.NO_FRAME);
+  }
+
+  /** A frame that is kept back has not begun for the receiver. */
+  private void addInsertion(ByteArrayOutputStream out) {
+    if (insertion.isPresent() && passing == 0 && part != Part.NO_FRAME) {
+      Insertion due = insertion.orElseThrow();
+      insertion = Optional.empty();
+      out.writeBytes(Ints.toByteArray(due.message().bytes().length));
+      out.writeBytes(due.message().bytes());
+      due.passed().complete(null);
+    }
   }
 
   private Optional<CompletableFuture<Void>> endPart(ByteArrayOutputStream out) {
@@ -102,16 +151,27 @@ final class Frames {
         case Pause(var until) -> {
           return Optional.of(until);
         }
+        case Drop(var until) -> {
+          endMessage(length - message.bytes().length, true);
+          return Optional.of(until);
+        }
         case Pass(Message passed) -> {
-          passing = length - message.bytes().length;
+          endMessage(length - message.bytes().length, false);
+          trading = reader.mayTrade(message);
+          mayTrade |= trading;
           out.writeBytes(Ints.toByteArray(passed.bytes().length + passing));
           out.writeBytes(passed.bytes());
-          kept = ByteBuffer.allocate(LENGTH_BYTES);
-          part = Part.LENGTH;
         }
       }
     }
     return Optional.empty();
+  }
+
+  private void endMessage(int unreadBytes, boolean dropped) {
+    passing = unreadBytes;
+    dropping = dropped;
+    kept = ByteBuffer.allocate(LENGTH_BYTES);
+    part = Part.LENGTH;
   }
 
   /** A bug in reading one message must not lock a client out. */

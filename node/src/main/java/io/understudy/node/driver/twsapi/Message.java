@@ -49,6 +49,16 @@ final class Message {
     return new Message(Bytes.concat(Arrays.copyOf(bytes, bodyStart()), body));
   }
 
+  /** Another message in the form of this one. */
+  Message inSameForm(int kind, byte[] body) {
+    return new Message(
+        Bytes.concat(
+            hasBinaryKind()
+                ? Ints.toByteArray(kind + (isProtobuf() ? PROTOBUF : 0))
+                : (kind + "\0").getBytes(US_ASCII),
+            body));
+  }
+
   /** A message that is not in protobuf, in the form that {@link Dialect} reads. */
   byte[] text() {
     return Bytes.concat((kind() + "\0").getBytes(US_ASCII), body());

@@ -11,7 +11,7 @@ import java.util.Locale;
 public record Notice(long request, int code, String text) {
   public static final long NO_REQUEST = -1;
 
-  private static final int REQUEST_REFUSED = 321;
+  static final int REQUEST_REFUSED = 321;
 
   /** What a code means for a driver. */
   public enum Kind {

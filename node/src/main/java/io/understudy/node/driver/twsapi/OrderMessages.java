@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import java.time.Instant;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.collect.ImmutableList;
@@ -18,6 +19,7 @@ import java.util.List;
 final class OrderMessages {
   // Requests.
   static final int PLACE_ORDER = 3;
+  static final int CANCEL_ORDER = 4;
   static final int EXERCISE_OPTIONS = 21;
   static final int START = 71;
 
@@ -34,7 +36,9 @@ final class OrderMessages {
   private static final int STATUS = 2;
   private static final int STATUS_PERMANENT_ID = 6;
   private static final int STATUS_CLIENT = 9;
+  private static final int NOTICE_TIME = 2;
   private static final int NOTICE_CODE = 3;
+  private static final int NOTICE_TEXT = 4;
 
   private OrderMessages() {}
 
@@ -103,6 +107,40 @@ final class OrderMessages {
     }
     UnknownFieldSet fields = parsed(status.body());
     return number(fields, STATUS_CLIENT) == client ? number(fields, ID) : 0;
+  }
+
+  /** The id by which the client knows a request that trades; {@link Notice#NO_REQUEST} for none. */
+  static long subject(Message request, Dialect dialect) {
+    try {
+      return switch (request.kind()) {
+        case PLACE_ORDER -> placed(request, dialect).getFirst();
+        case CANCEL_ORDER ->
+            request.isProtobuf() ? id(request) : dialect.cancelledOrder(request.text());
+        case EXERCISE_OPTIONS -> id(request);
+        default -> Notice.NO_REQUEST;
+      };
+    } catch (DriverException _) {
+      return Notice.NO_REQUEST;
+    }
+  }
+
+  /** A notice in the form of the request that it answers, so that its client can read it. */
+  static Message notice(Message request, Dialect dialect, Notice notice, Instant at) {
+    if (!request.isProtobuf()) {
+      return request.inSameForm(NOTICE, dialect.written(notice, at).getBytes(US_ASCII));
+    }
+    ByteString text = ByteString.copyFromUtf8(notice.text());
+    return request.inSameForm(
+        NOTICE,
+        UnknownFieldSet.newBuilder()
+            .mergeVarintField(ID, (int) notice.request())
+            .addField(
+                NOTICE_TIME,
+                UnknownFieldSet.Field.newBuilder().addVarint(at.toEpochMilli()).build())
+            .mergeVarintField(NOTICE_CODE, notice.code())
+            .mergeLengthDelimitedField(NOTICE_TEXT, text)
+            .build()
+            .toByteArray());
   }
 
   private static UnknownFieldSet parsed(byte[] bytes) throws DriverException {

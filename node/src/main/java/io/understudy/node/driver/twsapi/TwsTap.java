@@ -1,5 +1,7 @@
 package io.understudy.node.driver.twsapi;
 
+import java.util.function.BooleanSupplier;
+import java.time.Instant;
 import static io.understudy.node.driver.twsapi.OrderMessages.EXERCISE_OPTIONS;
 import static io.understudy.node.driver.twsapi.OrderMessages.NEXT_ORDER_ID;
 import static io.understudy.node.driver.twsapi.OrderMessages.NOTICE;
@@ -26,14 +28,19 @@ import java.util.concurrent.CompletableFuture;
  * Follows the connections of trading clients: shows their orders to the {@link OrderWatch}, and
  * lets the {@link OrderIdKeeper} decide about order ids. The only message that it changes is the
  * gateway's next order id. What it cannot read passes unchanged.
+ *
+ * <p>While orders are refused, it answers them in the gateway's place. A request that may trade is
+ * kept back until it is whole, so the gateway never has half of a refused one.
  */
 public final class TwsTap implements RelayTap {
   private static final byte[] PREAMBLE = "API\0".getBytes(StandardCharsets.US_ASCII);
 
   private final OrderWatch orders;
   private final OrderIdKeeper ids;
+  private final BooleanSupplier refusesOrders;
 
-  public TwsTap(OrderWatch orders, OrderIdKeeper ids) {
+  public TwsTap(OrderWatch orders, OrderIdKeeper ids, BooleanSupplier refusesOrders) {
+    this.refusesOrders = refusesOrders;
     this.orders = orders;
     this.ids = ids;
   }
@@ -57,6 +64,12 @@ public final class TwsTap implements RelayTap {
     private Optional<Dialect> dialect = Optional.empty();
     private OptionalInt client = OptionalInt.empty();
     private boolean orderWaits;
+    private Runnable wake = () -> {};
+
+    @Override
+    public void wakeWith(Runnable value) {
+      wake = value;
+    }
 
     @Override
     public Passage toGateway(ByteBuffer bytes) {
@@ -66,7 +79,7 @@ public final class TwsTap implements RelayTap {
           orders.missed(this);
         }
       }
-      return otherProtocol ? Conversation.super.toGateway(bytes) : requests.pass(bytes);
+      return otherProtocol ? new Passage(bytes, Optional.empty(), true) : requests.pass(bytes);
     }
 
     @Override
@@ -92,6 +105,13 @@ public final class TwsTap implements RelayTap {
         }
         return new Pass(request);
       }
+      // Without a dialect there can be no answer, and the relay resets the connection.
+      if (refusesOrders.getAsBoolean() && dialect.isPresent()) {
+        return refuse(request, dialect.get());
+      }
+      if (request.kind() != PLACE_ORDER && request.kind() != EXERCISE_OPTIONS) {
+        return new Pass(request);
+      }
       if (client.isEmpty() || dialect.isEmpty()) {
         return unread(request);
       }
@@ -115,6 +135,14 @@ public final class TwsTap implements RelayTap {
         named.forEach(id -> orders.submitted(client.getAsInt(), id));
       }
       return new Pass(request);
+    }
+
+    private Verdict refuse(Message request, Dialect spoken) {
+      orderWaits = false;
+      CompletableFuture<Void> answered =
+          answers.insert(ReadOnlyApi.refusal(request, spoken, Instant.now()));
+      wake.run();
+      return new Frames.Drop(answered);
     }
 
     private Verdict answer(Message answer) throws DriverException {
@@ -174,8 +202,12 @@ public final class TwsTap implements RelayTap {
     private final class Requests extends Direction {
       @Override
       public boolean wants(Message start) {
-        int kind = start.kind();
-        return kind == START || kind == PLACE_ORDER || kind == EXERCISE_OPTIONS;
+        return start.kind() == START || mayTrade(start);
+      }
+
+      @Override
+      public boolean mayTrade(Message start) {
+        return !ReadOnlyApi.allows(start);
       }
 
       @Override

@@ -6,6 +6,16 @@ public final class PlayedGate implements Endpoint.Gate {
 
   private long openings = 1;
   private volatile long opening = 1;
+  private volatile boolean refusesOrders;
+
+  public void refuseOrders(boolean value) {
+    refusesOrders = value;
+  }
+
+  @Override
+  public boolean refusesOrders() {
+    return refusesOrders;
+  }
 
   public synchronized void open() {
     opening = ++openings;

@@ -60,7 +60,7 @@ final class TwsTapTest {
     final OrderWatch orders = new OrderWatch();
     final OrderIdKeeper ids =
         new OrderIdKeeper(new GatewayId("live"), TwsTapTest.this::raise, () -> single);
-    final TwsTap tap = new TwsTap(orders, ids);
+    final TwsTap tap = new TwsTap(orders, ids, () -> false);
 
     Node() {
       nodes.add(this);
