@@ -412,6 +412,9 @@ gateways:
       # Whether the gate opens when fills of API orders explain a difference exactly. Values: hold,
       # open.
       explained: hold
+      # Whether a difference shuts the gate, lets programs only read, or only alerts. Values: shut,
+      # refuse-orders, alert.
+      on-difference: shut
       # Between comparisons while serving, which only alert. 0s disables them. Values: 0s to 24h.
       interval: 5m
 

@@ -49,7 +49,7 @@ public final class Glossary {
           new Word(
               "reconcile",
               "To compare the positions at IBKR with those that you expect. Each difference is a"
-                  + " discrepancy, and keeps the gate shut until it is gone or accepted."),
+                  + " discrepancy, and stops orders until it is gone or accepted."),
           new Word(
               "quorum",
               "More than half of the ZooKeeper servers, on which the nodes agree who leads. Without"

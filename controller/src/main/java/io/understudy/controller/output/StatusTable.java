@@ -96,10 +96,18 @@ final class StatusTable {
         Table.Cell.of(PhaseWords.name(cell.getPhase()), PhaseWords.style(cell.getPhase())),
         Table.Cell.number(cell.getEpoch() == 0 ? NONE : Long.toUnsignedString(cell.getEpoch())),
         Table.Cell.number(lease),
-        Table.Cell.of(
-            cell.getGateOpen() ? "open" : "shut", cell.getGateOpen() ? Style.GOOD : Style.PLAIN),
+        gate(cell),
         Table.Cell.of(session(cell.getSession()), sessionStyle(cell.getSession())),
         Table.Cell.of(cell.getWhy().getSentence()));
+  }
+
+  private static Table.Cell gate(Cell cell) {
+    if (!cell.getGateOpen()) {
+      return Table.Cell.of("shut");
+    }
+    return cell.getRefusesOrders()
+        ? Table.Cell.of("reads", Style.BAD)
+        : Table.Cell.of("open", Style.GOOD);
   }
 
   private static String absence(Node node) {

@@ -259,6 +259,9 @@ final class Goals {
       return served(facts, located);
     }
     boolean newest = located.cell().recorded().comparisons().getLast().equals(own);
+    if (newest && (located.cell().refusesOrders() || located.cell().drifts())) {
+      return new Reached(servesDespiteDifference(facts, located));
+    }
     if (newest && differs(located)) {
       return located.cell().gateOpen()
           ? Verdict.RUNNING
@@ -285,8 +288,12 @@ final class Goals {
       return countermanded(facts);
     }
     String allowed = "Trading on " + facts.gateway() + " is allowed again";
+    String open =
+        facts.now().located().anyMatch(l -> l.cell().refusesOrders())
+            ? ", but orders are refused while positions differ"
+            : ": the gate is open";
     return facts.now().located().anyMatch(l -> l.cell().gateOpen())
-        ? new Reached(ending(Outcome.OUTCOME_DONE, facts, allowed + ": the gate is open"))
+        ? new Reached(ending(Outcome.OUTCOME_DONE, facts, allowed + open))
         : new Settling(
             ending(
                 Outcome.OUTCOME_DONE,
@@ -371,6 +378,9 @@ final class Goals {
    */
   private static Verdict served(Facts facts, LocatedCell leading) {
     CellRecord cell = leading.cell();
+    if (cell.refusesOrders()) {
+      return new Reached(servesDespiteDifference(facts, leading));
+    }
     boolean session = cell.session() == SessionState.ESTABLISHED;
     boolean done = session && (cell.gateOpen() || facts.now().directives().tradingHalted());
     String but =
@@ -385,6 +395,20 @@ final class Goals {
             cell.epoch(),
             cell.reconciliation());
     return done ? new Reached(ending) : new Settling(ending, GATE_GRACE);
+  }
+
+  private static Ending servesDespiteDifference(Facts facts, LocatedCell leading) {
+    CellRecord cell = leading.cell();
+    return new Ending(
+        Outcome.OUTCOME_DEGRADED,
+        "%s serves %s under epoch %s, but positions differ%s"
+            .formatted(
+                leading.node(),
+                facts.gateway(),
+                cell.epoch(),
+                cell.refusesOrders() ? ", so it refuses orders" : ""),
+        cell.epoch(),
+        cell.reconciliation());
   }
 
   private static Ending stuck(LocatedCell leading, Facts facts, Outcome outcome) {

@@ -129,6 +129,11 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
         .withComparisons(
             new ComparisonSettings(
                 get(GatewayKeys.EXPLAINED) == ExplainedPolicy.OPEN,
+                switch (get(GatewayKeys.ON_DIFFERENCE)) {
+                  case SHUT -> ComparisonSettings.OnDifference.SHUT;
+                  case REFUSE_ORDERS -> ComparisonSettings.OnDifference.REFUSE_ORDERS;
+                  case ALERT -> ComparisonSettings.OnDifference.ALERT;
+                },
                 get(GatewayKeys.POSITIONS_INTERVAL)))
         .withEngine(engine());
   }

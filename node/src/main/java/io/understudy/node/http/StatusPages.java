@@ -145,6 +145,7 @@ final class StatusPages {
     gateway.put("epoch", cell.epoch().number());
     put(gateway, "leader", elected(status, cell.gateway()).map(NodeId::value));
     gateway.put("gate_open", cell.gateOpen());
+    gateway.put("refuses_orders", cell.refusesOrders());
     gateway.put("ready", cell.ready());
     gateway.put("alone", status.alone(cell));
     gateway.put("gateway_authenticated", cell.session() == SessionState.ESTABLISHED);

@@ -92,6 +92,14 @@ public final class EpochGuard implements LeaseGuard {
     return view.ownLeases.containsKey(gateway);
   }
 
+  @Override
+  public boolean refusesOrders(GatewayId gateway) {
+    return view.self
+        .flatMap(self -> self.cell(gateway))
+        .filter(cell -> cell.relay().refusesOrders())
+        .isPresent();
+  }
+
   private record View(
       Optional<MonotonicTime> leaseEnd,
       ImmutableMap<GatewayId, MonotonicTime> ownLeases,

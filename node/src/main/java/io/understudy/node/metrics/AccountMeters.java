@@ -57,37 +57,39 @@ final class AccountMeters {
   }
 
   private void registerFigures() {
-    dollars(MeterName.NAV, (figures, _) -> Optional.of(figures.netLiquidation()));
-    dollars(MeterName.GROSS_EXPOSURE, (figures, _) -> figures.grossExposure());
-    dollars(MeterName.NET_EXPOSURE, (figures, _) -> figures.netExposure());
-    dollars(
+    amount(MeterName.ACCOUNT_NAV, MeterName.NAV, (figures, _) -> Optional.of(figures.netLiquidation()));
+    amount(MeterName.ACCOUNT_GROSS_EXPOSURE, MeterName.GROSS_EXPOSURE, (figures, _) -> figures.grossExposure());
+    amount(MeterName.ACCOUNT_NET_EXPOSURE, MeterName.NET_EXPOSURE, (figures, _) -> figures.netExposure());
+    amount(MeterName.ACCOUNT_NAV_HIGH_WATER,
         MeterName.NAV_HIGH_WATER,
         (figures, marks) ->
             marks
                 .of(figures.account())
-                .filter(mark -> mark.currency().equals(DOLLAR))
+                .filter(mark -> mark.currency().equals(figures.currency()))
                 .map(HighWaterMarks.Mark::netLiquidation));
-    gauge(MeterName.DRAWDOWN, (figures, marks) -> marks.drawdownPercent(figures));
+    gauge(MeterName.DRAWDOWN, /* namesCurrency= */ false, (figures, marks) -> marks.drawdownPercent(figures));
   }
 
-  private void dollars(MeterName name, Calculation reckoning) {
+  /** The second metric has only accounts whose base currency is the dollar. */
+  private void amount(MeterName inBaseCurrency, MeterName inDollars, Calculation reckoning) {
+    gauge(inBaseCurrency, /* namesCurrency= */ true, reckoning);
     gauge(
-        name,
+        inDollars, /* namesCurrency= */ false,
         (figures, marks) ->
             figures.currency().equals(DOLLAR) ? reckoning.of(figures, marks) : Optional.empty());
   }
 
-  private void gauge(MeterName name, Calculation reckoning) {
+  private void gauge(MeterName name, boolean namesCurrency, Calculation reckoning) {
     meters.gauges(
         name,
         points -> {
           NodeStatus status = control.status();
-          gateways.forEach(gateway -> add(status, gateway, reckoning, points));
+          gateways.forEach(gateway -> add(status, gateway, namesCurrency, reckoning, points));
         });
   }
 
   private void add(
-      NodeStatus status, GatewayId gateway, Calculation reckoning, Meters.Points points) {
+      NodeStatus status, GatewayId gateway, boolean namesCurrency, Calculation reckoning, Meters.Points points) {
     Optional<AccountSnapshot> snapshot =
         snapshot(status, gateway).filter(l -> isCurrent(status, gateway, l));
     if (snapshot.isEmpty()) {
@@ -98,7 +100,13 @@ final class AccountMeters {
       Optional<Integer> number = marks.number(figures.account());
       Optional<BigDecimal> value = reckoning.of(figures, marks);
       if (number.isPresent() && value.isPresent()) {
-        points.add(value.get().doubleValue(), gateway.value(), Integer.toString(number.get()));
+        double amount = value.get().doubleValue();
+        String account = Integer.toString(number.get());
+        if (namesCurrency) {
+          points.add(amount, gateway.value(), account, figures.currency());
+        } else {
+          points.add(amount, gateway.value(), account);
+        }
       }
     }
   }

@@ -68,6 +68,7 @@ final class GatewayGauges {
           cell -> number(StandbyObstacle.of(cell).filter(obstacle::equals).isPresent()));
     }
     cell(MeterName.GATE_OPEN, tags, cell -> number(cell.gateOpen()));
+    cell(MeterName.GATE_REFUSES_ORDERS, tags, cell -> number(cell.refusesOrders()));
     gauge(
         MeterName.CELL_ALONE,
         tags,

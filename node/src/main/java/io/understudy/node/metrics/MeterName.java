@@ -38,6 +38,12 @@ public enum MeterName {
       "",
       by("gateway"),
       "1 until the trading gate is confirmed shut"),
+  GATE_REFUSES_ORDERS(
+      "understudy.gate.refuses.orders",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "1 while programs can only read, because positions differ"),
   CELL_ALONE(
       "understudy.cell.alone",
       Kind.GAUGE,
@@ -178,7 +184,7 @@ public enum MeterName {
       Kind.GAUGE,
       "",
       by("gateway"),
-      "Discrepancies that keep the gate shut"),
+      "Discrepancies that keep the gate shut, or orders refused"),
   POSITIONS_DRIFT(
       "understudy.positions.drift",
       Kind.GAUGE,
@@ -364,6 +370,10 @@ public enum MeterName {
       "usd",
       by("gateway", "account"),
       "Sum of signed market values; absent with other currencies"),
+  ACCOUNT_NAV("understudy.account.nav", Kind.GAUGE, "", by("gateway", "account", "currency"), "Net liquidation value in the account's base currency"),
+  ACCOUNT_NAV_HIGH_WATER("understudy.account.nav.high.water", Kind.GAUGE, "", by("gateway", "account", "currency"), "Highest net liquidation value that the cluster has seen in that currency"),
+  ACCOUNT_GROSS_EXPOSURE("understudy.account.gross.exposure", Kind.GAUGE, "", by("gateway", "account", "currency"), "Sum of absolute market values; absent if one is not known in that currency"),
+  ACCOUNT_NET_EXPOSURE("understudy.account.net.exposure", Kind.GAUGE, "", by("gateway", "account", "currency"), "Sum of signed market values; absent if one is not known in that currency"),
   ORDERS_SUBMITTED(
       "ib.orders.submitted", Kind.COUNTER, "", by("gateway"), "Orders that appeared at the broker"),
   ORDERS_COUNTED(

@@ -146,7 +146,7 @@ final class PageApi {
   }
 
   private static boolean passes(Cell cell) {
-    return cell.getPhase() == Phase.PHASE_SERVING && cell.getGateOpen();
+    return cell.getPhase() == Phase.PHASE_SERVING && cell.getGateOpen() && !cell.getRefusesOrders();
   }
 
   /**

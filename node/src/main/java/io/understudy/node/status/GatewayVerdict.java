@@ -1,5 +1,6 @@
 package io.understudy.node.status;
 
+import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.loop.NodeStatus;
@@ -46,6 +47,7 @@ final class GatewayVerdict {
   private static boolean degraded(GatewayView view, NodeStatus status) {
     return !status.connected()
         || view.cells().values().stream().filter(OrderFlow::serves).count() != 1
+        || view.cells().values().stream().anyMatch(CellRecord::refusesOrders)
         || view.cells().values().stream().anyMatch(cell -> cell.recorded().openWindow().isPresent())
         || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart)
         || EngineAttention.trouble(view).isPresent()

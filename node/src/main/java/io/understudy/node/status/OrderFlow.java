@@ -49,7 +49,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   /** Without coordination a node knows of its own gate alone. */
   private static OrderFlow lastKnown(GatewayView view, NodeStatus status) {
     Optional<CellRecord> own = status.self().cell(view.gateway());
-    Optional<CellRecord> open = own.filter(OrderFlow::serves);
+    Optional<CellRecord> open = own.filter(cell -> serves(cell) && !cell.refusesOrders());
     if (open.filter(status::alone)
         .filter(cell -> cell.session() == SessionState.ESTABLISHED)
         .isPresent()) {
@@ -144,6 +144,10 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   private static OrderFlow led(
       GatewayView view, LocatedCell leading, Directives directives, NodeStatus status) {
     GatewayCommands commands = GatewayCommands.of(view.gateway(), status);
+    if (leading.cell().refusesOrders() && leading.cell().gateOpen()) {
+      Need need = Need.books(leading.node(), commands);
+      return need.flow(STOPPED + ", and programs can only read");
+    }
     return switch (leading.cell().phase()) {
       case SERVING ->
           leading.cell().gateOpen()
@@ -320,12 +324,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
               + commands.command("unlock")
               + " allows them again";
       return switch (leading.cell().reason().known()) {
-        case POSITIONS_DIFFER ->
-            new Need(
-                "positions on " + node + " differ from what is expected",
-                "correct the books, which the node notices by itself, or "
-                    + commands.command("reconcile --accept ID")
-                    + " accepts a difference");
+        case POSITIONS_DIFFER, ORDERS_REFUSED -> books(node, commands);
         case COMPETING_SESSION ->
             new Need(
                 "another session uses the login",
@@ -361,6 +360,14 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
                     + login
                     + " tries again");
       };
+    }
+
+    static Need books(NodeId node, GatewayCommands commands) {
+      return new Need(
+          "positions on " + node + " differ from what is expected",
+          "correct the books, which the node notices by itself, or "
+              + commands.command("reconcile --accept ID")
+              + " accepts a difference");
     }
 
     OrderFlow flow(String orders) {

@@ -139,7 +139,8 @@ final class FromStored {
         Optional.of(message.getRelay()).filter(relay -> !relay.isEmpty()),
         message.getRelayReadsClientAddress(),
         new RelayRecord.Refusals(
-            message.getRelayRefusals().getFull(), message.getRelayRefusals().getSilent()));
+            message.getRelayRefusals().getFull(), message.getRelayRefusals().getSilent()),
+        message.getRefusesOrders());
   }
 
   private static Access access(Cell message) {

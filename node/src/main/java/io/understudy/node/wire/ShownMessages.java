@@ -88,6 +88,7 @@ public final class ShownMessages {
   private static void addRelay(Cell.Builder message, RelayRecord relay) {
     relay.address().ifPresent(message::setRelay);
     message.setRelayReadsClientAddress(relay.readsClientAddress());
+    message.setRefusesOrders(relay.refusesOrders());
     if (!relay.refusals().equals(RelayRecord.Refusals.NONE)) {
       message.setRelayRefusals(
           RelayRefusals.newBuilder()

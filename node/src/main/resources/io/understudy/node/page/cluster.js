@@ -42,7 +42,8 @@ function drawWire(cell, row, side) {
   const gate = side === "gate";
   const carries = gate ? cell.gateOpen : cell.session === "ESTABLISHED";
   const odd = !gate && cell.session === "COMPETING";
-  const words = gate ? (cell.gateOpen ? "gate open" : "gate shut") : SESSION[cell.session];
+  const open = cell.refusesOrders ? "orders refused" : "gate open";
+  const words = gate ? (cell.gateOpen ? open : "gate shut") : SESSION[cell.session];
   const wire = make("div", {class: `wire ${side} ${carries ? "live" : odd ? "odd" : ""} ${tone(cell) === "good" ? "well" : ""}`}, make("span", {}, words));
   wire.style.setProperty("--row", row);
   return wire;

@@ -106,6 +106,7 @@ class RenderedNodeTest {
               symbol: ticker, currency: ccy, expiry: ends, strike: level, right: kind}
             tolerance: {CASH: 0.01}
             explained: open
+            on-difference: refuse-orders
             interval: 10m
         desktop:
           driver: ib-gateway

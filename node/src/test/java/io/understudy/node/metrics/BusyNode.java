@@ -120,11 +120,15 @@ final class BusyNode implements AutoCloseable {
   }
 
   static AccountReading worth(String netLiquidation) {
+    return worth(netLiquidation, "USD");
+  }
+
+  static AccountReading worth(String netLiquidation, String currency) {
     return new AccountReading(
         ImmutableList.of(
             new AccountFigures(
                 "U7654321",
-                "USD",
+                currency,
                 new BigDecimal(netLiquidation),
                 Optional.of(new BigDecimal("1500")),
                 Optional.of(new BigDecimal("-500")))),

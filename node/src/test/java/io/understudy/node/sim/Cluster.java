@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -217,8 +218,15 @@ final class Cluster {
             3,
             ImmutableList.of(),
             DrillSettings.DEFAULT.withMeans(true, true))
-        .withComparisons(
-            new ComparisonSettings(chance.of(0.7), Duration.ofSeconds(chance.below(300))));
+        .withComparisons(comparisons(chance.of(0.7), chance.below(300)));
+  }
+
+  private static ComparisonSettings comparisons(boolean explainedOpens, long seconds) {
+    OnDifference policy =
+        seconds % 2 == 0
+            ? OnDifference.SHUT
+            : seconds % 10 == 1 ? OnDifference.ALERT : OnDifference.REFUSE_ORDERS;
+    return new ComparisonSettings(explainedOpens, policy, Duration.ofSeconds(seconds));
   }
 
   /** The product's defaults, with a probe of the gateway every five seconds. */

@@ -363,6 +363,10 @@ final class Daemon {
     return guard.permits(gateway, epoch);
   }
 
+  boolean refusesOrders(GatewayId gateway) {
+    return guard.refusesOrders(gateway);
+  }
+
   boolean alone(GatewayId gateway) {
     return guard.alone(gateway);
   }

@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.gateway.GatewayStatus;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * GateAfterReconcile, by what is true and not by what a report says: a gate opens only if both
  * sides agree, or if fills of API orders explain the difference and the settings allow that. An
- * unexplained difference after an outage of IBKR shuts it.
+ * unexplained difference after an outage of IBKR shuts it. With {@code refuse-orders} all this
+ * holds for orders, and reads need only a comparison. With {@code alert}, so do orders.
  */
 final class PositionJudge {
   /** The pause after a comparison that had just failed. */
@@ -26,6 +28,7 @@ final class PositionJudge {
   /** What was seen of one cell in one run of its daemon. */
   static final class Notes {
     private Optional<Epoch> reconciled = Optional.empty();
+    private Optional<Epoch> differed = Optional.empty();
     private @Nullable Long dirtySince;
     private boolean away;
     private long firstAwayAt;
@@ -57,6 +60,7 @@ final class PositionJudge {
       notes.lastAwayAt = world.now();
     } else if (notes.away
         && notes.lastAwayAt - notes.firstAwayAt >= OUTAGE_MIN
+        && policy(cell) != OnDifference.ALERT
         && portfolio.unexplained()) {
       notes.unexplainedReturn = Optional.of(new Return(world.now(), portfolio.changes()));
     }
@@ -84,12 +88,17 @@ final class PositionJudge {
         (username.positionsDiffer && !compare.accepted().contains(Portfolio.PLANTED.id()))
             || username.portfolio.unexplained()
             || (username.portfolio.differs() && !settings.explainedOpens());
-    if (!forbidden) {
+    if (!forbidden || policy(cell) == OnDifference.ALERT) {
       notes.reconciled = Optional.of(compare.epoch());
       notes.dirtySince = null;
     } else {
+      notes.differed = Optional.of(compare.epoch());
       dirty(cell);
     }
+  }
+
+  private OnDifference policy(Edges.Cell cell) {
+    return cluster.cell(cell.gateway).comparisons().onDifference();
   }
 
   /** No byte may pass before the next comparison that allows it. */
@@ -103,6 +112,13 @@ final class PositionJudge {
   void passes(Daemon daemon, Edges.Cell cell, Epoch epoch) {
     Notes notes = cell.notes;
     long thawedAt = daemon.machine().thawedAt;
+    if (daemon.refusesOrders(cell.gateway)) {
+      if (policy(cell) != OnDifference.REFUSE_ORDERS
+          || notes.differed.filter(epoch::equals).isEmpty()) {
+        throw broken(daemon, "with orders refused, which no difference and no setting asks for");
+      }
+      return;
+    }
     if (notes.reconciled.filter(epoch::equals).isEmpty()) {
       throw broken(daemon, "unreconciled");
     }

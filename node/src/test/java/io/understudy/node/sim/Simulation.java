@@ -254,7 +254,9 @@ final class Simulation {
                   .map(engine ->
                       engine.healthy() || (!mustServe && (!open || Operators.awaited(engine))))
                   .orElse(true);
-          return (serves && trades) || (!mustServe && cell.phase() == Phase.NEEDS_OPERATOR);
+          return cell.refusesOrders() || cell.phase() == Phase.NEEDS_OPERATOR
+              ? !mustServe
+              : serves && trades;
         });
   }
 

@@ -189,6 +189,15 @@ class AttentionTest {
   }
 
   @Test
+  void refusedOrdersAreAsCriticalAsAShutGate() {
+    cluster.cell(A, Phase.SERVING, 7).refusesOrders(A);
+    assertThat(said().getFirst()).startsWith("CRITICAL gateway live: correct the books");
+    var verdict = ClusterView.of(cluster.status(), ImmutableMap.of()).getGateways(0).getVerdict();
+    assertThat(verdict.getDegraded()).isTrue();
+    assertThat(verdict.getSentence()).startsWith("No orders pass, and programs can only read");
+  }
+
+  @Test
   void aTakeoverThatIsUnderWayIsNotAnAlarm() {
     cluster.cell(A, Phase.LOGGING_IN, 7);
     assertThat(said())

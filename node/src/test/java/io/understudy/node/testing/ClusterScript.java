@@ -1,5 +1,6 @@
 package io.understudy.node.testing;
 
+import io.understudy.node.core.failover.RelayRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -166,6 +167,17 @@ public final class ClusterScript {
   }
 
   public ClusterScript results(NodeId node, TermResults results) {
+    return with(node, cellOf(node).relay(), results);
+  }
+
+  public ClusterScript refusesOrders(NodeId node) {
+    return with(
+        node,
+        new RelayRecord(Optional.empty(), true, RelayRecord.Refusals.NONE, true),
+        cellOf(node).recorded());
+  }
+
+  private ClusterScript with(NodeId node, RelayRecord relay, TermResults results) {
     CellRecord c = cellOf(node);
     return cell(
         node,
@@ -182,7 +194,7 @@ public final class ClusterScript {
             c.gatewayDetail(),
             c.reconciliation(),
             c.access(),
-            c.relay(),
+            relay,
             results.ifAny(),
             Optional.empty(),
             Optional.empty()));

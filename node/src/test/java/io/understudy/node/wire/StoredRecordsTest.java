@@ -586,7 +586,7 @@ final class StoredRecordsTest {
         "Answers on its port",
         Optional.of(report),
         new NodeRecord.Access(Optional.of(AT), Optional.of(AT.minusSeconds(1)), true),
-        new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30)),
+        new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30), true),
         TermResults.claimedFor("r0")
             .withOpenWindow(Optional.of("Order Preview"))
             .compared("r1", report)

@@ -62,7 +62,7 @@ groups:
             {{- range query (printf "understudy:leader_epoch{cluster=%q}" $labels.cluster) | sortByLabel "node" }}
             {{ .Labels.node }} ({{ .Labels.gateway }}, epoch {{ .Value }}){{ else }} no node that can be seen{{ end }}.
             Orders pass through:
-            {{- range query (printf "understudy_gate_open{cluster=%q} == 1" $labels.cluster) | sortByLabel "node" }}
+            {{- range query (printf "understudy_gate_open{cluster=%q} == 1 unless understudy_gate_refuses_orders == 1" $labels.cluster) | sortByLabel "node" }}
             {{ .Labels.node }} ({{ .Labels.gateway }}){{ else }} no node{{ end }}.
           runbook_url: runbooks/alerts/GatewayDown.md
       - alert: FrequentReconnects
@@ -404,7 +404,7 @@ groups:
         annotations:
           summary: >-
             {{ $value }} positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} differ from what the trading engine expects
-          description: Node {{ $labels.node }} is logged in and keeps the trading gate shut until they agree or an operator accepts the differences.
+          description: Node {{ $labels.node }} is logged in and lets no order pass until they agree or an operator accepts the differences.
           now: *now
           runbook_url: runbooks/alerts/ReconciliationMismatch.md
       - alert: PositionsDrift
@@ -416,7 +416,7 @@ groups:
         annotations:
           summary: >-
             {{ $value }} positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} have drifted from what the trading engine expects
-          description: Orders still pass through node {{ $labels.node }}. The next login or outage of IBKR may shut the trading gate.
+          description: Orders still pass through node {{ $labels.node }}. The next login or outage of IBKR may stop them.
           now: *now
           runbook_url: runbooks/alerts/PositionsDrift.md
       - alert: TradingHalted

@@ -605,6 +605,12 @@ public final class GatewayKeys {
               oneOf(ExplainedPolicy.class),
               "Whether the gate opens when fills of API orders explain a difference exactly.")
           .byDefault(ExplainedPolicy.HOLD);
+  public static final Key<DifferencePolicy> ON_DIFFERENCE =
+      key(
+              "positions.on-difference",
+              oneOf(DifferencePolicy.class),
+              "Whether a difference shuts the gate, lets programs only read, or only alerts.")
+          .byDefault(DifferencePolicy.SHUT);
   public static final Key<Duration> POSITIONS_INTERVAL =
       key(
               "positions.interval",

@@ -264,6 +264,10 @@ class CellMemory extends CellFacts {
     return term.watch();
   }
 
+  boolean refusesOrders() {
+    return term.refusesOrders();
+  }
+
   TermResults results() {
     return term.results().orElse(TermResults.NONE);
   }
@@ -448,6 +452,10 @@ class CellMemory extends CellFacts {
 
   void watch(PositionWatch next) {
     term = term.watching(next);
+  }
+
+  void refuseOrders(boolean value) {
+    term = term.refusingOrders(value);
   }
 
   void poll(AccountPoll next) {

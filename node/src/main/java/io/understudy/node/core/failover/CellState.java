@@ -71,6 +71,7 @@ record CellState(
    * @param epoch under which this cell acts; {@link Epoch#NONE} while it is not entitled
    * @param report the last comparison of positions
    * @param outlived the former leader that answers as if it still led
+   * @param refusesOrders programs may only read. It outlasts the phase, since the relay shuts later
    */
   @Immutable
   record Term(
@@ -78,28 +79,33 @@ record CellState(
       Optional<ReconciliationReport> report,
       Optional<NodeId> outlived,
       Optional<TermResults> results,
-      PositionWatch watch) {
+      PositionWatch watch,
+      boolean refusesOrders) {
     static final Term NONE = of(Epoch.NONE);
 
     static Term of(Epoch epoch) {
       return new Term(
-          epoch, Optional.empty(), Optional.empty(), Optional.empty(), PositionWatch.NONE);
+          epoch, Optional.empty(), Optional.empty(), Optional.empty(), PositionWatch.NONE, false);
     }
 
     Term compared(Optional<ReconciliationReport> latest) {
-      return new Term(epoch, latest, outlived, results, watch);
+      return new Term(epoch, latest, outlived, results, watch, refusesOrders);
     }
 
     Term outliving(NodeId former) {
-      return new Term(epoch, report, Optional.of(former), results, watch);
+      return new Term(epoch, report, Optional.of(former), results, watch, refusesOrders);
     }
 
     Term recording(TermResults next) {
-      return new Term(epoch, report, outlived, next.ifAny(), watch);
+      return new Term(epoch, report, outlived, next.ifAny(), watch, refusesOrders);
     }
 
     Term watching(PositionWatch next) {
-      return new Term(epoch, report, outlived, results, next);
+      return new Term(epoch, report, outlived, results, next, refusesOrders);
+    }
+
+    Term refusingOrders(boolean value) {
+      return new Term(epoch, report, outlived, results, watch, value);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
+import io.understudy.node.core.model.Reason;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -96,7 +98,18 @@ final class ComparisonRules {
     cell.compared(report);
   }
 
+  /** Both sides agree. */
   static void serve(CellPass cell) {
+    if (cell.phase() != Phase.SERVING) {
+      enterService(cell);
+    } else if (cell.refusesOrders()) {
+      tell(cell, "OrdersAllowed", "no difference remains, so orders are no longer refused");
+      cell.wakeIn(Duration.ZERO);
+    }
+    cell.refuseOrders(false);
+  }
+
+  private static void enterService(CellPass cell) {
     cell.advance(
         Signal.RECONCILED,
         Stage.Serving.from(cell.now.monotonic()),
@@ -112,18 +125,44 @@ final class ComparisonRules {
       String line =
           String.join("; ", lines.get(i))
               + (i == lines.size() - 1 && more > 0 ? "; and " + more + " more" : "");
-      cell.effect(
-          id -> new Effect.RecordHistory(id, cell.gateway(), cell.history("FillsExplained", line)));
+      tell(cell, "FillsExplained", line);
     }
   }
 
-  static void shut(CellPass cell, ReconciliationReport report) {
+  /** A comparison that decides about the gate has found a difference. */
+  static void differ(CellPass cell, ReconciliationReport report) {
     cell.watch(cell.watch().shut());
-    cell.needOperator(
-        Stage.OperatorCause.POSITIONS_DIFFER, ReasonCode.POSITIONS_DIFFER, differing(report));
+    OnDifference policy = cell.settings.comparisons().onDifference();
+    Reason why = differing(cell, report);
+    if (policy == OnDifference.SHUT) {
+      cell.needOperator(Stage.OperatorCause.POSITIONS_DIFFER, why);
+      return;
+    }
+    cell.refuseOrders(policy == OnDifference.REFUSE_ORDERS);
+    if (cell.phase() != Phase.SERVING) {
+      enterService(cell);
+    }
+    tell(cell, why.code(), why.sentence());
+    cell.wakeIn(Duration.ZERO);
   }
 
-  static String differing(ReconciliationReport report) {
+  private static void tell(CellPass cell, String kind, String sentence) {
+    cell.effect(id -> new Effect.RecordHistory(id, cell.gateway(), cell.history(kind, sentence)));
+  }
+
+  static Reason differing(CellPass cell, ReconciliationReport report) {
+    String until = " until they match or an operator accepts the differences";
+    return switch (cell.settings.comparisons().onDifference()) {
+      case SHUT ->
+          new Reason(
+              ReasonCode.POSITIONS_DIFFER, found(report) + ": the trading gate stays shut" + until);
+      case REFUSE_ORDERS ->
+          new Reason(ReasonCode.ORDERS_REFUSED, found(report) + ": orders are refused" + until);
+      case ALERT -> new Reason("PositionsDrift", found(report) + ": orders pass all the same");
+    };
+  }
+
+  private static String found(ReconciliationReport report) {
     String ids =
         report.discrepancies().stream()
             .limit(3)
@@ -134,7 +173,6 @@ final class ComparisonRules {
         + report.compared()
         + " positions differ from the expected ones ("
         + ids
-        + (report.explanation().held() == report.differing() ? "), which fills explain" : ")")
-        + ": the trading gate stays shut until they match or an operator accepts the differences";
+        + (report.explanation().held() == report.differing() ? "), which fills explain" : ")");
   }
 }

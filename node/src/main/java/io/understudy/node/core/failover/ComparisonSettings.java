@@ -10,7 +10,14 @@ import java.time.Duration;
  * @param interval between two comparisons while it serves; zero for none
  */
 @Immutable
-public record ComparisonSettings(boolean explainedOpens, Duration interval) {
+public record ComparisonSettings(boolean explainedOpens, OnDifference onDifference, Duration interval) {
   public static final ComparisonSettings DEFAULT =
-      new ComparisonSettings(false, Duration.ofMinutes(5));
+      new ComparisonSettings(false, OnDifference.SHUT, Duration.ofMinutes(5));
+
+  /** What a difference does that a comparison for the gate does not let pass. */
+  public enum OnDifference {
+    SHUT,
+    REFUSE_ORDERS,
+    ALERT
+  }
 }

@@ -67,6 +67,7 @@ final class DrillPreflight {
     boolean serves =
         cell.phase() == Phase.SERVING
             && cell.gateOpen()
+            && !cell.refusesOrders()
             && cell.status().session() == SessionState.ESTABLISHED
             && cell.mayAct();
     return check(

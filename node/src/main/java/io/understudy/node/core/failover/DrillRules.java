@@ -70,7 +70,7 @@ final class DrillRules {
   }
 
   private static void noteGate(CellPass cell) {
-    if (!cell.gateOpen() || cell.phase() != Phase.SERVING) {
+    if (!cell.gateOpen() || cell.refusesOrders() || cell.phase() != Phase.SERVING) {
       return;
     }
     DrillMark last = Iterables.getLast(cell.drill().trail(), null);

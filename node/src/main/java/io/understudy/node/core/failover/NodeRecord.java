@@ -106,9 +106,14 @@ public record NodeRecord(
       return compliance.map(Compliance::held).orElse(ImmutableList.of());
     }
 
-    /** Whether it serves although positions differ, which only a periodic comparison allows. */
+    /** Whether it serves, but only reads, because positions differ. */
+    public boolean refusesOrders() {
+      return phase == Phase.SERVING && relay.refusesOrders();
+    }
+
+    /** Whether it lets orders pass although positions differ. */
     public boolean drifts() {
-      return phase == Phase.SERVING && reconciliation.filter(report -> !report.clean()).isPresent();
+      return phase == Phase.SERVING && !refusesOrders() && reconciliation.filter(report -> !report.clean()).isPresent();
     }
 
     /** What the cell has done under its epoch. */

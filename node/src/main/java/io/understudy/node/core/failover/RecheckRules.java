@@ -39,7 +39,7 @@ final class RecheckRules {
     }
   }
 
-  /** Opens the gate once both sides agree. */
+  /** Opens the gate, or ends the refusal of orders, once both sides agree. */
   static void whileShut(CellPass cell) {
     Optional<Observation.PositionsCompared> end = end(cell);
     if (end.isPresent()) {
@@ -66,14 +66,16 @@ final class RecheckRules {
   private static void resultWhileShut(CellPass cell, ReconciliationReport report) {
     ComparisonRules.conclude(cell, report);
     if (report.clean()) {
+      if (cell.phase() == Phase.NEEDS_OPERATOR) {
       cell.transition(
           Signal.RECONCILE_WANTED,
           Stage.Reconciling.from(cell.watch().last().strict(), cell.now.monotonic()),
           ReasonCode.COMPARING.text(),
           "compared positions again, and no difference remains");
+      }
       ComparisonRules.serve(cell);
     } else {
-      cell.explain(ReasonCode.POSITIONS_DIFFER, ComparisonRules.differing(report));
+      cell.explain(ComparisonRules.differing(cell, report));
     }
   }
 
@@ -164,7 +166,7 @@ final class RecheckRules {
       cell.compared(report);
     }
     if (lasting && before.absence().mayShutGate()) {
-      ComparisonRules.shut(cell, report);
+      ComparisonRules.differ(cell, report);
     }
   }
 

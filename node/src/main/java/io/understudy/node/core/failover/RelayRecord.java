@@ -9,11 +9,12 @@ import java.util.Optional;
  * @param address host:port where other nodes reach it, if they do
  * @param readsClientAddress whether a node that passes a client on may name the client's address;
  *     an older relay would take that for the client's first bytes
+ * @param refusesOrders whether programs can only read while its gate is open
  */
 @Immutable
-public record RelayRecord(Optional<String> address, boolean readsClientAddress, Refusals refusals) {
+public record RelayRecord(Optional<String> address, boolean readsClientAddress, Refusals refusals, boolean refusesOrders) {
   /** A relay for its own node alone. */
-  public static final RelayRecord LOCAL = new RelayRecord(Optional.empty(), false, Refusals.NONE);
+  public static final RelayRecord LOCAL = new RelayRecord(Optional.empty(), false, Refusals.NONE, false);
 
   /**
    * The connections that it has refused in the last five minutes, although a gate was open.

@@ -33,7 +33,8 @@ final class RouteRules {
     return new RelayRecord(
         cell.settings.relay(),
         /* readsClientAddress= */ true,
-        cell.seen.refusals().getOrDefault(cell.gateway(), RelayRecord.Refusals.NONE));
+        cell.seen.refusals().getOrDefault(cell.gateway(), RelayRecord.Refusals.NONE),
+        cell.refusesOrders());
   }
 
   private static Optional<Route> to(CellPass cell, NodeId leader) {

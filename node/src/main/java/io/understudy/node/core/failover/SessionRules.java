@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.model.Reason;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Directives;
@@ -70,7 +71,7 @@ final class SessionRules {
     } else if (compared.report().orElseThrow().clean()) {
       ComparisonRules.serve(cell);
     } else {
-      ComparisonRules.shut(cell, compared.report().orElseThrow());
+      ComparisonRules.differ(cell, compared.report().orElseThrow());
     }
   }
 
@@ -87,7 +88,10 @@ final class SessionRules {
     if (cell.status().settings().objects()) {
       cell.explain(ReasonCode.READ_ONLY_DIFFERS, cell.status().settings().objection());
     } else if (!relayKeepsFailing(cell)) {
-      cell.explain("Serving", sentence(cell));
+      cell.explain(
+          cell.refusesOrders()
+              ? ComparisonRules.differing(cell, cell.report().orElseThrow())
+              : new Reason("Serving", sentence(cell)));
     }
     if (AddressRules.shutOut(cell)) {
       return;
@@ -102,6 +106,8 @@ final class SessionRules {
       cell.reconcileHandled();
       cell.stay(next.comparing(ComparisonRules.compare(cell, true)));
       explainRecheck(cell);
+    } else if (cell.refusesOrders()) {
+      RecheckRules.whileShut(cell);
     } else {
       RecheckRules.whileServing(cell);
     }
@@ -190,10 +196,13 @@ final class SessionRules {
       cell.wakeIn(Duration.ZERO);
     }
     ComparisonRules.record(cell, compared);
-    compared
-        .report()
-        .filter(report -> !report.clean())
-        .ifPresent(report -> ComparisonRules.shut(cell, report));
+    compared.report().ifPresent(report -> {
+      if (report.clean()) {
+        ComparisonRules.serve(cell);
+      } else {
+        ComparisonRules.differ(cell, report);
+      }
+    });
   }
 
   // ---- a session that goes away

@@ -44,6 +44,8 @@ public enum ReasonCode {
   READ_ONLY_DIFFERS("ReadOnlyDiffers"),
   /** Positions are not what is expected. */
   POSITIONS_DIFFER("PositionsDiffer"),
+  /** Positions are not what is expected, and programs can only read. */
+  ORDERS_REFUSED("OrdersRefused"),
   /** Another program uses the username. */
   COMPETING_SESSION("CompetingSession"),
   /** The login needs an operator who types a one-time code. */

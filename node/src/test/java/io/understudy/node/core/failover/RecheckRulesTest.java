@@ -1,5 +1,6 @@
 package io.understudy.node.core.failover;
 
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -106,6 +107,76 @@ final class RecheckRulesTest {
 
     assertThat(node.record().gateOpen()).isTrue();
     assertThat(node.record().recorded().failure()).isEmpty();
+  }
+
+  @Test
+  void ordersAreRefusedUntilTheBooksAgreeAndTheRelayStaysOpen() throws DriverException {
+    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS);
+    node.reconciles();
+    node.compares(differs(5));
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.record().refusesOrders()).isTrue();
+    assertThat(node.record().drifts()).isFalse();
+    assertThat(node.record().reason().sentence()).contains("(d5): orders are refused until");
+    assertThat(secondsUntilItCompares()).isEqualTo(6);
+    assertThat(node.asked(Effect.ComparePositions.class).leniency()).isEqualTo(Leniency.NONE);
+    node.cannotCompare();
+    assertThat(node.record().refusesOrders()).isTrue();
+    Instant since = node.record().phaseSince();
+
+    node.sees(new Observation.BooksRead(OneNode.LIVE, new BooksState.Read(7, Optional.empty())));
+    assertThat(secondsUntilItCompares()).isEqualTo(6);
+    node.compares();
+
+    assertThat(node.record().refusesOrders()).isFalse();
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.record().phaseSince()).isEqualTo(since);
+    assertThat(history()).extracting(HistoryEntry::kind).contains("OrdersRefused", "OrdersAllowed");
+  }
+
+  @Test
+  void anOperatorsComparisonBeginsAndEndsTheRefusal() throws DriverException {
+    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS);
+    node.serves();
+    reconcile("bare");
+    node.compares(differs(5));
+    assertThat(node.record().refusesOrders()).isTrue();
+
+    reconcile("accepting", "d5");
+    assertThat(node.record().refusesOrders()).isTrue();
+    node.compares();
+
+    assertThat(node.record().refusesOrders()).isFalse();
+  }
+
+  @Test
+  void theRefusalOutlastsThePhaseBecauseTheRelayShutsLater() throws DriverException {
+    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS);
+    node.reconciles();
+    node.compares(differs(5));
+
+    node.gatewayIs(ProcessState.STOPPED, SessionState.LOGGED_OUT);
+    for (int i = 0; i < 10 && node.record().phase() == Phase.SERVING; i++) {
+      node.waits(ofSeconds(1));
+    }
+
+    assertThat(node.record().phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(node.record().relay().refusesOrders()).isTrue();
+  }
+
+  @Test
+  void withAlertADifferenceIsShownAndOrdersPass() throws DriverException {
+    node = OneNode.begunWith(OnDifference.ALERT);
+    node.reconciles();
+    node.compares(differs(5));
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.record().refusesOrders()).isFalse();
+    assertThat(node.record().drifts()).isTrue();
+
+    assertThat(secondsUntilItCompares()).isLessThan(30);
+    node.compares();
+
+    assertThat(node.record().drifts()).isFalse();
   }
 
   @Test

@@ -292,6 +292,16 @@ final class Mutants {
               "if (report.clean()) {",
               "if (report.compared() >= 0) {"),
           new Mutant(
+              "orders pass although a difference lets programs only read",
+              "core/failover/ComparisonRules.java",
+              "cell.refuseOrders(policy == OnDifference.REFUSE_ORDERS);",
+              ""),
+          new Mutant(
+              "orders stay refused after the books agree",
+              "core/failover/ComparisonRules.java",
+              "cell.refuseOrders(false);",
+              ""),
+          new Mutant(
               "fills that nearly add up explain a difference",
               "core/positions/Fills.java",
               "least && Reconciliation.agrees(rest, holding.tolerance())",

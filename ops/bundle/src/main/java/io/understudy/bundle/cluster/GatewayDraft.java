@@ -90,6 +90,7 @@ public record GatewayDraft(
             maintenance-region: north-america  # of your account: or europe, asia-pacific, none
             positions:
               explained: open  # applies once there is a source; see docs/connect/positions.md
+              on-difference: refuse-orders  # programs can still read, and correct their books
         """);
     return text.toString();
   }

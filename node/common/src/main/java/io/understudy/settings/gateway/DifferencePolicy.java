@@ -1,0 +1,8 @@
+package io.understudy.settings.gateway;
+
+/** What to do about a difference in positions that may not pass. */
+public enum DifferencePolicy {
+  SHUT,
+  REFUSE_ORDERS,
+  ALERT
+}
