@@ -105,17 +105,16 @@ final class GatewayDrivers implements AutoCloseable {
     return Objects.requireNonNull(endpointOf.get(gateway.id()));
   }
 
-  /**
-   * What follows the clients of the gateway's relay.
-   */
+  /** What follows the clients of the gateway's relay. */
   RelayTap tap(GatewayConfig gateway, OrderIdStore store, LeaseGuard guard) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL, WEB_API -> RelayTap.NONE;
       case IB_GATEWAY ->
           new TwsTap(
               orders(gateway),
-              orderIds.computeIfAbsent(gateway.id(), id -> new OrderIdKeeper(id, store, () -> guard.alone(id))),
-() -> guard.refusesOrders(gateway.id()));
+              orderIds.computeIfAbsent(
+                  gateway.id(), id -> new OrderIdKeeper(id, store, () -> guard.alone(id))),
+              () -> guard.refusesOrders(gateway.id()));
     };
   }
 

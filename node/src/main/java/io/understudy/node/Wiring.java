@@ -443,8 +443,7 @@ final class Wiring {
           made.relay(
               gateway,
               gatewayDrivers.relayTarget(gateway),
-              gatewayDrivers.tap(
-                  gateway, coordination.orderIds(gateway.id()), guard));
+              gatewayDrivers.tap(gateway, coordination.orderIds(gateway.id()), guard));
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }

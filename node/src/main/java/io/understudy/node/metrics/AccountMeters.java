@@ -57,24 +57,38 @@ final class AccountMeters {
   }
 
   private void registerFigures() {
-    amount(MeterName.ACCOUNT_NAV, MeterName.NAV, (figures, _) -> Optional.of(figures.netLiquidation()));
-    amount(MeterName.ACCOUNT_GROSS_EXPOSURE, MeterName.GROSS_EXPOSURE, (figures, _) -> figures.grossExposure());
-    amount(MeterName.ACCOUNT_NET_EXPOSURE, MeterName.NET_EXPOSURE, (figures, _) -> figures.netExposure());
-    amount(MeterName.ACCOUNT_NAV_HIGH_WATER,
+    amount(
+        MeterName.ACCOUNT_NAV,
+        MeterName.NAV,
+        (figures, _) -> Optional.of(figures.netLiquidation()));
+    amount(
+        MeterName.ACCOUNT_GROSS_EXPOSURE,
+        MeterName.GROSS_EXPOSURE,
+        (figures, _) -> figures.grossExposure());
+    amount(
+        MeterName.ACCOUNT_NET_EXPOSURE,
+        MeterName.NET_EXPOSURE,
+        (figures, _) -> figures.netExposure());
+    amount(
+        MeterName.ACCOUNT_NAV_HIGH_WATER,
         MeterName.NAV_HIGH_WATER,
         (figures, marks) ->
             marks
                 .of(figures.account())
                 .filter(mark -> mark.currency().equals(figures.currency()))
                 .map(HighWaterMarks.Mark::netLiquidation));
-    gauge(MeterName.DRAWDOWN, /* namesCurrency= */ false, (figures, marks) -> marks.drawdownPercent(figures));
+    gauge(
+        MeterName.DRAWDOWN,
+        /* namesCurrency= */ false,
+        (figures, marks) -> marks.drawdownPercent(figures));
   }
 
   /** The second metric has only accounts whose base currency is the dollar. */
   private void amount(MeterName inBaseCurrency, MeterName inDollars, Calculation reckoning) {
     gauge(inBaseCurrency, /* namesCurrency= */ true, reckoning);
     gauge(
-        inDollars, /* namesCurrency= */ false,
+        inDollars,
+        /* namesCurrency= */ false,
         (figures, marks) ->
             figures.currency().equals(DOLLAR) ? reckoning.of(figures, marks) : Optional.empty());
   }
@@ -89,7 +103,11 @@ final class AccountMeters {
   }
 
   private void add(
-      NodeStatus status, GatewayId gateway, boolean namesCurrency, Calculation reckoning, Meters.Points points) {
+      NodeStatus status,
+      GatewayId gateway,
+      boolean namesCurrency,
+      Calculation reckoning,
+      Meters.Points points) {
     Optional<AccountSnapshot> snapshot =
         snapshot(status, gateway).filter(l -> isCurrent(status, gateway, l));
     if (snapshot.isEmpty()) {

@@ -370,10 +370,30 @@ public enum MeterName {
       "usd",
       by("gateway", "account"),
       "Sum of signed market values; absent with other currencies"),
-  ACCOUNT_NAV("understudy.account.nav", Kind.GAUGE, "", by("gateway", "account", "currency"), "Net liquidation value in the account's base currency"),
-  ACCOUNT_NAV_HIGH_WATER("understudy.account.nav.high.water", Kind.GAUGE, "", by("gateway", "account", "currency"), "Highest net liquidation value that the cluster has seen in that currency"),
-  ACCOUNT_GROSS_EXPOSURE("understudy.account.gross.exposure", Kind.GAUGE, "", by("gateway", "account", "currency"), "Sum of absolute market values; absent if one is not known in that currency"),
-  ACCOUNT_NET_EXPOSURE("understudy.account.net.exposure", Kind.GAUGE, "", by("gateway", "account", "currency"), "Sum of signed market values; absent if one is not known in that currency"),
+  ACCOUNT_NAV(
+      "understudy.account.nav",
+      Kind.GAUGE,
+      "",
+      by("gateway", "account", "currency"),
+      "Net liquidation value in the account's base currency"),
+  ACCOUNT_NAV_HIGH_WATER(
+      "understudy.account.nav.high.water",
+      Kind.GAUGE,
+      "",
+      by("gateway", "account", "currency"),
+      "Highest net liquidation value that the cluster has seen in that currency"),
+  ACCOUNT_GROSS_EXPOSURE(
+      "understudy.account.gross.exposure",
+      Kind.GAUGE,
+      "",
+      by("gateway", "account", "currency"),
+      "Sum of absolute market values; absent if one is not known in that currency"),
+  ACCOUNT_NET_EXPOSURE(
+      "understudy.account.net.exposure",
+      Kind.GAUGE,
+      "",
+      by("gateway", "account", "currency"),
+      "Sum of signed market values; absent if one is not known in that currency"),
   ORDERS_SUBMITTED(
       "ib.orders.submitted", Kind.COUNTER, "", by("gateway"), "Orders that appeared at the broker"),
   ORDERS_COUNTED(

@@ -88,13 +88,15 @@ class ScrapeTest {
 
   @Test
   void anAccountInEurosIsShownInEurosAndNeverAsDollars() {
-    shows("understudy_account_nav_high_water{account=\"1\",currency=\"USD\",gateway=\"live\"} 1000.0");
+    shows(
+        "understudy_account_nav_high_water{account=\"1\",currency=\"USD\",gateway=\"live\"} 1000.0");
     node.cluster().account(BusyNode.worth("900", "EUR"));
     node.publish();
     shows("understudy_account_nav{account=\"1\",currency=\"EUR\",gateway=\"live\"} 900.0");
-    shows("understudy_account_net_exposure{account=\"1\",currency=\"EUR\",gateway=\"live\"} -500.0");
+    shows(
+        "understudy_account_net_exposure{account=\"1\",currency=\"EUR\",gateway=\"live\"} -500.0");
     doesNotShow("strategy_nav_usd");
-    doesNotShow("understudy_account_nav_high_water");
+    shows("understudy_account_nav_high_water{account=\"1\",currency=\"EUR\",gateway=\"live\"} 900.0");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -8,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.ComparisonSettings;
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.login.LoginBudget;

@@ -139,7 +139,9 @@ final class Edges {
         pace().compares(daemon, cell(compare.gateway()), compare.id());
         cluster.judge().positions().comparing(cell(compare.gateway()));
         boolean forGate =
-            !compare.givesWay() || daemon.refusesOrders(compare.gateway()) || daemon.cell(compare.gateway()).phase() != Phase.SERVING;
+            !compare.givesWay()
+                || daemon.refusesOrders(compare.gateway())
+                || daemon.cell(compare.gateway()).phase() != Phase.SERVING;
         cell(compare.gateway()).action.run(done -> compare(compare, forGate, done));
       }
       case Effect.ReadAccount read ->

@@ -1,7 +1,7 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import io.understudy.node.core.failover.ComparisonSettings;
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;

@@ -1,6 +1,5 @@
 package io.understudy.node.testing;
 
-import io.understudy.node.core.failover.RelayRecord;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -20,6 +19,7 @@ import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Observations.AccountSnapshot;
 import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.failover.RelayRecord;
 import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;

@@ -1,13 +1,13 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
-import io.understudy.node.core.model.Reason;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.Discrepancy;
@@ -101,20 +101,16 @@ final class ComparisonRules {
   /** Both sides agree. */
   static void serve(CellPass cell) {
     if (cell.phase() != Phase.SERVING) {
-      enterService(cell);
+      enterService(cell, new Reason(HistoryKind.SERVING.text(), "holds the lease, epoch " + cell.epoch() + ", serving"));
     } else if (cell.refusesOrders()) {
-      tell(cell, "OrdersAllowed", "no difference remains, so orders are no longer refused");
+      tell(cell, HistoryKind.SERVING.text(), "no difference remains, so orders are no longer refused");
       cell.wakeIn(Duration.ZERO);
     }
     cell.refuseOrders(false);
   }
 
-  private static void enterService(CellPass cell) {
-    cell.advance(
-        Signal.RECONCILED,
-        Stage.Serving.from(cell.now.monotonic()),
-        HistoryKind.SERVING.text(),
-        "holds the lease, epoch " + cell.epoch() + ", serving");
+  private static void enterService(CellPass cell, Reason why) {
+    cell.advance(Signal.RECONCILED, Stage.Serving.from(cell.now.monotonic()), why);
   }
 
   private static void recordFills(CellPass cell, ReconciliationReport report) {
@@ -140,10 +136,11 @@ final class ComparisonRules {
     }
     cell.refuseOrders(policy == OnDifference.REFUSE_ORDERS);
     if (cell.phase() != Phase.SERVING) {
-      enterService(cell);
+      enterService(cell, why);
+    } else {
+      tell(cell, why.code(), why.sentence());
+      cell.wakeIn(Duration.ZERO);
     }
-    tell(cell, why.code(), why.sentence());
-    cell.wakeIn(Duration.ZERO);
   }
 
   private static void tell(CellPass cell, String kind, String sentence) {
@@ -158,7 +155,7 @@ final class ComparisonRules {
               ReasonCode.POSITIONS_DIFFER, found(report) + ": the trading gate stays shut" + until);
       case REFUSE_ORDERS ->
           new Reason(ReasonCode.ORDERS_REFUSED, found(report) + ": orders are refused" + until);
-      case ALERT -> new Reason("PositionsDrift", found(report) + ": orders pass all the same");
+      case ALERT -> new Reason(HistoryKind.SERVING.text(), found(report) + ": orders pass all the same");
     };
   }
 

@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param interval between two comparisons while it serves; zero for none
  */
 @Immutable
-public record ComparisonSettings(boolean explainedOpens, OnDifference onDifference, Duration interval) {
+public record ComparisonSettings(
+    boolean explainedOpens, OnDifference onDifference, Duration interval) {
   public static final ComparisonSettings DEFAULT =
       new ComparisonSettings(false, OnDifference.SHUT, Duration.ofMinutes(5));
 

@@ -10,8 +10,8 @@ import java.time.Duration;
 /**
  * GateAfterReconcile: the relay is open only while this cell serves, which it does only after
  * positions were reconciled in this epoch, with the lease running, the session not known to be
- * lost, no trading halt, and a program that is read-only exactly if that is declared. While
- * the cell refuses orders, the open relay passes only reads.
+ * lost, no trading halt, and a program that is read-only exactly if that is declared. While the
+ * cell refuses orders, the open relay passes only reads.
  */
 final class GateRules {
   private static final Duration OPEN_AGAIN = Duration.ofSeconds(1);

@@ -113,7 +113,9 @@ public record NodeRecord(
 
     /** Whether it lets orders pass although positions differ. */
     public boolean drifts() {
-      return phase == Phase.SERVING && !refusesOrders() && reconciliation.filter(report -> !report.clean()).isPresent();
+      return phase == Phase.SERVING
+          && !refusesOrders()
+          && reconciliation.filter(report -> !report.clean()).isPresent();
     }
 
     /** What the cell has done under its epoch. */

@@ -67,11 +67,11 @@ final class RecheckRules {
     ComparisonRules.conclude(cell, report);
     if (report.clean()) {
       if (cell.phase() == Phase.NEEDS_OPERATOR) {
-      cell.transition(
-          Signal.RECONCILE_WANTED,
-          Stage.Reconciling.from(cell.watch().last().strict(), cell.now.monotonic()),
-          ReasonCode.COMPARING.text(),
-          "compared positions again, and no difference remains");
+        cell.transition(
+            Signal.RECONCILE_WANTED,
+            Stage.Reconciling.from(cell.watch().last().strict(), cell.now.monotonic()),
+            ReasonCode.COMPARING.text(),
+            "compared positions again, and no difference remains");
       }
       ComparisonRules.serve(cell);
     } else {

@@ -12,9 +12,14 @@ import java.util.Optional;
  * @param refusesOrders whether programs can only read while its gate is open
  */
 @Immutable
-public record RelayRecord(Optional<String> address, boolean readsClientAddress, Refusals refusals, boolean refusesOrders) {
+public record RelayRecord(
+    Optional<String> address,
+    boolean readsClientAddress,
+    Refusals refusals,
+    boolean refusesOrders) {
   /** A relay for its own node alone. */
-  public static final RelayRecord LOCAL = new RelayRecord(Optional.empty(), false, Refusals.NONE, false);
+  public static final RelayRecord LOCAL =
+      new RelayRecord(Optional.empty(), false, Refusals.NONE, false);
 
   /**
    * The connections that it has refused in the last five minutes, although a gate was open.

@@ -1,6 +1,5 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.model.Reason;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Directives;
@@ -9,6 +8,7 @@ import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import java.time.Duration;
 import java.util.Optional;
@@ -196,13 +196,15 @@ final class SessionRules {
       cell.wakeIn(Duration.ZERO);
     }
     ComparisonRules.record(cell, compared);
-    compared.report().ifPresent(report -> {
-      if (report.clean()) {
-        ComparisonRules.serve(cell);
-      } else {
-        ComparisonRules.differ(cell, report);
-      }
-    });
+    compared
+        .report()
+        .ifPresent(report -> {
+          if (report.clean()) {
+            ComparisonRules.serve(cell);
+          } else {
+            ComparisonRules.differ(cell, report);
+          }
+        });
   }
 
   // ---- a session that goes away

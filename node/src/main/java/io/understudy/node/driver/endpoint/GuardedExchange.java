@@ -1,6 +1,5 @@
 package io.understudy.node.driver.endpoint;
 
-import java.util.function.BooleanSupplier;
 import com.google.common.primitives.Bytes;
 import io.understudy.node.driver.rest.GuardedBody;
 import io.understudy.node.program.Countdown;
@@ -23,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**

@@ -49,7 +49,8 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
     RequestStage paced =
         new AccountsFirst(
             new Pacing(settings.gateway(), settings.places(), shared.limits, exchange));
-    RequestStage counted = new CountedOrders(new ReadsOnly(gate, paced), sessions.tally(), this::listed);
+    RequestStage counted =
+        new CountedOrders(new ReadsOnly(gate, paced), sessions.tally(), this::listed);
     repeated =
         book.map(each ->
             new RepeatedOrders(settings.gateway(), counted, each, clock, RepeatedOrders.WAIT_MAX));

@@ -94,7 +94,8 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
     switch (frame) {
       case TextWebSocketFrame text -> {
         String message = text.text();
-        send(socket -> ReadsOnly.refuses(gate, message) ? refuse() : socket.sendText(message, true));
+        send(
+            socket -> ReadsOnly.refuses(gate, message) ? refuse() : socket.sendText(message, true));
       }
       case BinaryWebSocketFrame binary -> {
         ByteBuffer message = ByteBuffer.wrap(ByteBufUtil.getBytes(binary.content()));
@@ -175,7 +176,8 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
   }
 
   @Override
-  public synchronized @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
+  public synchronized @Nullable CompletionStage<?> onText(
+      WebSocket socket, CharSequence data, boolean last) {
     String text = data.toString();
     pass(
         socket,
@@ -189,7 +191,8 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
 
   /** IBKR sends some of its JSON this way. */
   @Override
-  public synchronized @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
+  public synchronized @Nullable CompletionStage<?> onBinary(
+      WebSocket socket, ByteBuffer data, boolean last) {
     var copy = Unpooled.copiedBuffer(data);
     pass(
         socket,

@@ -1,6 +1,5 @@
 package io.understudy.node.driver.twsapi;
 
-import java.time.Instant;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.collect.ImmutableList;
@@ -9,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import io.understudy.node.spi.DriverException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 

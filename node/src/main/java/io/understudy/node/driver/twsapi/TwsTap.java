@@ -1,7 +1,5 @@
 package io.understudy.node.driver.twsapi;
 
-import java.util.function.BooleanSupplier;
-import java.time.Instant;
 import static io.understudy.node.driver.twsapi.OrderMessages.EXERCISE_OPTIONS;
 import static io.understudy.node.driver.twsapi.OrderMessages.NEXT_ORDER_ID;
 import static io.understudy.node.driver.twsapi.OrderMessages.NOTICE;
@@ -20,9 +18,11 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayTap;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Follows the connections of trading clients: shows their orders to the {@link OrderWatch}, and

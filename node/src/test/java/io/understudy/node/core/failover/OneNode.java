@@ -148,11 +148,13 @@ final class OneNode implements CoordinationDriver.Listener {
     CellSettings cell = cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of());
     return begun(
         new OneNode(
-            ensemble, cell.withComparisons(new ComparisonSettings(false, ComparisonSettings.OnDifference.SHUT, Duration.ZERO)), false));
+            ensemble,
+            cell.withComparisons(
+                new ComparisonSettings(false, ComparisonSettings.OnDifference.SHUT, Duration.ZERO)),
+            false));
   }
 
-  static OneNode begunWith(ComparisonSettings.OnDifference policy)
-      throws DriverException {
+  static OneNode begunWith(ComparisonSettings.OnDifference policy) throws DriverException {
     FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(LIVE));
     ensemble.useBefore();
     CellSettings cell =
@@ -174,7 +176,8 @@ final class OneNode implements CoordinationDriver.Listener {
     ensemble.useBefore();
     CellSettings cell =
         cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of())
-            .withComparisons(new ComparisonSettings(false, ComparisonSettings.OnDifference.SHUT, Duration.ZERO));
+            .withComparisons(
+                new ComparisonSettings(false, ComparisonSettings.OnDifference.SHUT, Duration.ZERO));
     return begun(new OneNode(ensemble, cell.withEngine(Optional.of(engine)), false));
   }
 

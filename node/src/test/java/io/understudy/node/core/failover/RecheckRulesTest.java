@@ -1,10 +1,10 @@
 package io.understudy.node.core.failover;
 
-import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -131,7 +131,7 @@ final class RecheckRulesTest {
     assertThat(node.record().refusesOrders()).isFalse();
     assertThat(node.record().gateOpen()).isTrue();
     assertThat(node.record().phaseSince()).isEqualTo(since);
-    assertThat(history()).extracting(HistoryEntry::kind).contains("OrdersRefused", "OrdersAllowed");
+    assertThat(history()).extracting(HistoryEntry::kind).contains("OrdersRefused", "Serving");
   }
 
   @Test

@@ -1,20 +1,18 @@
 package io.understudy.node.driver.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import io.understudy.testing.SystemTier;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.node.driver.rest.RestSession;
 import io.understudy.settings.gateway.Driver;
+import io.understudy.testing.SystemTier;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

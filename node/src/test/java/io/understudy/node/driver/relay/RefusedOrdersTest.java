@@ -1,5 +1,6 @@
 package io.understudy.node.driver.relay;
 
+import java.net.InetAddress;
 import static io.understudy.node.testing.DriverWaits.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import com.google.common.net.HostAndPort;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import com.google.protobuf.UnknownFieldSet;
+import io.understudy.node.core.account.OrderIdEvent;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.twsapi.OrderIdKeeper;
@@ -20,7 +22,6 @@ import io.understudy.node.spi.LeaseGuard;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
-import io.understudy.node.core.account.OrderIdEvent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -153,7 +154,8 @@ final class RefusedOrdersTest {
 
     byte[] answer = nextBytes(ends.client);
     assertThat(Ints.fromByteArray(answer)).isEqualTo(204);
-    UnknownFieldSet fields = UnknownFieldSet.parseFrom(Arrays.copyOfRange(answer, 4, answer.length));
+    UnknownFieldSet fields =
+        UnknownFieldSet.parseFrom(Arrays.copyOfRange(answer, 4, answer.length));
     assertThat(fields.getField(1).getVarintList()).containsExactly(id);
     assertThat(fields.getField(3).getVarintList()).containsExactly(321L);
     assertThat(fields.getField(4).getLengthDelimitedList().getFirst().toStringUtf8())
@@ -298,7 +300,7 @@ final class RefusedOrdersTest {
   }
 
   private Socket client() throws IOException {
-    Socket client = new Socket("127.0.0.1", port);
+    Socket client = new Socket(InetAddress.getLoopbackAddress(), port);
     client.setSoTimeout(20_000);
     sockets.add(client);
     return client;

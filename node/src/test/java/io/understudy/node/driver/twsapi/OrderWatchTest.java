@@ -17,7 +17,8 @@ final class OrderWatchTest {
 
   /** On a single node, no order waits. */
   private final TwsTap tap =
-      new TwsTap(watch, new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true), () -> false);
+      new TwsTap(
+          watch, new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true), () -> false);
 
   private static void send(Conversation talk, boolean toGateway, byte[] bytes, int piece) {
     for (int at = 0; at < bytes.length; at += piece) {

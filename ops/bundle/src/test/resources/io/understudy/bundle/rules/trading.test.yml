@@ -50,7 +50,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: critical}
             exp_annotations:
               summary: "2 positions of gateway live of cluster main differ from what the trading engine expects"
-              description: "Node alpha is logged in and keeps the trading gate shut until they agree or an operator accepts the differences."
+              description: "Node alpha is logged in and lets no order pass until they agree or an operator accepts the differences."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/ReconciliationMismatch.md"
       - alertname: ReconciliationMismatch
@@ -64,7 +64,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
             exp_annotations:
               summary: "1 positions of gateway live of cluster main have drifted from what the trading engine expects"
-              description: "Orders still pass through node alpha. The next login or outage of IBKR may shut the trading gate."
+              description: "Orders still pass through node alpha. The next login or outage of IBKR may stop them."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/PositionsDrift.md"
       - alertname: PositionsDrift

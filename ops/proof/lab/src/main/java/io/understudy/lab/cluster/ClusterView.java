@@ -33,6 +33,7 @@ public record ClusterView(Optional<String> leader, long epoch, ImmutableList<Cel
       Instant since,
       boolean ready,
       boolean gateOpen,
+      boolean refusesOrders,
       boolean listening,
       String why,
       ImmutableList<String> discrepancies,
@@ -87,6 +88,7 @@ public record ClusterView(Optional<String> leader, long epoch, ImmutableList<Cel
         since.isEmpty() ? Instant.EPOCH : Instant.parse(since),
         cell.path("ready").asBoolean(),
         cell.path("gateOpen").asBoolean(),
+        cell.path("refusesOrders").asBoolean(),
         cell.path("process").asText().equals("GATEWAY_PROCESS_LISTENING"),
         cell.path("why").path("sentence").asText(),
         Streams.stream(cell.path("reconciliation").path("discrepancies"))
@@ -99,10 +101,10 @@ public record ClusterView(Optional<String> leader, long epoch, ImmutableList<Cel
     return cells.stream().filter(cell -> cell.node().equals(node)).findFirst();
   }
 
-  /** Whether that node leads and lets trading clients in. */
+  /** Whether that node leads and lets orders pass. */
   public boolean serves(String node) {
     return leader.filter(node::equals).isPresent()
-        && cell(node).filter(cell -> cell.phase().equals("SERVING") && cell.gateOpen()).isPresent();
+        && cell(node).filter(cell -> cell.phase().equals("SERVING") && cell.gateOpen() && !cell.refusesOrders()).isPresent();
   }
 
   /** Whether that node could take over, with its gateway program running already. */

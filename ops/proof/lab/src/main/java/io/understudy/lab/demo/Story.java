@@ -201,20 +201,20 @@ final class Story implements AutoCloseable {
         "Somebody sells %d shares by telephone; the engine's books do not know."
             .formatted(SOLD_SHARES));
     var _ = operator.types(3, Waiting.PATIENCE, "reconcile", "--reason", "daily check", "--yes");
-    ClusterView shut =
+    ClusterView refusing =
         operator.waits(
             Waiting.PATIENCE,
-            "A shut gate and the call for an operator",
+            "The refusal of orders",
             view ->
                 view.cell(leader.id())
-                    .filter(cell -> cell.phase().equals("NEEDS_OPERATOR") && !cell.gateOpen())
+                    .filter(ClusterView.Cell::refusesOrders)
                     .isPresent());
-    clients.expectSilence(QUIET);
+    var _ = clients.awaitFirst(leader, System.nanoTime());
+    narrator.say("Programs can still read. An order gets: " + RestingOrder.refused(cluster, leader));
     var _ = operator.status(3);
-    narrator.say("No byte of a trading client passes. The operator looks into it and accepts.");
-    long accepted = System.nanoTime();
+    narrator.say("The engine could correct its books now. Here the operator accepts instead.");
     String discrepancy =
-        shut.cell(leader.id()).orElseThrow().discrepancies().stream()
+        refusing.cell(leader.id()).orElseThrow().discrepancies().stream()
             .findFirst()
             .orElseThrow(() -> new LabException("The status names no discrepancy to accept"));
     var _ =
@@ -227,8 +227,8 @@ final class Story implements AutoCloseable {
             "--reason",
             "sold by telephone, ticket 4711",
             "--yes");
-    var _ = clients.awaitFirst(leader, accepted);
-    narrator.say("The gate is open again.");
+    var _ = operator.waits(Waiting.PATIENCE, "The end of the refusal", view -> view.serves(leader.id()));
+    narrator.say("Orders pass again.");
     // An acceptance ends with the leadership, so later failovers of a kept cluster need true books.
     book(-SOLD_SHARES);
     narrator.say("The engine books the sale.");

@@ -1,5 +1,6 @@
 package io.understudy.lab.fault;
 
+import io.understudy.lab.cluster.ClusterView;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.LabCluster;
@@ -25,7 +26,7 @@ final class LargeAccount {
   /** MiB that the unit of a bundle allows the daemon without its gateways. */
   private static final int DAEMON_MEMORY = 384;
 
-  private static final String NEEDS_OPERATOR = "NEEDS_OPERATOR";
+  private static final String SERVING = "SERVING";
   private static final JsonMapper JSON = new JsonMapper();
 
   private final ScenarioWorld world;
@@ -53,7 +54,7 @@ final class LargeAccount {
         Waiting.until(
             COMPARE_LIMIT,
             POLL_PAUSE,
-            () -> !daemon.isAlive() || PhaseLog.entries(node, NEEDS_OPERATOR) > 0);
+            () -> !daemon.isAlive() || PhaseLog.entries(node, SERVING) > 0);
     String found = count + " of " + count + " positions differ";
     if (!over || !daemon.isAlive() || !daemon.said(found)) {
       throw new LabException(host + " did not find that " + found + daemon.last());
@@ -73,11 +74,12 @@ final class LargeAccount {
               .formatted(ran.shown(), listed.size(), count));
     }
     LabNode node = world.node(host);
-    long asked = PhaseLog.entries(node, NEEDS_OPERATOR);
-    if (asked != 1) {
-      throw new LabException(host + " asked for an operator " + asked + " times (expected: once)");
+    long begun = PhaseLog.entries(node, SERVING);
+    if (begun != 1) {
+      throw new LabException(host + " began to serve " + begun + " times (expected: once)");
     }
-    expectations.needsOperator(host);
+    var _ = world.operator().waits(Waiting.PATIENCE, "That " + host + " refuses orders",
+        view -> view.cell(host).filter(ClusterView.Cell::refusesOrders).isPresent());
     long memory = node.daemon().residentKilobytesMax() / 1024;
     if (memory > DAEMON_MEMORY) {
       throw new LabException(

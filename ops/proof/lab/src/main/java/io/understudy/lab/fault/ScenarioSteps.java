@@ -265,7 +265,7 @@ final class ScenarioSteps {
             "expect HOST to find that N positions differ",
             (lab, m) -> lab.account.expectFound(m.group(1), Integer.parseInt(m.group(2)))),
         step(
-            "expect HOST to list N differences, and to have asked for an operator once",
+            "expect HOST to list N differences, and to refuse orders",
             (lab, m) -> lab.account.expectListed(m.group(1), Integer.parseInt(m.group(2)))));
   }
 

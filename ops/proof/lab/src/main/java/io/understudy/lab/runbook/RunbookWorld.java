@@ -204,6 +204,8 @@ final class RunbookWorld implements AutoCloseable {
       tries("unlock");
     } else if (directives.path("loggedOut").asBoolean()) {
       tries("login");
+    } else if (view.cells().stream().anyMatch(ClusterView.Cell::refusesOrders)) {
+      tries("reconcile");
     } else if (view.cells().stream().anyMatch(cell -> cell.phase().equals("NEEDS_OPERATOR"))) {
       tries("reconcile");
       tries("login");

@@ -116,16 +116,31 @@ final class TwsApi implements TradingApi {
 
     /** Returns when the program has reported the state of this order. */
     boolean place(String reference, int shares) throws IOException {
+      String id = sendOrder(reference, shares);
+      while (!(next().equals(ORDER_STATUS) && lastOrderId.equals(id))) {
+        // The states of earlier orders come in between.
+      }
+      return connected;
+    }
+
+    /** Sends an order, and returns the first notice about it. */
+    String noticeFor(String reference) throws IOException {
+      String id = sendOrder(reference, 1);
+      List<String> message = read();
+      while (!(message.getFirst().equals(NOTICE) && message.get(2).equals(id))) {
+        message = read();
+      }
+      return message.get(3) + " " + message.get(4);
+    }
+
+    private String sendOrder(String reference, int shares) throws IOException {
       String id = nextOrderId;
       nextOrderId = Long.toString(Long.parseLong(id) + 1);
       String order =
           "3,%s,%d,AAPL,STK,,0,,,SMART,,USD,,,,,BUY,%d,LMT,1.5,,DAY,,,,0,%s,1"
               .formatted(id, LabPositions.AAPL, shares, reference);
       socket.getOutputStream().write(message(order.split(",", -1)));
-      while (!(next().equals(ORDER_STATUS) && lastOrderId.equals(id))) {
-        // The states of earlier orders come in between.
-      }
-      return connected;
+      return id;
     }
 
     @Override
