@@ -96,7 +96,8 @@ class ScrapeTest {
     shows(
         "understudy_account_net_exposure{account=\"1\",currency=\"EUR\",gateway=\"live\"} -500.0");
     doesNotShow("strategy_nav_usd");
-    shows("understudy_account_nav_high_water{account=\"1\",currency=\"EUR\",gateway=\"live\"} 900.0");
+    shows(
+        "understudy_account_nav_high_water{account=\"1\",currency=\"EUR\",gateway=\"live\"} 900.0");
   }
 
   @Test

@@ -254,7 +254,7 @@ final class Simulation {
                   .map(engine ->
                       engine.healthy() || (!mustServe && (!open || Operators.awaited(engine))))
                   .orElse(true);
-          return cell.refusesOrders() || cell.phase() == Phase.NEEDS_OPERATOR
+          return (cell.refusesOrders() || cell.phase() == Phase.NEEDS_OPERATOR)
               ? !mustServe
               : serves && trades;
         });

@@ -101,9 +101,15 @@ final class ComparisonRules {
   /** Both sides agree. */
   static void serve(CellPass cell) {
     if (cell.phase() != Phase.SERVING) {
-      enterService(cell, new Reason(HistoryKind.SERVING.text(), "holds the lease, epoch " + cell.epoch() + ", serving"));
+      enterService(
+          cell,
+          new Reason(
+              HistoryKind.SERVING.text(), "holds the lease, epoch " + cell.epoch() + ", serving"));
     } else if (cell.refusesOrders()) {
-      tell(cell, HistoryKind.SERVING.text(), "no difference remains, so orders are no longer refused");
+      tell(
+          cell,
+          HistoryKind.SERVING.text(),
+          "no difference remains, so orders are no longer refused");
       cell.wakeIn(Duration.ZERO);
     }
     cell.refuseOrders(false);
@@ -155,7 +161,8 @@ final class ComparisonRules {
               ReasonCode.POSITIONS_DIFFER, found(report) + ": the trading gate stays shut" + until);
       case REFUSE_ORDERS ->
           new Reason(ReasonCode.ORDERS_REFUSED, found(report) + ": orders are refused" + until);
-      case ALERT -> new Reason(HistoryKind.SERVING.text(), found(report) + ": orders pass all the same");
+      case ALERT ->
+          new Reason(HistoryKind.SERVING.text(), found(report) + ": orders pass all the same");
     };
   }
 

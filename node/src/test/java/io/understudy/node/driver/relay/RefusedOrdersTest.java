@@ -1,6 +1,5 @@
 package io.understudy.node.driver.relay;
 
-import java.net.InetAddress;
 import static io.understudy.node.testing.DriverWaits.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +23,7 @@ import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;

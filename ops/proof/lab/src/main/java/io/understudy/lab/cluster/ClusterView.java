@@ -104,7 +104,10 @@ public record ClusterView(Optional<String> leader, long epoch, ImmutableList<Cel
   /** Whether that node leads and lets orders pass. */
   public boolean serves(String node) {
     return leader.filter(node::equals).isPresent()
-        && cell(node).filter(cell -> cell.phase().equals("SERVING") && cell.gateOpen() && !cell.refusesOrders()).isPresent();
+        && cell(node)
+            .filter(
+                cell -> cell.phase().equals("SERVING") && cell.gateOpen() && !cell.refusesOrders())
+            .isPresent();
   }
 
   /** Whether that node could take over, with its gateway program running already. */

@@ -205,12 +205,10 @@ final class Story implements AutoCloseable {
         operator.waits(
             Waiting.PATIENCE,
             "The refusal of orders",
-            view ->
-                view.cell(leader.id())
-                    .filter(ClusterView.Cell::refusesOrders)
-                    .isPresent());
+            view -> view.cell(leader.id()).filter(ClusterView.Cell::refusesOrders).isPresent());
     var _ = clients.awaitFirst(leader, System.nanoTime());
-    narrator.say("Programs can still read. An order gets: " + RestingOrder.refused(cluster, leader));
+    narrator.say(
+        "Programs can still read. An order gets: " + RestingOrder.refused(cluster, leader));
     var _ = operator.status(3);
     narrator.say("The engine could correct its books now. Here the operator accepts instead.");
     String discrepancy =
@@ -227,7 +225,9 @@ final class Story implements AutoCloseable {
             "--reason",
             "sold by telephone, ticket 4711",
             "--yes");
-    var _ = operator.waits(Waiting.PATIENCE, "The end of the refusal", view -> view.serves(leader.id()));
+    var _ =
+        operator.waits(
+            Waiting.PATIENCE, "The end of the refusal", view -> view.serves(leader.id()));
     narrator.say("Orders pass again.");
     // An acceptance ends with the leadership, so later failovers of a kept cluster need true books.
     book(-SOLD_SHARES);

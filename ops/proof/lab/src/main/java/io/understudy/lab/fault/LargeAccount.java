@@ -1,8 +1,8 @@
 package io.understudy.lab.fault;
 
-import io.understudy.lab.cluster.ClusterView;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
+import io.understudy.lab.cluster.ClusterView;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.LabPositions;
@@ -78,8 +78,13 @@ final class LargeAccount {
     if (begun != 1) {
       throw new LabException(host + " began to serve " + begun + " times (expected: once)");
     }
-    var _ = world.operator().waits(Waiting.PATIENCE, "That " + host + " refuses orders",
-        view -> view.cell(host).filter(ClusterView.Cell::refusesOrders).isPresent());
+    var _ =
+        world
+            .operator()
+            .waits(
+                Waiting.PATIENCE,
+                "That " + host + " refuses orders",
+                view -> view.cell(host).filter(ClusterView.Cell::refusesOrders).isPresent());
     long memory = node.daemon().residentKilobytesMax() / 1024;
     if (memory > DAEMON_MEMORY) {
       throw new LabException(
