@@ -110,7 +110,7 @@ final class ReadsOnlyTest {
               played.passForLimits(Duration.ofSeconds(6));
               JsonNode list =
                   new ObjectMapper().readTree(played.ask("GET", OrderPages.LIST, "").body());
-              assertThat(list.findValuesAsText("order_ref")).as("%s", list).containsExactly("stop");
+              assertThat(list.findValuesAsText("orderId")).containsExactly(number);
               assertThat(list.findPath("status").asText()).endsWith("Submitted");
               assertThat(list.findPath("price").asDouble()).isEqualTo(150);
             });
