@@ -87,12 +87,14 @@ final class ReadsOnlyTest {
       URI address = URI.create("wss://127.0.0.1:" + played.port() + "/v1/api/ws");
       try (PlayedStream stream =
           PlayedStream.open(played.client(), address, "Cookie", "api=" + session)) {
+        String question = field(played.ask("POST", ACCOUNT + "/orders", order("asked")), "id");
+        assertThat(question).isNotEmpty();
         played.gate().refuseOrders(true);
         for (HttpResponse<String> answer :
             List.of(
+                reply(played, question),
                 played.ask("POST", ACCOUNT + "/orders", order("new")),
                 played.ask("POST", ACCOUNT + "/order/" + number, "{\"price\": 151}"),
-                played.ask("POST", "/v1/api/iserver/reply/1", "{\"confirmed\": true}"),
                 played.ask("DELETE", ACCOUNT + "/order/" + number, ""))) {
           assertThat(answer.statusCode()).isEqualTo(403);
           assertThat(field(answer, "error")).contains(REFUSED);
@@ -122,7 +124,17 @@ final class ReadsOnlyTest {
   }
 
   private static String placed(PlayedEndpoint played, String id) throws Exception {
-    return field(played.ask("POST", ACCOUNT + "/orders", order(id)), "order_id");
+    HttpResponse<String> answer = played.ask("POST", ACCOUNT + "/orders", order(id));
+    while (!field(answer, "id").isEmpty()) {
+      answer = reply(played, field(answer, "id"));
+    }
+    assertThat(field(answer, "order_id")).as(answer.body()).isNotEmpty();
+    return field(answer, "order_id");
+  }
+
+  private static HttpResponse<String> reply(PlayedEndpoint played, String question)
+      throws Exception {
+    return played.ask("POST", "/v1/api/iserver/reply/" + question, "{\"confirmed\": true}");
   }
 
   private static String field(HttpResponse<String> answer, String name) throws Exception {

@@ -23,6 +23,7 @@ import java.time.Duration;
  * does not go as expected ends the story with one sentence.
  */
 final class Story implements AutoCloseable {
+  private static final Duration QUIET = Duration.ofSeconds(1);
   private static final int ANSWERS_MIN = 20;
   private static final int BOUGHT_SHARES = 10;
   private static final int SOLD_SHARES = 20;
