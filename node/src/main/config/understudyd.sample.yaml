@@ -259,7 +259,7 @@ gateways:
     #   display: /usr/bin/Xvfb
     #   # Each node's public address or name, to recognise its sessions.
     #   node-addresses: {a: 198.51.100.1, b: 198.51.100.2}
-    #   # The server that gives the time for totp.
+    #   # The server that gives the time for totp, and shows outages.
     #   clock: https://api.ibkr.com
 
     # IBKR's Web API, which needs no gateway program. Only with driver web-api.
@@ -326,9 +326,9 @@ gateways:
 
     # How often the whole cluster may try to log in.
     login-budget:
-      # Consecutive failed logins until understudy unlock is needed. Values: 1 to 5.
+      # Consecutive refused logins until understudy unlock is needed. Values: 1 to 5.
       failures-max: 3
-      # The pause after a failed login. It doubles each time. Values: 1s to 1h.
+      # The pause after a refused login. It doubles each time. Values: 1s to 1h.
       backoff: 30s
       # A larger difference from IBKR's clock prevents one-time codes. Values: 1s to 25s.
       clock-skew-max: 10s

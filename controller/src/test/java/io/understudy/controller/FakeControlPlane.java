@@ -223,7 +223,7 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
 
   @Override
   public void unlockLogins(MutationRequest request, StreamObserver<Progress> observer) {
-    mutate(request, "unlock", observer);
+    mutate(request, request.getBeyondCap() ? "unlock beyond the cap" : "unlock", observer);
   }
 
   @Override

@@ -100,13 +100,13 @@ public enum MeterName {
       Kind.GAUGE,
       "",
       by("gateway"),
-      "Consecutive failed submissions, cluster-wide"),
+      "Consecutive refused logins, cluster-wide"),
   LOGIN_BUDGET_LEFT(
       "understudy.login.budget.left",
       Kind.GAUGE,
       "",
       by("gateway"),
-      "Failures left until logins are locked, cluster-wide"),
+      "Refusals left until logins are locked, cluster-wide"),
   LOGIN_OUTAGE_MESSAGE(
       "understudy.login.outage.message",
       Kind.GAUGE,
@@ -118,7 +118,7 @@ public enum MeterName {
       Kind.GAUGE,
       "",
       by("gateway"),
-      "Consecutive failures, including server faults, towards IBKR's lock at ten"),
+      "Consecutive failures, including unclear answers, towards IBKR's lock at ten"),
   LOGIN_LOCKED(
       "understudy.login.locked",
       Kind.GAUGE,

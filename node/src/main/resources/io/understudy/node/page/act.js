@@ -53,7 +53,7 @@ function offers(gateway, shown) {
   const leading = [
     gateway.halted && {path: "unhalt", label: "Unhalt", tone: "go", says: `The trading gate of ${id} may open again.`},
     !gateway.loginInProgress && {path: "authenticate", label: "Log in", tone: gateway.loggedOut && "go", says: live ? `${id} is logged in on ${live.node} already; logging in again may interrupt it.` : `${id} will be logged in.`},
-    (shown.budget.failures > 0 || "lockedUntil" in shown.budget) && {path: "unlock", label: "Unlock logins", says: `The failed logins of ${id} are forgotten, and logins are tried again. If the password or the second factor is still wrong, more failures can lock the account at the broker.`},
+    (shown.budget.failures > 0 || "lockedUntil" in shown.budget) && {path: "unlock", label: "Unlock logins", says: `The failed logins of ${id} are forgotten, and logins are tried again, up to nine failures in a day. IBKR locks the username at ten.`},
     shown.cells.length > 1 && {path: "failover", label: "Fail over", name: live && ["the leading node", live.node], says: `The best other node will lead ${id}. Its trading clients are cut off until positions are compared there.`},
     ...differences.map((each) => ({path: "accept", label: "Accept", button: `Accept ${each.instrument}: ${each.actual}, not ${each.expected}`, tone: "wide", ids: [each.id], says: `Trading on ${id} will be allowed although ${each.instrument} in ${each.account} differs: expected ${each.expected}, at the broker ${each.actual}.`})),
   ].filter(Boolean).map(offer);

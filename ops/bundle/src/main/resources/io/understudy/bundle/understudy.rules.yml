@@ -310,7 +310,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} cannot log in because of trouble at IBKR
+          summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} cannot log in to IBKR for now
           description: >-
             {{ with query (printf "understudy_login_outage_message{cluster=%q, gateway=%q}" $labels.cluster $labels.gateway) -}}
             {{ . | first | label "message" }}. {{ end -}}

@@ -122,6 +122,15 @@ final class MutationVerbsTest {
   }
 
   @Test
+  void aForcedUnlockWarnsOfTheLockAtIbkr() {
+    FakeControlPlane node = leader().end(Outcome.OUTCOME_DONE, "done");
+    Harness.Run run = harness.run("unlock", "--force", "-y", "-m", "r");
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out() + run.err()).contains("WARNING", "tenth");
+    assertThat(node.requests).containsExactly("unlock beyond the cap");
+  }
+
+  @Test
   void eachVerbSendsItsOwnRequest() {
     FakeControlPlane node = leader().end(Outcome.OUTCOME_DONE, "done");
     for (String verb : List.of("pause", "resume", "halt", "unhalt", "unlock")) {

@@ -319,7 +319,7 @@ public final class GatewayKeys {
           .shown("{a: 198.51.100.1, b: 198.51.100.2}")
           .derived("is derived by render (set the endpoint of each node in hosts instead)");
   public static final Key<URI> IB_CLOCK =
-      key("ib-gateway.clock", HTTP_URI, "The server that gives the time for totp.").byDefault(IBKR);
+      key("ib-gateway.clock", HTTP_URI, "The server that gives the time for totp, and shows outages.").byDefault(IBKR);
 
   static {
     section("web-api", "IBKR's Web API, which needs no gateway program.")
@@ -454,13 +454,13 @@ public final class GatewayKeys {
       key(
               "login-budget.failures-max",
               integer(1, 5),
-              "Consecutive failed logins until understudy unlock is needed.")
+              "Consecutive refused logins until understudy unlock is needed.")
           .byDefault(3);
   public static final Key<Duration> BACKOFF =
       key(
               "login-budget.backoff",
               duration(ofSeconds(1), ofHours(1)),
-              "The pause after a failed login. It doubles each time.")
+              "The pause after a refused login. It doubles each time.")
           .byDefault(ofSeconds(30));
   public static final Key<Duration> CLOCK_SKEW_MAX =
       key(

@@ -1,5 +1,7 @@
 package io.understudy.node.driver.clientportal;
 
+import java.net.URI;
+import io.understudy.node.driver.rest.WebServer;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -227,8 +229,18 @@ public final class ClientPortalDriver implements GatewayDriver {
   public Reach reach() {
     return host.running()
         .filter(gateway -> !ending && gateway.process().isAlive())
-        .map(gateway -> session.reach(gateway.calls()))
+        .map(gateway -> reach(gateway.calls()))
         .orElse(Reach.UNKNOWN);
+  }
+
+  /** The login page is a second sign: other servers than the API's may fail. */
+  private Reach reach(GatewayCalls calls) {
+    Reach api = session.reach(calls);
+    boolean pageFails =
+        api == Reach.THERE
+            && calls.awaitTurn(LoginPageLoader.PATH, () -> ending).isEmpty()
+            && new WebServer(settings.gateway(), URI.create(settings.upstream().host()), limits).fails(LoginPageLoader.PATH);
+    return pageFails ? Reach.AWAY : api;
   }
 
   @Override

@@ -35,7 +35,7 @@ final class LoginPageLoader {
   /** More than a synchronised clock is adjusted in that time. */
   private static final Duration CLOCK_STEP = Duration.ofSeconds(2);
 
-  private static final String PATH = "/sso/Login?forwardTo=22&RL=1&ip2loc=on";
+  static final String PATH = "/sso/Login?forwardTo=22&RL=1&ip2loc=on";
 
   private final ClientPortalSettings settings;
   private final Timings timings;
@@ -209,6 +209,6 @@ final class LoginPageLoader {
   static LoginResult unrecognised(String what) {
     return LoginResult.of(
         Kind.PAGE_UNRECOGNISED,
-        "The login page is not the expected one (" + what + "): correct client-portal.selectors");
+        "The login page is not the expected one (" + what + "): if it stays so, correct client-portal.selectors");
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
+import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.driver.rest.BrokerClock;
@@ -42,7 +43,6 @@ final class ClockCheck {
     return settings
         .clock()
         .filter(_ -> settings.secondFactor() == SecondFactorKind.TOTP)
-        .filter(_ -> limits.shutOut().isEmpty())
         .flatMap(compared ->
             ask(compared).flatMap(offset -> BrokerClock.objection(offset, compared.skewMax())));
   }
@@ -53,25 +53,8 @@ final class ClockCheck {
   }
 
   private Optional<Duration> ask(IbGatewaySettings.Clock compared) {
-    HttpClient client =
-        HttpClient.newBuilder()
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(ANSWER_MAX)
-            .build();
-    try (RestCalls calls =
-        new RestCalls(
-            settings.gateway(),
-            client,
-            limits,
-            _ -> new Reply.Failed(Reply.Failure.BROKEN, "IBKR's clock cannot be read"))) {
-      Instant before = clock.instant();
-      return brokerClock.note(
-          calls.send(
-              HttpRequest.newBuilder(compared.source())
-                  .method("HEAD", BodyPublishers.noBody())
-                  .build(),
-              ANSWER_MAX),
-          before);
-    }
+    WebServer server = new WebServer(settings.gateway(), compared.source(), limits);
+    Instant before = clock.instant();
+    return brokerClock.note(server.ask("HEAD", "", ANSWER_MAX), before);
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
+import io.understudy.node.driver.rest.WebServer;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -99,7 +100,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   private final OrderWatch orders;
   private final ClockCheck clockCheck;
   private final LoginServer server;
-  private final Supplier<Reach> serverLately;
+  private final Supplier<Boolean> serverDisconnects;
   private final AbortSignal aborts = new AbortSignal();
   private final Debouncer outage = new Debouncer(OUTAGE_MAX);
   private final Debouncer weekend = new Debouncer(WEEKEND_MAX);
@@ -154,8 +155,8 @@ public final class IbGatewayDriver implements GatewayDriver {
     this.nodes = new NodeAddresses(settings.nodeAddresses());
     this.competitors = new CompetingSessions(settings.retakes(), nodes);
     this.orders = orders;
-    this.server = new LoginServer(folder::loginServer);
-    this.serverLately = Suppliers.memoizeWithExpiration(server::reach, REACH_EVERY);
+    this.server = new LoginServer(folder::loginServer, () -> settings.clock().map(web -> new WebServer(settings.gateway(), web.source(), limits).apiReach()).orElse(Reach.UNKNOWN));
+    this.serverDisconnects = Suppliers.memoizeWithExpiration(server::disconnects, REACH_EVERY);
     this.clockCheck = new ClockCheck(settings, clock, limits);
   }
 
@@ -419,7 +420,7 @@ public final class IbGatewayDriver implements GatewayDriver {
       return starting(health.sentence() + shows(program));
     }
     boolean tooLong = weekend.is(!health.connected());
-    if (outage.is(!health.connected() && (tooLong || serverLately.get() != Reach.AWAY))) {
+    if (outage.is(!health.connected() && (tooLong || !serverDisconnects.get()))) {
       return GatewayStatus.of(
           ProcessState.LISTENING,
           SessionState.NOT_ESTABLISHED,

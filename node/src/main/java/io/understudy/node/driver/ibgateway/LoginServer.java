@@ -15,10 +15,11 @@ import java.util.function.Supplier;
 
 /**
  * Probes the server at which the program logs in, by a connection on which nothing is sent. Only
- * the program names that server, so there is no probe before it has. Any thread.
+ * the program names that server. Until it has, IBKR's Web API stands in for it; afterwards that is a
+ * second sign of an outage, and of its end. Any thread.
  *
- * <p>Not verified: whether the real server disconnects during a reset. If it does not, the probe
- * reports IBKR as available, which changes nothing.
+ * <p>Not verified: whether the real server disconnects during a reset, and whether the Web API fails
+ * at the same time. If neither does, the probe reports IBKR as available, which changes nothing.
  */
 final class LoginServer {
   private static final int CONNECT_MILLIS = 3_000;
@@ -27,11 +28,13 @@ final class LoginServer {
   private static final int SILENCE_MILLIS = 300;
 
   private final Supplier<Optional<HostAndPort>> address;
+  private final Supplier<Reach> webApi;
   private final AtomicBoolean objected = new AtomicBoolean();
   private volatile Countdown proven = Countdown.of(Duration.ZERO);
 
-  LoginServer(Supplier<Optional<HostAndPort>> address) {
+  LoginServer(Supplier<Optional<HostAndPort>> address, Supplier<Reach> webApi) {
     this.address = address;
+    this.webApi = webApi;
   }
 
   /** The server has just accepted a login, which answers {@link #reach} for this long. */
@@ -40,12 +43,22 @@ final class LoginServer {
     proven = Countdown.of(valid);
   }
 
+  /** What both signs say. A Web API that cannot be reached says nothing against the server. */
   Reach reach() {
-    return proven.isOver() ? probe() : Reach.THERE;
+    if (!proven.isOver()) {
+      return Reach.THERE;
+    }
+    Reach now = probe();
+    return now == Reach.THERE && address.get().isPresent() && webApi.get() == Reach.AWAY ? Reach.AWAY : now;
+  }
+
+  /** Whether the server itself turns connections away. */
+  boolean disconnects() {
+    return proven.isOver() && address.get().isPresent() && probe() == Reach.AWAY;
   }
 
   private Reach probe() {
-    Reach now = address.get().map(LoginServer::ask).orElse(Reach.UNKNOWN);
+    Reach now = address.get().map(LoginServer::ask).orElseGet(webApi);
     if (now == Reach.THERE) {
       objected.set(false);
     }
@@ -58,17 +71,17 @@ final class LoginServer {
    */
   Optional<LoginResult> objection() {
     Reach now = probe();
-    if (!now.failed() || objected.getAndSet(true)) {
+    Optional<HostAndPort> server = address.get();
+    // A firewall may let the program pass, and not a request to the Web API.
+    boolean away = server.isPresent() ? now.failed() : now == Reach.AWAY;
+    if (!away || objected.getAndSet(true)) {
       return Optional.empty();
     }
-    return address
-        .get()
-        .map(server ->
-            LoginResult.of(
-                LoginResult.Kind.IBKR_AWAY,
-                "IBKR's login server "
-                    + server
-                    + (now == Reach.AWAY ? " disconnects at once" : " cannot be reached")));
+    String how = now == Reach.AWAY ? " disconnects at once" : " cannot be reached";
+    return Optional.of(
+        LoginResult.of(
+            LoginResult.Kind.IBKR_AWAY,
+            server.map(named -> "IBKR's login server " + named + how).orElse("IBKR's Web API answers with a server fault")));
   }
 
   private static Reach ask(HostAndPort server) {

@@ -24,7 +24,7 @@ public final class RestSession {
   public static final String INIT = "/v1/api/iserver/auth/ssodh/init";
   public static final String TICKLE = "/v1/api/tickle";
   public static final String VALIDATE = "/v1/api/sso/validate";
-  private static final String STATUS = "/v1/api/iserver/auth/status";
+  static final String STATUS = "/v1/api/iserver/auth/status";
   private static final Duration REACH_MAX = Duration.ofSeconds(4);
   private static final Duration ADDRESS_PROBE_MAX = Duration.ofSeconds(2);
 
@@ -132,8 +132,13 @@ public final class RestSession {
 
   /** IBKR answers this call without a login too, with 401, if its servers are up. */
   public Reach reach(Calls calls) {
-    return switch (calls.post(STATUS, REACH_MAX)) {
+    return reach(calls.post(STATUS, REACH_MAX));
+  }
+
+  static Reach reach(Reply reply) {
+    return switch (reply) {
       case Reply.Answered answered when answered.status() >= 500 -> Reach.AWAY;
+      case Reply.Answered answered when answered.status() == 403 -> Reach.UNREACHABLE;
       case Reply.Answered answered ->
           answered.ok() || answered.status() == 401 ? Reach.THERE : Reach.UNKNOWN;
       case Reply.Failed failed ->

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -107,6 +108,20 @@ final class LoginTest {
       assertThat(driver.probe().session()).isEqualTo(SessionState.LOGGED_OUT);
       assertThat(driver.probe().brokerClockOffset())
           .hasValueSatisfying(offset -> assertThat(offset).isGreaterThan(Duration.ofSeconds(80)));
+      driver.fence(END);
+    }
+  }
+
+  @Test
+  void theLoginPageShowsAnOutageThatTheStatusCallDoesNot() throws Exception {
+    try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
+        ClientPortalDriver driver = ibkr.driver(change -> change)) {
+      var _ = driver.start();
+      ibkr.control("POST", "faults", "{\"kind\": \"status\", \"path\": \"/sso/Login\", \"count\": 1}");
+
+      assertThat(driver.reach()).isEqualTo(Reach.AWAY);
+      assertThat(driver.reach()).isEqualTo(Reach.THERE);
+      assertThat(ibkr.report().path("submissions").asInt()).isZero();
       driver.fence(END);
     }
   }

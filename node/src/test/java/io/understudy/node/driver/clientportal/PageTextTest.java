@@ -57,6 +57,11 @@ final class PageTextTest {
   }
 
   @Test
+  void aBlockedRequestIsNoLockedUser() {
+    assertThat(PageText.verdict("Your request was blocked", NOW)).isEmpty();
+  }
+
+  @Test
   void quoteIsOneShortLineWithoutControlCharactersCodesAndAccounts() {
     String quote =
         PageText.quote(

@@ -241,6 +241,19 @@ class IbGatewayDriverTest {
   }
 
   @Test
+  void anOutageIsSeenBeforeTheFirstLogin() throws Exception {
+    install();
+    ibkr().comparesClocks(Duration.ofSeconds(10));
+    IbGatewayDriver driver = start();
+    assertThat(driver.reach()).isEqualTo(Reach.THERE);
+    ibkr().control("faults", "{\"kind\": \"status\"}");
+
+    assertThat(driver.reach()).isEqualTo(Reach.AWAY);
+    assertThat(driver.login(PERMIT, new Codes(0)).kind()).isEqualTo(LoginResult.Kind.IBKR_AWAY);
+    assertThat(ibkr().report().path("submissions").asInt()).isZero();
+  }
+
+  @Test
   void saysThatCodesAreRefused() throws Exception {
     LoginResult result = started().login(PERMIT, new Codes(2));
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.CODE_REFUSED);

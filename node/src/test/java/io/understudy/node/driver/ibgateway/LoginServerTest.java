@@ -2,6 +2,11 @@ package io.understudy.node.driver.ibgateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.io.IOException;
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
@@ -14,7 +19,7 @@ final class LoginServerTest {
   @Test
   void aProbeThatAlwaysFailsObjectsToOneLoginOnly() {
     HostAndPort closed = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
-    LoginServer server = new LoginServer(() -> Optional.of(closed));
+    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reach.THERE);
 
     assertThat(server.objection().map(LoginResult::kind)).contains(LoginResult.Kind.IBKR_AWAY);
     assertThat(server.objection()).isEmpty();
@@ -24,7 +29,7 @@ final class LoginServerTest {
   @Test
   void anAcceptedLoginReplacesTheProbeForAWhileButNotBeforeTheNextLogin() {
     HostAndPort closed = HostAndPort.fromParts("127.0.0.1", FreePorts.next());
-    LoginServer server = new LoginServer(() -> Optional.of(closed));
+    LoginServer server = new LoginServer(() -> Optional.of(closed), () -> Reach.THERE);
     assertThat(server.objection()).isPresent();
 
     server.acceptedLogin(Duration.ofHours(1));
@@ -33,5 +38,27 @@ final class LoginServerTest {
 
     server.acceptedLogin(Duration.ZERO);
     assertThat(server.reach()).isEqualTo(Reach.UNREACHABLE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"THERE, false", "AWAY, true", "UNREACHABLE, false"})
+  void theWebApiStandsInUntilTheProgramHasNamedItsServer(Reach webApi, boolean objects) {
+    LoginServer server = new LoginServer(Optional::empty, () -> webApi);
+
+    assertThat(server.reach()).isEqualTo(webApi);
+    assertThat(server.objection().isPresent()).isEqualTo(objects);
+    assertThat(server.objection()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"THERE, THERE", "AWAY, AWAY", "UNREACHABLE, THERE"})
+  void theWebApiShowsAnOutageInWhichTheServerAcceptsConnections(Reach webApi, Reach seen) throws IOException {
+    try (ServerSocket open = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+      HostAndPort address = HostAndPort.fromParts(open.getInetAddress().getHostAddress(), open.getLocalPort());
+      LoginServer server = new LoginServer(() -> Optional.of(address), () -> webApi);
+
+      assertThat(server.reach()).isEqualTo(seen);
+      assertThat(server.objection()).isEmpty();
+    }
   }
 }

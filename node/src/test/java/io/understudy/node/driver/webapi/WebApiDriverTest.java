@@ -89,6 +89,21 @@ final class WebApiDriverTest {
   }
 
   @Test
+  void anAnswerWithoutATokenIsNoRefusalOfTheKeys() throws Exception {
+    ibkr.control("faults", "{\"kind\": \"status\", \"status\": 200, \"body\": \"Back soon\", \"count\": 1}");
+
+    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.PAGE_NOT_LOADED);
+    assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
+  }
+
+  @Test
+  void anAddressThatIbkrRefusesDoesNotReachIt() throws Exception {
+    ibkr.control("faults", "{\"kind\": \"status\", \"status\": 403}");
+
+    assertThat(driver.reach()).isEqualTo(Reach.UNREACHABLE);
+  }
+
+  @Test
   void aNodeWithoutASessionFindsOutWhenABanBeginsAndWhenItEnds() throws Exception {
     // The request for a token, and then two probes.
     ibkr.control("faults", "{\"kind\": \"status\", \"status\": 429, \"count\": 3}");

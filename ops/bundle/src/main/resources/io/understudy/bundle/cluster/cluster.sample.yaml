@@ -235,7 +235,7 @@ gateways:
     #   device: Mobile Authenticator app
     #   # The X server for its windows.
     #   display: /usr/bin/Xvfb
-    #   # The server that gives the time for totp.
+    #   # The server that gives the time for totp, and shows outages.
     #   clock: https://api.ibkr.com
 
     # IBKR's Web API, which needs no gateway program. Only with driver web-api.
@@ -288,9 +288,9 @@ gateways:
 
     # How often the whole cluster may try to log in.
     login-budget:
-      # Consecutive failed logins until understudy unlock is needed. Values: 1 to 5.
+      # Consecutive refused logins until understudy unlock is needed. Values: 1 to 5.
       failures-max: 3
-      # The pause after a failed login. It doubles each time. Values: 1s to 1h.
+      # The pause after a refused login. It doubles each time. Values: 1s to 1h.
       backoff: 30s
       # A larger difference from IBKR's clock prevents one-time codes. Values: 1s to 25s.
       clock-skew-max: 10s

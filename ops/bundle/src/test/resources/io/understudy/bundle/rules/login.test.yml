@@ -49,7 +49,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
-              summary: "Gateway live of cluster main cannot log in because of trouble at IBKR"
+              summary: "Gateway live of cluster main cannot log in to IBKR for now"
               description: "Server disconnected. The leader keeps trying without an operator."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/IbkrAway.md"

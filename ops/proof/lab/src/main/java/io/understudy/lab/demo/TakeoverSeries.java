@@ -142,7 +142,7 @@ final class TakeoverSeries {
     record(kind, successor, gap, firstWithId);
     if (kind != Kind.SWITCHOVER) {
       leader.restart();
-      // After three sessions that were lost soon the cluster would wait for an operator.
+      // The pause after many sessions that were lost soon would be part of the next figure.
       var _ = operator.types(0, Waiting.PATIENCE, "unlock", "--reason", "benchmark", "--yes");
       leader.awaitReady();
     }

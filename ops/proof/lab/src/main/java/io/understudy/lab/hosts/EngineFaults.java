@@ -209,7 +209,6 @@ final class EngineFaults {
   /** A planned switchover, which loses nothing. */
   private static String handOver(EngineScene scene, DebianHost from) {
     DebianHost to = scene.world().other(from);
-    var _ = scene.types(0, "unlock", "--reason", "next step", "--yes");
     Instant begun = Instant.now();
     var _ = scene.types(0, "failover", "--to", to.id(), "--reason", "planned", "--yes");
     String delay = scene.awaitEngine(to, begun, CLEAN, lastOrders(scene, from));

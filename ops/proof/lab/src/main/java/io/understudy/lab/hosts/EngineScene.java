@@ -35,8 +35,6 @@ record EngineScene(EngineKind kind, HostsScene hosts, HostEngine engine) {
     scene.engine.unset("trade");
     scene.engine.unset("stubborn");
     EngineCluster.awaitWhole(hosts.world());
-    // Steps follow each other within a minute: three such logins would call an operator.
-    var _ = scene.types(0, "unlock", "--reason", "next step", "--yes");
     return scene;
   }
 

@@ -17,7 +17,6 @@ final class FirstDayPhone {
 
   static String halts(FirstDay day) {
     HostsWorld world = day.scene().world();
-    FirstDayUse.allowLogins(day);
     var _ =
         day.types(
             "sed -i -e '/^  night:/d' -e '/^operators:/a\\  night: {role: operator, devices: {phone: 10.77.0.31}}' %s/cluster.yaml"

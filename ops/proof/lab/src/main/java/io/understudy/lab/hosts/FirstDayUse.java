@@ -21,7 +21,6 @@ final class FirstDayUse {
     for (DebianHost lost : world.hosts()) {
       boolean led = day.settled().equals(lost);
       DebianHost left = world.other(lost);
-      allowLogins(day);
       var _ = world.plumbing("power_off", lost.id());
       try {
         operate(day, left, lost);
@@ -49,7 +48,6 @@ final class FirstDayUse {
     HostsScene scene = day.scene();
     HostsWorld world = scene.world();
     DebianHost leader = day.settled();
-    allowLogins(day);
     int logins = scene.logins();
     int logouts = scene.logouts();
     String timeout = changeSetting(day);
@@ -87,7 +85,6 @@ final class FirstDayUse {
 
   static String lend(FirstDay day) {
     DebianHost leader = day.settled();
-    allowLogins(day);
     int logouts = day.scene().logouts();
     var _ = day.types("understudy logout --for 20s --reason 'a look in TWS'");
     if (day.scene().logouts() == logouts) {
@@ -117,13 +114,6 @@ final class FirstDayUse {
     }
     var _ = operator.types(0, FirstDay.LIMIT, "unhalt", "--reason", "all is well", "--yes");
     var _ = day.awaitService(node);
-  }
-
-  /** A fourth login within minutes would call an operator. */
-  static void allowLogins(FirstDay day) {
-    var _ =
-        day.operatorOn(day.first())
-            .types(0, FirstDay.LIMIT, "unlock", "--reason", "the lab", "--yes");
   }
 
   /** Gives a key of the gateway a value that it did not have, and returns both. */

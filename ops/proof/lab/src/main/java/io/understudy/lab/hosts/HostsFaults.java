@@ -15,7 +15,6 @@ final class HostsFaults {
   private static final String UNIT = "understudyd.service";
   private static final String PROGRAM = "/opt/clientportal.gw/dist";
   private static final String NOT_THERE = "The gateway program is not in";
-  private static final Duration UNLOCK_LIMIT = Duration.ofMinutes(1);
   private static final Duration RESTART_LIMIT = Duration.ofSeconds(60);
   private static final Pattern CLAIM =
       Pattern.compile("^([0-9]+\\.[0-9]+) .*to=CLAIMING", Pattern.MULTILINE);
@@ -226,8 +225,6 @@ final class HostsFaults {
     DebianHost to = scene.world().other(from);
     HostsTrading trading = scene.trading();
     var _ = trading.awaitFirst(from, System.nanoTime());
-    // Stories follow each other within a minute: three such logins would call an operator.
-    var _ = scene.operator().types(0, UNLOCK_LIMIT, "unlock", "--reason", "next story", "--yes");
     int restarts = restarts(from);
     Instant wall = Instant.now();
     long begun = System.nanoTime();

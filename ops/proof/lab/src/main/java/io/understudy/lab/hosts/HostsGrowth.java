@@ -83,8 +83,6 @@ final class HostsGrowth {
         operator.waits(
             LIMIT, "Service by " + beta, view -> view.serves(beta) && view.standsBy(alpha.id()));
     var _ = program.awaitFirst(alpha, System.nanoTime());
-    // A fourth login within minutes would call an operator.
-    var _ = operator.types(0, LIMIT, "unlock", "--reason", "growth", "--yes");
     long cut = System.nanoTime();
     var _ = world.plumbing("power_off", beta);
     var _ =
