@@ -17,6 +17,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Discrepancy;
@@ -365,7 +366,7 @@ class GoalsTest {
     cluster.accepted("r1").ledger(ledger);
     assertThat(reached(judge(new Command.UnlockLogins(META), 0)).sentence())
         .contains("the next one waits until", "unlock --force");
-    cluster.ledger(ledger.overruled(cluster.now()));
+    cluster.ledger(LoginPauses.overruled(ledger, cluster.now()));
     assertThat(reached(judge(new Command.UnlockLogins(META, true), 0)).sentence())
         .isEqualTo("Logins of live are unlocked");
   }

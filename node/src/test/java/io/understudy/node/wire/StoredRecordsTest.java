@@ -317,7 +317,7 @@ final class StoredRecordsTest {
           ledger.withAttempt(
               new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN));
     }
-    ledger = ledger.withIbkrFault("7").withSecondCode("7").overruled(AT);
+    ledger = LoginPauses.overruled(ledger.withIbkrFault("7").withSecondCode("7"), AT);
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);
     assertThat(LoginPauses.cappedUntil(ledger, AT)).isEmpty();
 

@@ -29,6 +29,14 @@ public final class UnlockVerb extends ChangeVerb {
 
   @Override
   public Plan plan(Cluster cluster, Gateway gateway) {
+    if (force) {
+      root()
+          .environment()
+          .notes()
+          .text(
+              "Warning: --force allows a tenth failed login in a day, at which IBKR locks the username"
+                  + " for 24 hours.");
+    }
     return new Plan(
         "The failed logins of "
             + gateway.getId()
@@ -37,10 +45,8 @@ public final class UnlockVerb extends ChangeVerb {
             + " of "
             + gateway.getLoginBudget().getFailuresMax()
             + " in a row), and logins are tried again"
-            + (force
-                ? ". WARNING: this allows a tenth failed login in a day, at which IBKR locks the"
-                    + " username for 24 hours. First log in to IBKR's website with the same password."
-                : ", up to nine failures in a day. IBKR locks the username at ten."),
+            + (force ? ", even after" : ", up to")
+            + " nine failures in a day.",
         new Plan.YesNo(),
         true);
   }

@@ -126,7 +126,7 @@ final class MutationVerbsTest {
     FakeControlPlane node = leader().end(Outcome.OUTCOME_DONE, "done");
     Harness.Run run = harness.run("unlock", "--force", "-y", "-m", "r");
     assertThat(run.exitCode()).isZero();
-    assertThat(run.out() + run.err()).contains("WARNING", "tenth");
+    assertThat(run.err()).contains("Warning", "tenth");
     assertThat(node.requests).containsExactly("unlock beyond the cap");
   }
 

@@ -319,7 +319,11 @@ public final class GatewayKeys {
           .shown("{a: 198.51.100.1, b: 198.51.100.2}")
           .derived("is derived by render (set the endpoint of each node in hosts instead)");
   public static final Key<URI> IB_CLOCK =
-      key("ib-gateway.clock", HTTP_URI, "The server that gives the time for totp, and shows outages.").byDefault(IBKR);
+      key(
+              "ib-gateway.clock",
+              HTTP_URI,
+              "The server that gives the time for totp, and shows outages.")
+          .byDefault(IBKR);
 
   static {
     section("web-api", "IBKR's Web API, which needs no gateway program.")

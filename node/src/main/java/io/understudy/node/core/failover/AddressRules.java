@@ -111,7 +111,7 @@ final class AddressRules {
     }
     // The next probe says until when, if that is known.
     cell.probeNow();
-    FailedLoginRules.pause(cell, tries.troubled(sentence), code, REFUSED_PAUSE);
+    LoginWaits.pause(cell, tries.troubled(sentence), code, REFUSED_PAUSE);
   }
 
   // ---- an address that is not confirmed

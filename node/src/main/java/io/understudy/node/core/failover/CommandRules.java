@@ -9,6 +9,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
@@ -483,7 +484,7 @@ final class CommandRules {
   /** Force is for a login that waits now: the end of one that is under way is not known yet. */
   private static LoginLedger unlocked(CellPass cell, LoginLedger ledger, boolean force) {
     Optional<String> underWay = VerdictRules.underWay(cell);
-    return (force && underWay.isEmpty() ? ledger.overruled(cell.now.wall()) : ledger)
+    return (force && underWay.isEmpty() ? LoginPauses.overruled(ledger, cell.now.wall()) : ledger)
         .unlocked(underWay);
   }
 

@@ -97,14 +97,14 @@ final class FailedLoginRules {
     if (!cell.failedPermanently(start)) {
       trouble(cell, tries, code, sentence);
     } else if (!CedingRules.cedeForHealth(cell, code, sentence)) {
-      pause(cell, tries.troubled(sentence), code, TROUBLE_PAUSE_MAX);
+      LoginWaits.pause(cell, tries.troubled(sentence), code, TROUBLE_PAUSE_MAX);
     }
   }
 
   /** A failure that cost no budget: a few more tries, then a standby that is ready. */
   private static void trouble(CellPass cell, LoggingIn.Tries tries, String code, String sentence) {
     if (!isOften(tries) || !CedingRules.cedeForHealth(cell, code, sentence)) {
-      pause(cell, tries.troubled(sentence), code, growing(tries));
+      LoginWaits.pause(cell, tries.troubled(sentence), code, growing(tries));
     }
   }
 
@@ -115,7 +115,7 @@ final class FailedLoginRules {
   /** IBKR's trouble that cost no budget: the login is repeated for as long as it lasts. */
   private static void outage(CellPass cell, LoggingIn.Tries tries, LoginResult result) {
     cell.probeNow();
-    pause(
+    LoginWaits.pause(
         cell,
         tries.troubled(result.detail()).byIbkr(),
         ReasonCode.IBKR_AWAY.text(),
@@ -124,14 +124,6 @@ final class FailedLoginRules {
 
   private static Duration growing(LoggingIn.Tries tries) {
     return Comparators.min(TROUBLE_PAUSE.multipliedBy(tries.troubles() + 1L), TROUBLE_PAUSE_MAX);
-  }
-
-  /** Waits after a failure that submitted nothing, and says until when. */
-  static void pause(CellPass cell, LoggingIn.Tries tries, String code, Duration pause) {
-    cell.explain(
-        LoginObstacles.announce(
-            code, tries.lastFailure(), "next login", cell.now.wall().plus(pause)));
-    prepareAt(cell, tries, cell.now.monotonic().plus(pause));
   }
 
   /** The preparations of the next login begin at that time. */

@@ -9,7 +9,6 @@ import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
-import io.understudy.node.core.model.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -107,7 +106,7 @@ final class LoginObstacles {
     return ledger.attempts().reverse().stream()
         .filter(LoginAttempt::counts)
         .findFirst()
-        .map(attempt -> began(cell, attempt).plus(pause));
+        .map(attempt -> LoginWaits.began(cell, attempt).plus(pause));
   }
 
   /** Whatever ends each session soon after its login must not cause a stream of logins. */
@@ -115,27 +114,15 @@ final class LoginObstacles {
     ImmutableList<LoginAttempt> logins = cell.ledger().inVain();
     return logins.reverse().stream()
         .findFirst()
-        .map(last -> began(cell, last).plus(LoginPauses.afterLoginsInVain(logins.size())))
+        .map(
+            last -> LoginWaits.began(cell, last).plus(LoginPauses.afterLoginsInVain(logins.size())))
         .filter(end -> !cell.reached(end))
         .map(end ->
-            announce(
+            LoginWaits.announce(
                 ReasonCode.NO_STABLE_SERVICE.text(),
                 logins.size() + " sessions in a row were lost soon after their login",
                 "next login",
                 end));
-  }
-
-  /**
-   * An attempt from the future was dated by a clock that was wrong: it counts from this phase on.
-   */
-  static Instant began(CellPass cell, LoginAttempt attempt) {
-    return cell.reached(attempt.at()) ? attempt.at() : cell.now.wall().minus(cell.inPhase());
-  }
-
-  /** The reason during a pause. No cause, however long, pushes its end out of the sentence. */
-  static Reason announce(String code, String cause, String next, Instant end) {
-    String until = "; %s by %s".formatted(next, end.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1));
-    return new Reason(code, Sentence.cut(cause, Sentence.LENGTH_MAX - until.length()) + until);
   }
 
   /** One-time codes are right only where the clock is. */

@@ -3,7 +3,6 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
-import io.understudy.node.core.login.HeldSecret;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.Reason;
@@ -42,11 +41,6 @@ final class OutageRules {
     return !failures(cell).isEmpty() && !cell.probedInPhase();
   }
 
-  /** Whether logins use keys. IBKR locks nobody because it failed to serve those. */
-  static boolean needsNoPassword(CellPass cell) {
-    return cell.secrets().all().stream().anyMatch(secret -> secret.kind() == HeldSecret.Kind.KEYS);
-  }
-
   /** Keeps IBKR's words in the status through all steps of the next login. */
   static void explain(CellPass cell) {
     if (cell.stage() instanceof LoggingIn stage
@@ -71,7 +65,7 @@ final class OutageRules {
     Instant since =
         failures.isEmpty()
             ? cell.now.wall().minus(cell.inPhase())
-            : LoginObstacles.began(cell, failures.getLast());
+            : LoginWaits.began(cell, failures.getLast());
     Instant end = since.plus(pause(cell, outage, failures));
     if (!cell.reached(end)) {
       boolean away = outage.course() == Outage.Course.AWAY;
@@ -87,7 +81,7 @@ final class OutageRules {
     if (last.filter(login -> login.verdict() == LoginAttempt.Verdict.FORGIVEN).isPresent()) {
       return Duration.ZERO;
     }
-    if (outage.course() == Outage.Course.AWAY && !needsNoPassword(cell)) {
+    if (outage.course() == Outage.Course.AWAY && !cell.secrets().usesKeys()) {
       return cell.settings.loginBudget().hasOneLeft(cell.ledger())
           ? LoginPauses.after(LoginPauses.FAILURES_A_DAY_MAX - 1)
           : LoginPauses.whileAway(failures.size());
@@ -117,7 +111,7 @@ final class OutageRules {
   }
 
   private static Reason waiting(Outage outage, String next, Instant end) {
-    return LoginObstacles.announce(
+    return LoginWaits.announce(
         ReasonCode.IBKR_AWAY.text(),
         outage.words().isEmpty() ? "the last login did not succeed" : outage.words(),
         next,

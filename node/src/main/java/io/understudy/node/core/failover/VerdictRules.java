@@ -108,7 +108,7 @@ final class VerdictRules {
   static LoginLedger settled(
       CellPass cell, LoginLedger before, String attempt, LoginResult result) {
     boolean unclear = result.kind().verdict() == LoginAttempt.Verdict.UNKNOWN;
-    boolean harmless = unclear && OutageRules.needsNoPassword(cell);
+    boolean harmless = unclear && cell.secrets().usesKeys();
     LoginLedger verdict =
         before.withVerdict(
             attempt,

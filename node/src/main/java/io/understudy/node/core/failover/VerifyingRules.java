@@ -160,7 +160,7 @@ final class VerifyingRules {
     if (session == SessionState.COMPETING) {
       return LoginResult.Kind.NO_ANSWER;
     }
-    if (OutageRules.needsNoPassword(cell)) {
+    if (cell.secrets().usesKeys()) {
       return LoginResult.Kind.SESSION_NOT_OPENED;
     }
     return session == SessionState.NOT_ESTABLISHED || stage.patience().ibkrWasAway()

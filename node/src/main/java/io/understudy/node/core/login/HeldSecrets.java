@@ -70,6 +70,11 @@ public record HeldSecrets(ImmutableList<HeldSecret> all) {
     return marked;
   }
 
+  /** Whether logins use keys. IBKR locks nobody because it failed to serve those. */
+  public boolean usesKeys() {
+    return all.stream().anyMatch(secret -> secret.kind() == HeldSecret.Kind.KEYS);
+  }
+
   /** Whether no login has succeeded, on any node, since this username and password were stored. */
   public boolean passwordNeverWorked(LoginLedger ledger) {
     if (all.stream().noneMatch(secret -> secret.kind() == HeldSecret.Kind.PASSWORD)) {

@@ -103,12 +103,8 @@ public record LoginLedger(
     return changing(id, LoginAttempt::withSecondCode);
   }
 
-  /** Allows one more login than the cap for a day, if the cap holds now. */
-  public LoginLedger overruled(Instant now) {
-    return LoginPauses.cappedUntil(this, now)
-        .map(_ -> LoginPauses.failuresOfTheDay(this, now).getLast())
-        .map(last -> changing(last.id(), LoginAttempt::withOverruled))
-        .orElse(this);
+  LoginLedger withOverruled(String id) {
+    return changing(id, LoginAttempt::withOverruled);
   }
 
   private LoginLedger changing(String id, UnaryOperator<LoginAttempt> change) {

@@ -92,4 +92,11 @@ public final class LoginPauses {
     }
     return Optional.of(failures.get(failures.size() - FAILURES_A_DAY_MAX).at().plus(DAY));
   }
+
+  /** The ledger that allows one more login than the cap, if the cap holds now. */
+  public static LoginLedger overruled(LoginLedger ledger, Instant now) {
+    return cappedUntil(ledger, now).isPresent()
+        ? ledger.withOverruled(failuresOfTheDay(ledger, now).getLast().id())
+        : ledger;
+  }
 }

@@ -1,7 +1,5 @@
 package io.understudy.node.driver.clientportal;
 
-import java.net.URI;
-import io.understudy.node.driver.rest.WebServer;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -27,6 +25,7 @@ import io.understudy.node.driver.rest.Pace;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.RestSession;
 import io.understudy.node.driver.rest.SessionReading;
+import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.OwnProcesses;
@@ -35,6 +34,7 @@ import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.settings.gateway.CountOrders;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -239,7 +239,8 @@ public final class ClientPortalDriver implements GatewayDriver {
     boolean pageFails =
         api == Reach.THERE
             && calls.awaitTurn(LoginPageLoader.PATH, () -> ending).isEmpty()
-            && new WebServer(settings.gateway(), URI.create(settings.upstream().host()), limits).fails(LoginPageLoader.PATH);
+            && new WebServer(settings.gateway(), URI.create(settings.upstream().host()), limits)
+                .fails(LoginPageLoader.PATH);
     return pageFails ? Reach.AWAY : api;
   }
 

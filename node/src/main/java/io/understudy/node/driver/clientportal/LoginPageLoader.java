@@ -209,6 +209,8 @@ final class LoginPageLoader {
   static LoginResult unrecognised(String what) {
     return LoginResult.of(
         Kind.PAGE_UNRECOGNISED,
-        "The login page is not the expected one (" + what + "): if it stays so, correct client-portal.selectors");
+        "The login page is not the expected one ("
+            + what
+            + "): if it stays so, correct client-portal.selectors");
   }
 }

@@ -1,15 +1,10 @@
 package io.understudy.node.driver.ibgateway;
 
-import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.driver.rest.IbkrLimits;
-import io.understudy.node.driver.rest.Reply;
-import io.understudy.node.driver.rest.RestCalls;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
+import io.understudy.node.driver.rest.WebServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,5 @@
 package io.understudy.node.driver.ibgateway;
 
-import io.understudy.node.driver.rest.WebServer;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -23,6 +22,7 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.ibgateway.IbGatewayHost.Running;
 import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.driver.twsapi.AccountValue;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.driver.twsapi.TextClient;
@@ -155,7 +155,14 @@ public final class IbGatewayDriver implements GatewayDriver {
     this.nodes = new NodeAddresses(settings.nodeAddresses());
     this.competitors = new CompetingSessions(settings.retakes(), nodes);
     this.orders = orders;
-    this.server = new LoginServer(folder::loginServer, () -> settings.clock().map(web -> new WebServer(settings.gateway(), web.source(), limits).apiReach()).orElse(Reach.UNKNOWN));
+    this.server =
+        new LoginServer(
+            folder::loginServer,
+            () ->
+                settings
+                    .clock()
+                    .map(web -> new WebServer(settings.gateway(), web.source(), limits).apiReach())
+                    .orElse(Reach.UNKNOWN));
     this.serverDisconnects = Suppliers.memoizeWithExpiration(server::disconnects, REACH_EVERY);
     this.clockCheck = new ClockCheck(settings, clock, limits);
   }

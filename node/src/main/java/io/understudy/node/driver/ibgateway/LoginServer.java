@@ -15,11 +15,12 @@ import java.util.function.Supplier;
 
 /**
  * Probes the server at which the program logs in, by a connection on which nothing is sent. Only
- * the program names that server. Until it has, IBKR's Web API stands in for it; afterwards that is a
- * second sign of an outage, and of its end. Any thread.
+ * the program names that server. Until it has, IBKR's Web API stands in for it; afterwards that is
+ * a second sign of an outage, and of its end. Any thread.
  *
- * <p>Not verified: whether the real server disconnects during a reset, and whether the Web API fails
- * at the same time. If neither does, the probe reports IBKR as available, which changes nothing.
+ * <p>Not verified: whether the real server disconnects during a reset, and whether the Web API
+ * fails at the same time. If neither does, the probe reports IBKR as available, which changes
+ * nothing.
  */
 final class LoginServer {
   private static final int CONNECT_MILLIS = 3_000;
@@ -49,7 +50,9 @@ final class LoginServer {
       return Reach.THERE;
     }
     Reach now = probe();
-    return now == Reach.THERE && address.get().isPresent() && webApi.get() == Reach.AWAY ? Reach.AWAY : now;
+    return now == Reach.THERE && address.get().isPresent() && webApi.get() == Reach.AWAY
+        ? Reach.AWAY
+        : now;
   }
 
   /** Whether the server itself turns connections away. */
@@ -81,7 +84,9 @@ final class LoginServer {
     return Optional.of(
         LoginResult.of(
             LoginResult.Kind.IBKR_AWAY,
-            server.map(named -> "IBKR's login server " + named + how).orElse("IBKR's Web API answers with a server fault")));
+            server
+                .map(named -> "IBKR's login server " + named + how)
+                .orElse("IBKR's Web API answers with a server fault")));
   }
 
   private static Reach ask(HostAndPort server) {

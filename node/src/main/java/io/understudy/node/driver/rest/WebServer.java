@@ -37,7 +37,8 @@ public record WebServer(GatewayId gateway, URI address, IbkrLimits limits) {
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(timeout)
             .build();
-    URI target = path.isEmpty() ? address : URI.create(address.toString().replaceFirst("/$", "") + path);
+    URI target =
+        path.isEmpty() ? address : URI.create(address.toString().replaceFirst("/$", "") + path);
     try (RestCalls calls =
         new RestCalls(
             gateway,

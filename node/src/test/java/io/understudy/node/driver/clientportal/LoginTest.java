@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.PlayedConversation;
@@ -117,7 +117,8 @@ final class LoginTest {
     try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
         ClientPortalDriver driver = ibkr.driver(change -> change)) {
       var _ = driver.start();
-      ibkr.control("POST", "faults", "{\"kind\": \"status\", \"path\": \"/sso/Login\", \"count\": 1}");
+      ibkr.control(
+          "POST", "faults", "{\"kind\": \"status\", \"path\": \"/sso/Login\", \"count\": 1}");
 
       assertThat(driver.reach()).isEqualTo(Reach.AWAY);
       assertThat(driver.reach()).isEqualTo(Reach.THERE);

@@ -2,18 +2,18 @@ package io.understudy.node.driver.ibgateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.io.IOException;
 import com.google.common.net.HostAndPort;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.simulator.ports.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LoginServerTest {
   @Test
@@ -52,9 +52,11 @@ final class LoginServerTest {
 
   @ParameterizedTest
   @CsvSource({"THERE, THERE", "AWAY, AWAY", "UNREACHABLE, THERE"})
-  void theWebApiShowsAnOutageInWhichTheServerAcceptsConnections(Reach webApi, Reach seen) throws IOException {
+  void theWebApiShowsAnOutageInWhichTheServerAcceptsConnections(Reach webApi, Reach seen)
+      throws IOException {
     try (ServerSocket open = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      HostAndPort address = HostAndPort.fromParts(open.getInetAddress().getHostAddress(), open.getLocalPort());
+      HostAndPort address =
+          HostAndPort.fromParts(open.getInetAddress().getHostAddress(), open.getLocalPort());
       LoginServer server = new LoginServer(() -> Optional.of(address), () -> webApi);
 
       assertThat(server.reach()).isEqualTo(seen);

@@ -90,7 +90,8 @@ final class WebApiDriverTest {
 
   @Test
   void anAnswerWithoutATokenIsNoRefusalOfTheKeys() throws Exception {
-    ibkr.control("faults", "{\"kind\": \"status\", \"status\": 200, \"body\": \"Back soon\", \"count\": 1}");
+    ibkr.control(
+        "faults", "{\"kind\": \"status\", \"status\": 200, \"body\": \"Back soon\", \"count\": 1}");
 
     assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.PAGE_NOT_LOADED);
     assertThat(logIn().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);

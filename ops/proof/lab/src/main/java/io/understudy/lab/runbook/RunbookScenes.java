@@ -43,7 +43,7 @@ final class RunbookScenes {
           .put("somebody-logs-in", Scene.of(Needs.FRESH_CLUSTER, RunbookScenes::competeTwice))
           .put("positions-differ", Scene.cluster(RunbookScenes::sellByTelephone))
           .put("ibkr-maintenance", Scene.cluster(RunbookScenes::closeIbkr))
-          .put("address-not-confirmed", Scene.cluster(RunbookScenes::refuseAddress))
+          .put("address-not-confirmed", Scene.of(Needs.FRESH_CLUSTER, RunbookScenes::refuseAddress))
           .buildOrThrow();
 
   /** What happens in the midst of a page. */
@@ -188,7 +188,7 @@ final class RunbookScenes {
     world.killGateway("a");
   }
 
-  /** A switchover to a node whose address IBKR does not accept, and so back again. */
+  /** A switchover to a new node whose address IBKR does not accept, and so back again. */
   private static void refuseAddress(RunbookWorld world) {
     world.ibkr().confirmAddress("b", false);
     var _ =
