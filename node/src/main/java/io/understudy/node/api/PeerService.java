@@ -167,7 +167,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       case PERMANENT ->
           RefusalStatus.status(
               Code.FAILED_PRECONDITION, "STALE_EPOCH", sentence, ImmutableMap.of());
-      case TRANSIENT ->
+      case TRANSIENT, UNANSWERED ->
           RefusalStatus.status(Code.UNAVAILABLE, "NOT_CONFIRMED", sentence, ImmutableMap.of());
     };
   }

@@ -107,6 +107,12 @@ final class CellLanes implements AutoCloseable {
   /** The same for the last comparison. */
   private String compareTrouble = "";
 
+  /** Whether a request got no answer since the last reading of the account. Of the action lane. */
+  private boolean doubted;
+
+  /** Whether the request for positions that followed got none either. Of the action lane. */
+  private boolean silent;
+
   CellLanes(
       CellDrivers cell,
       PeerClient peers,
@@ -332,7 +338,9 @@ final class CellLanes implements AutoCloseable {
       end =
           new Observation.PositionsCompared(
               compare.id(), Optional.of(found.report()), "", found.allowances());
+      silent = false;
     } catch (DriverException e) {
+      doubted |= e.kind() == DriverException.Kind.UNANSWERED;
       end = new Observation.PositionsCompared(compare.id(), Optional.empty(), e.getMessage());
     }
     // One that was cut short may lack the fills that explain its differences.
@@ -377,10 +385,28 @@ final class CellLanes implements AutoCloseable {
         reading = Optional.of(cell.account().account(() -> mayRead(read)));
       } catch (DriverException e) {
         sentence = e.getMessage();
+        doubted |= e.kind() == DriverException.Kind.UNANSWERED;
       }
       tellAccount(sentence);
-      mailbox.post(new Observation.AccountRead(read.id(), cell.id(), reading, sentence));
+      if ((silent || doubted) && mayRead(read)) {
+        silent = listsNothing(read);
+      }
+      doubted = false;
+      mailbox.post(new Observation.AccountRead(read.id(), cell.id(), reading, sentence, silent));
     });
+  }
+
+  /**
+   * Asks for what the gate needs. An error is an answer: IBKR would give it to a new leader too,
+   * whose gate would stay shut, while orders still pass here.
+   */
+  private boolean listsNothing(Effect.ReadAccount read) {
+    try {
+      var _ = cell.account().positions(() -> mayRead(read));
+      return false;
+    } catch (DriverException e) {
+      return mayRead(read) ? e.kind() == DriverException.Kind.UNANSWERED : silent;
+    }
   }
 
   private boolean mayRead(Effect.ReadAccount read) {

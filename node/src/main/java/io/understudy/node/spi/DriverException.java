@@ -14,6 +14,8 @@ public final class DriverException extends Exception {
   /** Whether the same call may work later by itself. */
   public enum Kind {
     TRANSIENT,
+    /** As transient; the request was sent, and nothing came back in time. */
+    UNANSWERED,
     PERMANENT
   }
 
@@ -30,6 +32,10 @@ public final class DriverException extends Exception {
 
   public static DriverException transientError(String message, Throwable cause) {
     return new DriverException(Kind.TRANSIENT, message, cause);
+  }
+
+  public static DriverException unanswered(String message) {
+    return new DriverException(Kind.UNANSWERED, message, null);
   }
 
   public static DriverException permanentError(String message) {

@@ -50,8 +50,8 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
   Duration REACH_EVERY = Duration.ofSeconds(10);
 
   /**
-   * Asks whether IBKR takes logins, without submitting a secret, within a few seconds. Called only
-   * on the leader while it has trouble getting a session; this never throws.
+   * Asks whether IBKR takes logins, without submitting a secret, within a few seconds. Called on a
+   * standby, and on a leader in trouble; this never throws.
    */
   default Reach reach() {
     return Reach.UNKNOWN;
@@ -60,7 +60,8 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
   /**
    * Submits the credentials once, answers the second factor through the conversation, and returns
    * the outcome. Calls {@link LoginConversation#checkEntitled} immediately before each submission.
-   * Success is what {@link #probe} says later, not what this returns.
+   * Success is what {@link #probe} says later, not what this returns. A permit that yields leaves a
+   * session of another program alone, and the result is {@code SESSION_LEFT}.
    */
   LoginResult login(LoginPermit permit, LoginConversation conversation);
 

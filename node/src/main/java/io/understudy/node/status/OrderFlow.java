@@ -217,11 +217,18 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             : new OrderFlow(Level.WARNING, alone, "", "");
       }
       case UNKNOWN ->
-          new OrderFlow(
-              Level.WARNING,
-              NOT_KNOWN,
-              "the gateway program on " + node + " does not answer",
-              "if that persists, " + DOCTOR);
+          leading.cell().access().reachesIbkr().orElse(true)
+              ? new OrderFlow(
+                  Level.WARNING,
+                  NOT_KNOWN,
+                  "the session on " + node + " does not answer",
+                  "if that persists, " + DOCTOR)
+              : new OrderFlow(
+                  Level.WARNING,
+                  STOPPED,
+                  node + " cannot reach IBKR",
+                  "it hands over if another node can; otherwise check IBKR's status page, and the DNS, route and firewall of "
+                      + node);
       case LOGGED_OUT, NOT_ESTABLISHED, COMPETING -> lost(leading);
     };
   }
@@ -298,6 +305,14 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     if (why.is(ReasonCode.CLOCK_SKEW) || why.is(ReasonCode.CODE_STEP_FAR_AHEAD)) {
       return new OrderFlow(
           Level.CRITICAL, STOPPED, "the clock of " + leading.node() + " is wrong", why.sentence());
+    }
+    if (why.is(ReasonCode.COMPETING_SESSION)) {
+      return new OrderFlow(
+          Level.CRITICAL,
+          STOPPED,
+          "another session uses the login",
+          "find out who it is; %s logs in when that session has ended, and %s takes it back now"
+              .formatted(leading.node(), commands.command("login")));
     }
     if (why.is(ReasonCode.IBKR_AWAY)) {
       return automatic(leading, "IBKR is not accepting logins from %s for now");

@@ -151,7 +151,8 @@ final class FromStored {
         message.hasLastLoginHere()
             ? Optional.of(WireTimes.instant(message.getLastLoginHere()))
             : Optional.empty(),
-        message.getUntried());
+        message.getUntried(),
+        message.hasReachesIbkr() ? Optional.of(message.getReachesIbkr()) : Optional.empty());
   }
 
   private static ReconciliationReport reconciliation(Reconciliation message) {

@@ -57,6 +57,7 @@ public final class ShownMessages {
     cell.access().shutOutUntil().map(WireTimes::timestamp).ifPresent(message::setShutOutUntil);
     cell.access().lastLogin().map(WireTimes::timestamp).ifPresent(message::setLastLoginHere);
     message.setUntried(cell.access().untried());
+    cell.access().reachesIbkr().ifPresent(message::setReachesIbkr);
     addRelay(message, cell.relay());
     cell.results().ifPresent(results -> add(message, results));
     cell.compliance().map(ProhibitionMessages::message).ifPresent(message::setCompliance);

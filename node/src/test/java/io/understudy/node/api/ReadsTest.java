@@ -148,7 +148,8 @@ class ReadsTest {
             GatewayStatus.SessionState.LOGGED_OUT,
             "seen",
             Optional.empty(),
-            new NodeRecord.Access(Optional.of(shutOutUntil), Optional.of(lastLogin), true),
+            new NodeRecord.Access(
+                Optional.of(shutOutUntil), Optional.of(lastLogin), true, Optional.empty()),
             RelayRecord.LOCAL,
             Optional.empty(),
             Optional.empty(),

@@ -207,7 +207,7 @@ class HeadlineTest {
             "CRITICAL No orders pass: a cannot open its trading gate",
             cluster -> cluster.gate(A, false).reason(A, "RelayDoesNotOpen", "in use")),
         row(
-            "WARNING Not known whether orders pass: the gateway program on a does not answer",
+            "WARNING Not known whether orders pass: the session on a does not answer",
             cluster -> cluster.session(A, SessionState.UNKNOWN)),
         row(
             "WARNING No orders pass yet: a has lost its session with IBKR",

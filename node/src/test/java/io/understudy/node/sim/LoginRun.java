@@ -232,6 +232,10 @@ final class LoginRun {
       return;
     }
     program.username().succeeded();
+    if (login.permit().yields() && program.username().isHeldElsewhere(program)) {
+      then(chance.millis(20, 600), () -> finish(LoginResult.Kind.SESSION_LEFT));
+      return;
+    }
     boolean answered = !chance.of(0.03);
     if (answered || chance.of(0.5)) {
       signOn();

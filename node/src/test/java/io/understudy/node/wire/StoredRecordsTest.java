@@ -585,7 +585,8 @@ final class StoredRecordsTest {
         session,
         "Answers on its port",
         Optional.of(report),
-        new NodeRecord.Access(Optional.of(AT), Optional.of(AT.minusSeconds(1)), true),
+        new NodeRecord.Access(
+            Optional.of(AT), Optional.of(AT.minusSeconds(1)), true, Optional.of(false)),
         new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30), true),
         TermResults.claimedFor("r0")
             .withOpenWindow(Optional.of("Order Preview"))

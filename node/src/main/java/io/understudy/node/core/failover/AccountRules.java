@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Reads the account once a minute, while this node serves and nothing else is asked of the gateway,
- * and keeps the high-water marks. Only metrics depend on it, so a failed read is simply followed by
- * the next.
+ * and keeps the high-water marks. A failed read is simply followed by the next, but {@link
+ * MakeWayRules} act on a gateway that stays silent.
  */
 final class AccountRules {
   private static final Duration EVERY = Duration.ofMinutes(1);
@@ -22,9 +22,15 @@ final class AccountRules {
    */
   private static final Duration SOON = Duration.ofSeconds(10);
 
+  /** How long a silence has lasted, on average, when a read finds it. */
+  static final Duration UNNOTICED = EVERY.dividedBy(2);
+
   private AccountRules() {}
 
   static void apply(CellPass cell) {
+    if (cell.phase() != Phase.SERVING && cell.accountPoll().silent()) {
+      cell.poll(cell.accountPoll().withSilence(false));
+    }
     if (!readIsOver(cell)) {
       return;
     }
@@ -59,9 +65,13 @@ final class AccountRules {
             : Optional.empty();
     boolean before = cell.accountPoll().ordersAwaited();
     boolean awaited = told.map(known -> !known).orElse(before);
+    boolean silent =
+        cell.outcome(read.orElseThrow()).orElseThrow() instanceof Observation.AccountRead end
+            && end.silent()
+            && cell.phase() == Phase.SERVING;
+    Duration pause = silent || (awaited && !before) ? SOON : EVERY;
     cell.poll(
-        cell.accountPoll()
-            .polled(cell.now.monotonic().plus(awaited && !before ? SOON : EVERY), awaited));
+        cell.accountPoll().polled(cell.now.monotonic().plus(pause), awaited).withSilence(silent));
     return true;
   }
 

@@ -36,7 +36,8 @@ final class AddressRules {
   static NodeRecord.Access access(CellPass cell) {
     Optional<Instant> lastLogin = cell.ledger().lastLogin(cell.node.self());
     boolean untried = cell.records().isPresent() && !cell.phase().entitled() && !workedLately(cell);
-    return new NodeRecord.Access(shutOutUntil(cell), lastLogin, untried);
+    return new NodeRecord.Access(
+        shutOutUntil(cell), lastLogin, untried, ReachRules.reachesIbkr(cell));
   }
 
   private static boolean workedLately(CellPass cell) {

@@ -190,12 +190,20 @@ final class CedingRules {
         || cell.directives().paused()) {
       return false;
     }
-    cell.holdDown(recent, HOLD_DOWN);
-    return cede(
-        cell,
-        Stage.CedeCause.UNHEALTHY,
-        code,
-        "handing over to node " + other.orElseThrow() + ": " + sentence);
+    cell.cededForHealth(recent);
+    cell.holdDown(HOLD_DOWN);
+    handOver(cell, other.orElseThrow(), code, sentence);
+    return true;
+  }
+
+  /** Hands over for bad health without a limit, which is the caller's business. */
+  static void handOver(CellPass cell, NodeId other, String code, String sentence) {
+    var _ =
+        cede(
+            cell,
+            Stage.CedeCause.UNHEALTHY,
+            code,
+            "handing over to node " + other + ": " + sentence);
   }
 
   private static boolean cede(CellPass cell, Stage.CedeCause cause, String code, String sentence) {

@@ -41,6 +41,9 @@ class CellMemory extends CellFacts {
   private boolean loginOrdered;
   private boolean sharesShutOut;
   private Optional<MonotonicTime> lastRetake;
+  private Optional<CellState.Yielding> yielding;
+  private IbkrRoute ibkrRoute;
+  private Stall stall;
   private Optional<CellState.PendingCommand> command;
   private String handledReconcile;
   private AccountPoll accountPoll;
@@ -67,6 +70,9 @@ class CellMemory extends CellFacts {
     loginOrdered = state.loginOrdered();
     sharesShutOut = state.sharesShutOut();
     lastRetake = state.lastRetake();
+    yielding = state.yielding();
+    ibkrRoute = state.ibkrRoute();
+    stall = state.stall();
     command = state.command();
     handledReconcile = state.handledReconcile();
     accountPoll = state.accountPoll();
@@ -93,6 +99,9 @@ class CellMemory extends CellFacts {
         loginOrdered,
         sharesShutOut,
         lastRetake,
+        yielding,
+        ibkrRoute,
+        stall,
         command,
         handledReconcile,
         accountPoll,
@@ -244,6 +253,18 @@ class CellMemory extends CellFacts {
     return lastRetake;
   }
 
+  Optional<CellState.Yielding> yielding() {
+    return yielding;
+  }
+
+  IbkrRoute ibkrRoute() {
+    return ibkrRoute;
+  }
+
+  Stall stall() {
+    return stall;
+  }
+
   ImmutableList<MonotonicTime> cedes() {
     return candidacy.cedes();
   }
@@ -362,6 +383,18 @@ class CellMemory extends CellFacts {
     lastRetake = Optional.of(now.monotonic());
   }
 
+  void leaveSession(CellState.Yielding next) {
+    yielding = Optional.of(next);
+  }
+
+  void ibkrRoute(IbkrRoute next) {
+    ibkrRoute = next;
+  }
+
+  void stall(Stall next) {
+    stall = next;
+  }
+
   // ---- leadership
 
   void claimed(Epoch next) {
@@ -403,9 +436,13 @@ class CellMemory extends CellFacts {
     needNewRecords();
   }
 
-  /** Cedes for bad health, and stays out of the election for some time. */
-  void holdDown(ImmutableList<MonotonicTime> recentCedes, Duration pause) {
-    candidacy = candidacy.ceding(recentCedes, now.monotonic(), now.monotonic().plus(pause));
+  void cededForHealth(ImmutableList<MonotonicTime> recentCedes) {
+    candidacy = candidacy.ceding(recentCedes, now.monotonic());
+  }
+
+  /** Stays out of the election for some time. */
+  void holdDown(Duration pause) {
+    candidacy = candidacy.standingAgain(now.monotonic().plus(pause));
   }
 
   void rejoinElectionNow() {
@@ -497,6 +534,9 @@ class CellMemory extends CellFacts {
     start = new CellState.PhaseStart(now.monotonic(), now.wall(), firstEffect);
     if (!phase.entitled()) {
       alone = false;
+    }
+    if (phase == Phase.STANDBY || phase == Phase.RECONCILING) {
+      yielding = Optional.empty();
     }
     if (phase == Phase.STANDBY) {
       term = CellState.Term.NONE;

@@ -9,6 +9,7 @@ import io.understudy.node.core.leadership.ElectionTicket;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import java.util.Optional;
@@ -117,6 +118,28 @@ final class CellPass extends CellMemory {
     boolean last = anotherTurn;
     anotherTurn = false;
     return last;
+  }
+
+  /** Ends the gateway program, whatever it holds. A login follows, and a strict comparison. */
+  void restartGateway(String code, String sentence) {
+    MonotonicTime at = now.monotonic();
+    LoggingIn next = LoggingIn.Renewing.from(LoggingIn.first(true, at).tries(), at);
+    if (phase() == Phase.LOGGING_IN) {
+      explain(code, sentence);
+      proceed(next);
+    } else {
+      transition(Signal.SESSION_LOST, next, code, sentence);
+    }
+  }
+
+  /** With {@code compete} the session is taken from the program that holds it. */
+  void reopenSession(boolean compete, String code, String sentence) {
+    EffectId reopen = effect(id -> new Effect.ReopenSession(id, gateway(), epoch(), compete));
+    transition(
+        Signal.SESSION_REOPENING,
+        Stage.Verifying.reopening(reopen, now.monotonic()),
+        code,
+        sentence);
   }
 
   /** Stops until an operator acts. */

@@ -104,9 +104,9 @@ public record CellSettings(
 
   /** What to do when another program logs in with the same username. */
   public enum CompetingPolicy {
-    /** Take the session back once; if it is lost again within ten minutes, stop and alert. */
+    /** Take the session back once; if it is lost again within ten minutes, yield. */
     RETAKE,
-    /** Leave it to the other program and alert. */
+    /** Leave it to the other program, alert, and log in again when that has left. */
     YIELD
   }
 }

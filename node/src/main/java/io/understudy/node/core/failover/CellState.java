@@ -12,6 +12,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.ReconciliationReport;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,6 +31,7 @@ import java.util.Optional;
  * @param sharesShutOut IBKR has shut this address out right after a takeover from a node that it
  *     had shut out too: the two may share one address, and another hand-over would change nothing
  * @param lastRetake when a competing session was last answered by taking the session back
+ * @param yielding present from leaving the session to another program until this cell has one again
  * @param handledReconcile the last request to reconcile that was carried out
  */
 @Immutable
@@ -51,6 +53,9 @@ record CellState(
     boolean loginOrdered,
     boolean sharesShutOut,
     Optional<MonotonicTime> lastRetake,
+    Optional<Yielding> yielding,
+    IbkrRoute ibkrRoute,
+    Stall stall,
     Optional<PendingCommand> command,
     String handledReconcile,
     AccountPoll accountPoll,
@@ -141,15 +146,18 @@ record CellState(
     }
 
     /** After one more cede for bad health. */
-    Candidacy ceding(
-        ImmutableList<MonotonicTime> recent, MonotonicTime now, MonotonicTime standAgain) {
+    Candidacy ceding(ImmutableList<MonotonicTime> recent, MonotonicTime now) {
       return new Candidacy(
           change,
-          standAgain,
+          standAgainAt,
           ImmutableList.<MonotonicTime>builder().addAll(recent).add(now).build(),
           failedWith);
     }
   }
+
+  /** Why the session was left to another program, and the pause before the next login. */
+  @Immutable
+  record Yielding(String sentence, Duration pause, MonotonicTime end, Instant endWall) {}
 
   /** Probes of the gateway program: the one in flight, and when the next one is due. */
   @Immutable
@@ -219,6 +227,9 @@ record CellState(
         /* loginOrdered= */ false,
         /* sharesShutOut= */ false,
         Optional.empty(),
+        Optional.empty(),
+        IbkrRoute.unknown(begin),
+        Stall.NONE,
         Optional.empty(),
         "",
         AccountPoll.from(begin),

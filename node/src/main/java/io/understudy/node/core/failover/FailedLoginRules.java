@@ -36,11 +36,7 @@ final class FailedLoginRules {
       }
       case LOCKED_OUT, WRONG_MODE, FACTOR_UNSUPPORTED, MESSAGES_UNREAD ->
           needOperator(cell, result);
-      case SESSION_LEFT ->
-          cell.needOperator(
-              Stage.OperatorCause.COMPETING_SESSION,
-              ReasonCode.COMPETING_SESSION,
-              SessionRules.leftToAnother(result.detail()));
+      case SESSION_LEFT -> CompetingRules.found(cell, result.detail());
       case CREDENTIALS_REFUSED, CODE_REFUSED, SUBMITTED, SESSION_RETAKEN ->
           prepareAt(cell, tries.failed(0, result.detail()), soon);
       case NO_ANSWER, FORM_RETURNED -> {

@@ -83,7 +83,10 @@ final class GateRules {
     }
     boolean idle = cell.phase() == Phase.SELF_FENCING || cell.phase() == Phase.CEDING;
     if (!idle && cell.due(cell.nextProbeAt())) {
-      boolean ibkrToo = OutageRules.wantsProbe(cell);
+      boolean ibkrToo = OutageRules.wantsProbe(cell) || ReachRules.wantsProbe(cell);
+      if (ibkrToo) {
+        cell.ibkrRoute(cell.ibkrRoute().asked(cell.now.monotonic()));
+      }
       cell.probeStarted(cell.effect(id -> new Effect.ProbeGateway(id, cell.gateway(), ibkrToo)));
     }
   }
@@ -105,6 +108,7 @@ final class GateRules {
         && cell.due(cell.standAgainAt())
         && AloneRules.obstacleToLead(cell).isEmpty()
         && AddressRules.obstacleToLead(cell).isEmpty()
+        && ReachRules.obstacleToLead(cell).isEmpty()
         && SecretRules.outdated(cell).isEmpty();
   }
 

@@ -154,6 +154,7 @@ final class LeadershipRules {
     }
     if (!cell.elected()) {
       return AddressRules.obstacleToLead(cell)
+          .or(() -> ReachRules.obstacleToLead(cell))
           .or(() -> SecretRules.obstacleToLead(cell))
           .or(() -> Optional.of(standbyOf(cell)));
     }
@@ -172,12 +173,16 @@ final class LeadershipRules {
   /**
    * A ZooKeeper session can outlive many leases, on a bad line or an overloaded host. Each of them
    * would cost a login, so a cell that has lost one goes to the end of the election if another node
-   * is ready. It keeps its place where an operator has decided who leads.
+   * is ready. So does a cell that alone cannot reach IBKR. It keeps its place where an operator has
+   * decided who leads.
    */
   private static Optional<NodeId> successor(CellPass cell) {
-    return cell.electedDespiteFailure() && !cell.loginOrdered()
-        ? mayLeadInstead(cell).findFirst()
-        : Optional.empty();
+    if (cell.loginOrdered() || cell.directives().paused() || cell.switchover().isPresent()) {
+      return Optional.empty();
+    }
+    return ReachRules.betterPlaced(cell)
+        .or(() ->
+            cell.electedDespiteFailure() ? mayLeadInstead(cell).findFirst() : Optional.empty());
   }
 
   private static Stream<NodeId> mayLeadInstead(CellPass cell) {

@@ -50,6 +50,7 @@ final class LoginObstacles {
   /** What the next login waits for; empty where it may begin. */
   static Optional<Reason> needTime(CellPass cell, LoggingIn.Tries tries) {
     return paused(cell)
+        .or(() -> competing(cell))
         .or(() -> maintenance(cell, tries))
         .or(() -> OutageRules.needTime(cell, tries))
         .or(() -> backoff(cell, tries))
@@ -64,6 +65,12 @@ final class LoginObstacles {
         ? wait(
             ReasonCode.AUTOMATION_PAUSED, "needs to log in, but an operator has paused automation")
         : Optional.empty();
+  }
+
+  private static Optional<Reason> competing(CellPass cell) {
+    String code = ReasonCode.COMPETING_SESSION.text();
+    return CompetingRules.pause(cell)
+        .map(pause -> LoginWaits.announce(code, pause.sentence(), "next login", pause.endWall()));
   }
 
   /** What remains of the budget is for the time after a reset, or for when IBKR is back. */

@@ -57,8 +57,7 @@ final class LoginRules {
         || SecretRules.stopsLogin(cell)
         || AddressRules.leftToAnother(cell)
         || AddressRules.shutOut(cell)
-        || OutageRules.awaitsProbe(cell)
-        || OutageRules.leftToAnother(cell)) {
+        || OutageRules.awaitsProbe(cell)) {
       return;
     }
     Optional<Reason> wait = LoginObstacles.needTime(cell, stage.tries());
@@ -124,7 +123,8 @@ final class LoginRules {
   }
 
   private static void submit(CellPass cell, LoggingIn.Permitting stage) {
-    LoginPermit permit = new LoginPermit(stage.attempt(), cell.epoch());
+    LoginPermit permit =
+        new LoginPermit(stage.attempt(), cell.epoch(), CompetingRules.yields(cell));
     cell.submitLogin();
     if (!CodeRules.isOperators(cell)) {
       cell.loginOrderDone();

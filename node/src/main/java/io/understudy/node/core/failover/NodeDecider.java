@@ -89,6 +89,7 @@ public final class NodeDecider {
 
   private static void decideCell(CellPass cell, NodePass pass) {
     AloneRules.review(cell);
+    ReachRules.observe(cell);
     EnginePass.of(cell).ifPresent(EngineRules::observe);
     boolean fenced = CedingRules.selfFence(cell);
     CommandRules.commands(cell, pass);
@@ -99,6 +100,7 @@ public final class NodeDecider {
     ProhibitionRules.keep(cell, pass);
     PeerRules.noticeOutlived(cell);
     byPhase(cell);
+    MakeWayRules.apply(cell);
     if (cell.alone()) {
       // Its place in the election may have ended with a ZooKeeper session.
       LeadershipRules.updateCandidacy(cell);

@@ -206,11 +206,16 @@ public record NodeRecord(
    * @param lastLogin when a login from here last succeeded, if one is known
    * @param untried no login from this standby has succeeded for so long, if ever, that it may not
    *     be able to take over
+   * @param reachesIbkr what its probe finds; empty if it has none, or from an older version
    */
   @Immutable
   public record Access(
-      Optional<Instant> shutOutUntil, Optional<Instant> lastLogin, boolean untried) {
-    public static final Access PLAIN = new Access(Optional.empty(), Optional.empty(), false);
+      Optional<Instant> shutOutUntil,
+      Optional<Instant> lastLogin,
+      boolean untried,
+      Optional<Boolean> reachesIbkr) {
+    public static final Access PLAIN =
+        new Access(Optional.empty(), Optional.empty(), false, Optional.empty());
   }
 
   public Optional<CellRecord> cell(GatewayId gateway) {

@@ -123,11 +123,24 @@ public sealed interface Observation {
     }
   }
 
-  /** The account was read; empty if that failed. */
+  /**
+   * The account was read; empty if that failed.
+   *
+   * @param silent a request for positions got no answer at all, not even an error
+   */
   @Immutable
   record AccountRead(
-      EffectId effect, GatewayId gateway, Optional<AccountReading> reading, String sentence)
-      implements Observation {}
+      EffectId effect,
+      GatewayId gateway,
+      Optional<AccountReading> reading,
+      String sentence,
+      boolean silent)
+      implements Observation {
+    public AccountRead(
+        EffectId effect, GatewayId gateway, Optional<AccountReading> reading, String sentence) {
+      this(effect, gateway, reading, sentence, false);
+    }
+  }
 
   /**
    * The engine and its folders were probed.

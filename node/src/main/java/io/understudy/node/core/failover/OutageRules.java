@@ -5,6 +5,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginPauses;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import java.time.Duration;
@@ -17,9 +18,6 @@ import java.util.Optional;
  * it when IBKR is back.
  */
 final class OutageRules {
-  /** After this time without any answer from IBKR, another node's route to it is worth a try. */
-  private static final Duration UNREACHABLE_MAX = Duration.ofSeconds(30);
-
   /** A node that has failed to log in would do no better for this long. */
   private static final Duration NO_BETTER_FOR = Duration.ofMinutes(15);
 
@@ -120,25 +118,17 @@ final class OutageRules {
 
   // ---- another node
 
-  /** Hands over where this node alone may be cut off from IBKR. Returns whether it did. */
-  static boolean leftToAnother(CellPass cell) {
-    return cell.status().reach() == Reach.UNREACHABLE
-        && cell.due(cell.since().plus(UNREACHABLE_MAX))
-        && handOver(cell, "IbkrUnreachable", "this node gets no answer from IBKR");
-  }
-
   /** Hands over unless all nodes are known to meet the same trouble. Returns whether it did. */
   static boolean handOver(CellPass cell, String code, String sentence) {
-    Instant lately = cell.now.wall().minus(NO_BETTER_FOR);
     return cell.maintenance().isEmpty()
         && cell.status().reach() != Reach.AWAY
-        && CedingRules.cedeForHealth(
-            cell,
-            code,
-            sentence,
-            other ->
-                cell.ledger().sinceSuccess().stream()
-                    .noneMatch(
-                        failed -> failed.node().equals(other) && failed.at().isAfter(lately)));
+        && CedingRules.cedeForHealth(cell, code, sentence, other -> !failedLately(cell, other));
+  }
+
+  /** Whether a login from that node has failed so recently that it would do no better now. */
+  static boolean failedLately(CellPass cell, NodeId node) {
+    Instant lately = cell.now.wall().minus(NO_BETTER_FOR);
+    return cell.ledger().sinceSuccess().stream()
+        .anyMatch(failed -> failed.node().equals(node) && failed.at().isAfter(lately));
   }
 }

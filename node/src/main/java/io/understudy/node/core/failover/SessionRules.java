@@ -6,7 +6,6 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.EffectId;
-import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
@@ -15,9 +14,6 @@ import java.util.Optional;
 
 /** With a session: compare positions, serve, and watch the session. */
 final class SessionRules {
-  /** A session lost again this soon after it was taken back is left alone. */
-  private static final Duration RETAKE_PAUSE = Duration.ofMinutes(10);
-
   /** A gateway that has served this long without a break is stable. */
   static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
@@ -163,7 +159,9 @@ final class SessionRules {
       case UNKNOWN ->
           "serving, epoch "
               + cell.epoch()
-              + ", but the gateway's status is unknown: "
+              + (cell.ibkrRoute().reach().failed()
+                  ? ", but this node cannot reach IBKR: "
+                  : ", but the gateway's status is unknown: ")
               + cell.status().detail();
       case ESTABLISHED, LOGGED_OUT, NOT_ESTABLISHED, COMPETING ->
           "holds the lease, epoch " + cell.epoch() + ", serving" + handOver(cell);
@@ -245,14 +243,15 @@ final class SessionRules {
       }
       case NOT_ESTABLISHED -> {
         if (counted.looks() >= 2 && cell.mayUseSession()) {
-          reopen(cell, false, "SessionDropped", "the brokerage session was dropped; reopening it");
+          cell.reopenSession(
+              false, "SessionDropped", "the brokerage session was dropped; reopening it");
           yield Optional.empty();
         }
         cell.probeSoon();
         yield Optional.of(counted);
       }
       case COMPETING -> {
-        competing(cell);
+        CompetingRules.taken(cell);
         yield Optional.empty();
       }
     };
@@ -270,61 +269,5 @@ final class SessionRules {
   static void lost(CellPass cell, boolean strict, String code, String sentence) {
     cell.transition(
         Signal.SESSION_LOST, LoggingIn.first(strict, cell.now.monotonic()), code, sentence);
-  }
-
-  /** With {@code compete} the session is taken from the program that holds it. */
-  private static void reopen(CellPass cell, boolean compete, String code, String sentence) {
-    Epoch epoch = cell.epoch();
-    EffectId reopen =
-        cell.effect(id -> new Effect.ReopenSession(id, cell.gateway(), epoch, compete));
-    cell.transition(
-        Signal.SESSION_REOPENING,
-        Stage.Verifying.reopening(reopen, cell.now.monotonic()),
-        code,
-        sentence);
-  }
-
-  /**
-   * Why there is no session.
-   *
-   * @param other whose it is
-   */
-  static String leftToAnother(String other) {
-    return "another program with this username holds the session: not taking it back ("
-        + other
-        + ")";
-  }
-
-  /**
-   * Another program logged in with the username. It may be the next leader's, so the session is
-   * taken back only after a lease renewal that was sent after this was seen.
-   */
-  private static void competing(CellPass cell) {
-    boolean again =
-        cell.lastRetake()
-            .filter(at -> cell.now.monotonic().since(at).compareTo(RETAKE_PAUSE) < 0)
-            .isPresent();
-    if (cell.settings.competing() == CellSettings.CompetingPolicy.YIELD || again) {
-      cell.needOperator(
-          Stage.OperatorCause.COMPETING_SESSION,
-          ReasonCode.COMPETING_SESSION,
-          again
-              ? "another program with this username took the session twice within ten minutes: not"
-                  + " taking it back"
-              : "another program with this username took the session: not taking it back");
-      return;
-    }
-    MonotonicTime seenAt = cell.probedAt().orElse(cell.since());
-    boolean confirmed =
-        cell.seen.lease().filter(lease -> lease.lastSent().isAfter(seenAt)).isPresent();
-    if (!cell.mayAct() || !confirmed) {
-      return;
-    }
-    cell.retake();
-    reopen(
-        cell,
-        true,
-        ReasonCode.COMPETING_SESSION.text(),
-        "another program took the session; taking it back once");
   }
 }

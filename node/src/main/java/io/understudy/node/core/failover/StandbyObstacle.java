@@ -17,6 +17,7 @@ public enum StandbyObstacle {
   NO_LEASE("NoLease"),
   SHUT_OUT_BY_IBKR(ReasonCode.SHUT_OUT.text()),
   ADDRESS_NOT_CONFIRMED(LoginResult.Kind.ADDRESS_NOT_CONFIRMED.name()),
+  IBKR_UNREACHABLE("IbkrUnreachable"),
   SECRET_OUTDATED("SecretOutdated"),
   GATEWAY_DOES_NOT_START("GatewayDoesNotStart"),
   GATEWAY_STARTING("GatewayStarting"),

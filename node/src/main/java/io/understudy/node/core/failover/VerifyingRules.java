@@ -158,7 +158,7 @@ final class VerifyingRules {
   private static LoginResult.Kind withoutSession(CellPass cell, Stage.Verifying stage) {
     SessionState session = cell.status().session();
     if (session == SessionState.COMPETING) {
-      return LoginResult.Kind.NO_ANSWER;
+      return LoginResult.Kind.SESSION_LEFT;
     }
     if (cell.secrets().usesKeys()) {
       return LoginResult.Kind.SESSION_NOT_OPENED;
@@ -174,7 +174,7 @@ final class VerifyingRules {
 
   private static String notEstablished(GatewayStatus status) {
     if (status.session() == SessionState.COMPETING) {
-      return SessionRules.leftToAnother(status.detail());
+      return status.detail();
     }
     return "the login succeeded, but the brokerage session was never established: "
         + status.detail();
@@ -220,9 +220,8 @@ final class VerifyingRules {
       AddressRules.notConfirmed(cell, sentence);
       return;
     }
-    if (cell.status().session() == SessionState.COMPETING) {
-      cell.needOperator(
-          Stage.OperatorCause.COMPETING_SESSION, ReasonCode.COMPETING_SESSION, sentence);
+    if (result.kind() == LoginResult.Kind.SESSION_LEFT) {
+      CompetingRules.found(cell, sentence);
       return;
     }
     if (cell.status().session() == SessionState.LOGGED_OUT

@@ -33,8 +33,11 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
     SUBMITTED(Verdict.SUCCEEDED),
     /** As submitted; another login had taken the session from this node, and it was taken back. */
     SESSION_RETAKEN(Verdict.SUCCEEDED),
-    /** IBKR accepted the credentials, and the session was left to another login that has it. */
-    SESSION_LEFT(Verdict.UNKNOWN),
+    /**
+     * IBKR accepted the credentials, and the session was left to another login that has it. That is
+     * no failure, and is not known to end a row of failures either.
+     */
+    SESSION_LEFT(Verdict.NOT_SUBMITTED),
     /** IBKR refused user name or password. */
     CREDENTIALS_REFUSED(Verdict.REFUSED),
     /** IBKR refused the one-time code. */

@@ -11,5 +11,10 @@ public enum SecondFactorKind {
   /** The username has none. */
   NONE,
   /** The user's own authenticator signs; the node waits as for a push. */
-  PASSKEY
+  PASSKEY;
+
+  /** Whether a login may wait for somebody's hand, so that it is no way to try something out. */
+  public boolean needsOperator() {
+    return this != TOTP && this != NONE;
+  }
 }

@@ -61,6 +61,12 @@ public final class ClientPortalDriver implements GatewayDriver {
   /** For how long after the {@code auth-delay} the session is expected at any moment. */
   private static final Duration OPENING_LATE = Duration.ofSeconds(1);
 
+  /**
+   * The program's own request for the session always displaces another one. After a login that
+   * yields it comes this late, so that there is time to ask first, and to end the program.
+   */
+  private static final Duration AUTH_DELAY_TO_YIELD = Duration.ofSeconds(30);
+
   /** The time in which the program is expected to open the brokerage session. */
   private record Opening(Countdown untilStart, Countdown untilEnd) {
     static Opening after(Duration delay) {
@@ -170,11 +176,11 @@ public final class ClientPortalDriver implements GatewayDriver {
           present.get().process().pid(),
           settings.port());
     }
-    restartProgram(work);
+    restartProgram(work, settings.upstream().authDelay());
     return session.status(ProcessState.LISTENING, SessionState.LOGGED_OUT, listeningSentence());
   }
 
-  private void restartProgram(AbortSignal.Work work) throws DriverException {
+  private void restartProgram(AbortSignal.Work work, Duration authDelay) throws DriverException {
     host.end(Countdown.of(timings.start()));
     mayHoldSession = false;
     ending = false;
@@ -183,7 +189,7 @@ public final class ClientPortalDriver implements GatewayDriver {
     // Made before the turn, which other gateways wait for.
     var _ = host.certificate(work);
     try (Turns.Turn _ = turns.toStart(work, timings.start())) {
-      logins.keepReady(host.start(work), work);
+      logins.keepReady(host.start(work, authDelay), work);
     }
   }
 
@@ -251,12 +257,15 @@ public final class ClientPortalDriver implements GatewayDriver {
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
+    Duration authDelay = permit.yields() ? AUTH_DELAY_TO_YIELD : settings.upstream().authDelay();
     if (unanswered) {
+      LOG.warn(
+          "Restarting the gateway program after a login without an answer gateway={}",
+          settings.gateway());
+    }
+    if (unanswered || permit.yields()) {
       try {
-        LOG.warn(
-            "Restarting the gateway program after a login without an answer gateway={}",
-            settings.gateway());
-        restartProgram(work);
+        restartProgram(work, authDelay);
       } catch (DriverException e) {
         return LoginResult.of(LoginResult.Kind.LOCAL_FAILURE, String.valueOf(e.getMessage()));
       }
@@ -284,13 +293,24 @@ public final class ClientPortalDriver implements GatewayDriver {
               // The gateway program makes its own calls as soon as the page is done.
               limits.loginGoesOn(settings.gateway());
             });
-    opening =
-        Optional.of(Opening.after(settings.upstream().authDelay()))
-            .filter(_ -> result.reportsSuccess());
+    opening = Optional.of(Opening.after(authDelay)).filter(_ -> result.reportsSuccess());
     unanswered =
         result.kind() == LoginResult.Kind.NO_ANSWER
             || result.kind() == LoginResult.Kind.FORM_RETURNED;
-    return result;
+    return permit.yields() && result.reportsSuccess()
+        ? askFirst(present.get(), work, result)
+        : result;
+  }
+
+  /** Without a clear answer, the program opens the session as after any login. */
+  private LoginResult askFirst(Running gateway, AbortSignal.Work work, LoginResult success) {
+    SessionReading reading = session.open(gateway.calls(), /* compete= */ false, work::isAborted);
+    if (reading.state() != SessionState.COMPETING) {
+      return success;
+    }
+    // The core ends it only after a write, which may take longer than the program waits.
+    gateway.process().kill();
+    return LoginResult.of(LoginResult.Kind.SESSION_LEFT, reading.sentence());
   }
 
   @Override

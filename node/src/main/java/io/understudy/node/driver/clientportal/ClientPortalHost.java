@@ -9,6 +9,7 @@ import io.understudy.node.program.Countdown;
 import io.understudy.node.program.ProgramHost;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.GatewayKeys;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -92,10 +93,15 @@ final class ClientPortalHost extends ProgramHost<ClientPortalHost.Running> {
 
   /** Starts the program and returns when it answers with our certificate. */
   Running start(AbortSignal.Work work) throws DriverException {
+    return start(work, settings.upstream().authDelay());
+  }
+
+  /** The same, with that time between a login and the program's own request for the session. */
+  Running start(AbortSignal.Work work, Duration authDelay) throws DriverException {
     prepareStart();
     directory.prepare();
     GatewayCertificate certificate = certificate(work);
-    directory.writeConfiguration(certificate);
+    directory.writeConfiguration(certificate, authDelay);
     requireNoFence(work);
     Running started =
         new Running(

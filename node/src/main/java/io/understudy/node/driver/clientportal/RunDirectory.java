@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /**
  * The private directory of one gateway: the program's configuration and everything that it writes.
@@ -124,17 +125,19 @@ final class RunDirectory {
    * Writes keystore and conf.yaml, the latter only with keys that every known build accepts: an
    * unknown one ends the program.
    */
-  void writeConfiguration(GatewayCertificate certificate) throws DriverException {
+  void writeConfiguration(GatewayCertificate certificate, Duration authDelay)
+      throws DriverException {
     try {
       certificate.copyKeystoreTo(root());
-      PrivateFiles.write(root().resolve("conf.yaml"), configuration(certificate.password()));
+      PrivateFiles.write(
+          root().resolve("conf.yaml"), configuration(certificate.password(), authDelay));
     } catch (IOException e) {
       throw DriverException.transientError(
           "The gateway's configuration in " + root() + " cannot be written: " + e.getMessage(), e);
     }
   }
 
-  private String configuration(String keystorePassword) {
+  private String configuration(String keystorePassword, Duration authDelay) {
     ClientPortalSettings.Upstream upstream = settings.upstream();
     return """
     ip2loc: "US"
@@ -172,7 +175,7 @@ final class RunDirectory {
             settings.port(),
             GatewayCertificate.KEYSTORE,
             keystorePassword,
-            upstream.authDelay().toMillis(),
+            authDelay.toMillis(),
             settings.port());
   }
 

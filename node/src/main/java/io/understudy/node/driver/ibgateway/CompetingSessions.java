@@ -23,7 +23,7 @@ final class CompetingSessions {
     TAKE,
     /** The other login took this node's session: take it back. */
     RETAKE,
-    /** The other login took this node's session: leave it there. */
+    /** The other login took this node's session, now or earlier: leave it there. */
     LEAVE
   }
 
@@ -41,6 +41,7 @@ final class CompetingSessions {
 
   private Epoch epoch = Epoch.NONE;
   private boolean lost;
+  private boolean yields;
   private @Nullable Countdown retaken;
 
   /**
@@ -68,7 +69,8 @@ final class CompetingSessions {
   }
 
   /** A login begins. A loss under an earlier epoch no longer matters. */
-  synchronized void loggingIn(Epoch under) {
+  synchronized void loggingIn(Epoch under, boolean yielding) {
+    yields = yielding;
     if (!under.equals(epoch)) {
       epoch = under;
       ours = Optional.empty();
@@ -78,6 +80,9 @@ final class CompetingSessions {
 
   /** Decides about a session that IBKR reports to the present login. */
   synchronized Claim claim(OtherSession other) {
+    if (yields) {
+      return Claim.LEAVE;
+    }
     boolean tookOurs = lost && ours.filter(other::mayBeginAfter).isPresent();
     if (!tookOurs) {
       return Claim.TAKE;

@@ -500,7 +500,7 @@ public final class IbGatewayDriver implements GatewayDriver {
         permit.attemptId(),
         permit.epoch());
     api.close();
-    competitors.loggingIn(permit.epoch());
+    competitors.loggingIn(permit.epoch(), permit.yields());
     LoginResult result =
         new GatewayLogin(
                 settings,

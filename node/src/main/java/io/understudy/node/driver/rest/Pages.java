@@ -46,6 +46,9 @@ final class Pages {
 
   private static JsonNode answer(Reply reply, String what) throws DriverException {
     return switch (reply) {
+      case Reply.Failed failed when failed.kind() == Reply.Failure.TIMEOUT ->
+          throw DriverException.unanswered(
+              "IBKR did not return " + what + ": " + failed.sentence());
       case Reply.Failed failed ->
           throw DriverException.transientError(
               "IBKR did not return " + what + ": " + failed.sentence());

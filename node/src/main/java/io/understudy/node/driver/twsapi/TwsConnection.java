@@ -134,7 +134,7 @@ final class TwsConnection implements AutoCloseable {
       throw ended(e.getCause() instanceof DriverException reason ? reason : lost(e));
     } catch (TimeoutException _) {
       throw ended(
-          DriverException.transientError(
+          DriverException.unanswered(
               "IB Gateway's API on port "
                   + port
                   + " did not report "
@@ -239,6 +239,7 @@ final class TwsConnection implements AutoCloseable {
   private static DriverException again(DriverException reason) {
     return switch (reason.kind()) {
       case TRANSIENT -> DriverException.transientError(reason.getMessage(), reason);
+      case UNANSWERED -> DriverException.unanswered(reason.getMessage());
       case PERMANENT -> DriverException.permanentError(reason.getMessage(), reason);
     };
   }

@@ -281,9 +281,12 @@ public final class WebApiDriver implements GatewayDriver {
             : outcome.result();
       }
       conversation.progress("Opening the brokerage session");
-      SessionReading reading = openFirstSession(present, conversation, isAborted);
+      SessionReading reading = openFirstSession(present, !permit.yields(), conversation, isAborted);
       // A probe during the login must not delay the one that confirms the session.
       limits.allowStatusSoon(settings.gateway());
+      if (permit.yields() && reading.state() == SessionState.COMPETING) {
+        return LoginResult.of(LoginResult.Kind.SESSION_LEFT, reading.sentence());
+      }
       return switch (reading.state()) {
         case ESTABLISHED, COMPETING ->
             LoginResult.of(
@@ -301,12 +304,12 @@ public final class WebApiDriver implements GatewayDriver {
 
   /** Asks again after growing pauses while IBKR gives no clear answer. */
   private SessionReading openFirstSession(
-      Running present, LoginConversation conversation, BooleanSupplier isAborted)
+      Running present, boolean compete, LoginConversation conversation, BooleanSupplier isAborted)
       throws LoginAbandoned {
     Countdown deadline = Countdown.of(settings.timings().login());
     for (Duration pause = RETRY_PAUSE; ; pause = pause.multipliedBy(2)) {
       conversation.checkEntitled();
-      SessionReading reading = session.open(present.calls(), /* compete= */ true, isAborted);
+      SessionReading reading = session.open(present.calls(), compete, isAborted);
       reading = session.awaitUp(present.calls(), reading, deadline, isAborted);
       if (reading.state() != SessionState.UNKNOWN || deadline.left().compareTo(pause) < 0) {
         return reading;

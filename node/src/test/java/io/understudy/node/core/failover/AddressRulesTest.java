@@ -360,7 +360,8 @@ class AddressRulesTest {
     Instant at = node.now().wall();
     bWrites(loggedInAt(OneNode.A, at));
     assertThat(node.record().access())
-        .isEqualTo(new NodeRecord.Access(Optional.empty(), Optional.of(at), false));
+        .isEqualTo(
+            new NodeRecord.Access(Optional.empty(), Optional.of(at), false, Optional.empty()));
 
     node.clockIs(at.plus(Duration.ofDays(100)));
     assertThat(node.record().access().untried()).isTrue();

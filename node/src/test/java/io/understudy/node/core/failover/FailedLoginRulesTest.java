@@ -29,15 +29,6 @@ class FailedLoginRulesTest {
   }
 
   @Test
-  void aSessionThatIsLeftToAnotherLoginIsAtOnceForAnOperator() {
-    node.loginEnds(LoginResult.Kind.SESSION_LEFT);
-    node.waits(Duration.ofSeconds(1));
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
-    assertThat(node.cell().reason().is(ReasonCode.COMPETING_SESSION)).isTrue();
-    assertThat(node.cell().reason().sentence()).contains("not taking it back (said the page)");
-  }
-
-  @Test
   void aSessionThatALoginTookBackIsLeftAloneTheNextTime() {
     node.loginEnds(LoginResult.Kind.SESSION_RETAKEN);
     assertThat(node.phase()).isEqualTo(Phase.VERIFYING);
@@ -48,7 +39,7 @@ class FailedLoginRulesTest {
     assertThat(node.phase()).isEqualTo(Phase.RECONCILING);
     node.gatewayIs(ProcessState.LISTENING, SessionState.COMPETING);
     node.waits(Duration.ofSeconds(4));
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
+    assertThat(node.cell().yielding()).isPresent();
   }
 
   /** IBKR's lock ends at a time, or an operator ends it. */

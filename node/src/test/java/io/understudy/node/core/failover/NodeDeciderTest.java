@@ -368,8 +368,8 @@ class NodeDeciderTest {
     node.gatewayIs(ProcessState.LISTENING, SessionState.COMPETING);
     node.waits(Duration.ofSeconds(4));
 
-    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
-    assertThat(node.cell().reason().code()).isEqualTo("CompetingSession");
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(node.cell().yielding()).isPresent();
     assertThat(node.asks(Effect.ReopenSession.class)).isFalse();
   }
 

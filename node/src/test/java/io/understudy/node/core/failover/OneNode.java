@@ -245,6 +245,11 @@ final class OneNode implements CoordinationDriver.Listener {
 
   /** What another node would publish now as a standby. */
   NodeRecord standbyRecord(NodeId other, boolean ready, Optional<Instant> shutOutUntil) {
+    return standbyRecord(other, ready, shutOutUntil, Optional.empty());
+  }
+
+  NodeRecord standbyRecord(
+      NodeId other, boolean ready, Optional<Instant> shutOutUntil, Optional<Boolean> reachesIbkr) {
     return new NodeRecord(
         other,
         new InstanceId("life-" + other),
@@ -265,7 +270,7 @@ final class OneNode implements CoordinationDriver.Listener {
                 SessionState.LOGGED_OUT,
                 "logged out",
                 Optional.empty(),
-                new NodeRecord.Access(shutOutUntil, Optional.empty(), false),
+                new NodeRecord.Access(shutOutUntil, Optional.empty(), false, reachesIbkr),
                 RelayRecord.LOCAL,
                 Optional.empty(),
                 Optional.empty(),

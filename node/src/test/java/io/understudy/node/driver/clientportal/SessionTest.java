@@ -13,6 +13,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.driver.endpoint.PlayedStream;
@@ -77,6 +78,21 @@ final class SessionTest {
 
     assertThat(driver.reopen(true).session()).isEqualTo(SessionState.ESTABLISHED);
     assertThat(driver.probe().usable()).isTrue();
+  }
+
+  @IndependentTest
+  void loginThatYieldsGetsTheSessionOnlyWhenTheOtherHasLeft() throws Exception {
+    LoginPermit yields = new LoginPermit("attempt-2", LoginTest.PERMIT.epoch(), true);
+    ibkr.control("POST", "third-party-login/" + PlayedIbkr.USER, "{\"kind\": \"tws\"}");
+    assertThat(driver.login(yields, new PlayedConversation(ibkr.freshCode())).kind())
+        .isEqualTo(Kind.SESSION_LEFT);
+    await().until(() -> driver.probe().process() == ProcessState.STOPPED);
+
+    ibkr.control("POST", "third-party-logout/" + PlayedIbkr.USER, "{}");
+    assertThat(driver.login(yields, new PlayedConversation(ibkr.freshCode())).kind())
+        .isEqualTo(Kind.SUBMITTED);
+    assertThat(driver.probe().usable()).isTrue();
+    assertThat(ibkr.report().path("initList").findValuesAsText("compete")).containsOnly("false");
   }
 
   @IndependentTest

@@ -319,6 +319,10 @@ class IbGatewayDriverTest {
     assertLeftAlone(driver);
 
     assertThat(driver.start().session()).isEqualTo(SessionState.LOGGED_OUT);
+    assertThat(driver.login(new LoginPermit("retry", EPOCH, true), new Codes(0)).kind())
+        .isEqualTo(LoginResult.Kind.SESSION_LEFT);
+
+    assertThat(driver.start().session()).isEqualTo(SessionState.LOGGED_OUT);
     assertThat(driver.login(PERMIT, new Codes(0)).kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
     assertThat(driver.probe().session())
         .as("an operator has ordered another login")

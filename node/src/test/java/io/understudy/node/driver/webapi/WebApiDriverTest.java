@@ -55,6 +55,11 @@ final class WebApiDriverTest {
     return driver.login(PERMIT, new PlayedConversation());
   }
 
+  private LoginResult logInYielding() {
+    return driver.login(
+        new LoginPermit("attempt-2", PERMIT.epoch(), true), new PlayedConversation());
+  }
+
   @Test
   void aTradingProgramWithoutKeysIsPassedOn() throws Exception {
     assertThat(ask("GET", "/v1/api/iserver/accounts", "").statusCode()).isEqualTo(503);
@@ -203,6 +208,17 @@ final class WebApiDriverTest {
         .isThrownBy(() -> {
           var _ = driver.reopen(true);
         });
+  }
+
+  @Test
+  void aLoginThatYieldsGetsTheSessionOnlyWhenTheOtherHasLeft() throws Exception {
+    ibkr.control("third-party-login/" + PlayedWebApi.USER, "{\"kind\": \"tws\"}");
+    assertThat(logInYielding().kind()).isEqualTo(LoginResult.Kind.SESSION_LEFT);
+
+    ibkr.control("third-party-logout/" + PlayedWebApi.USER, "{}");
+    assertThat(logInYielding().kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
+    await("the session is established").until(() -> driver.probe().usable());
+    assertThat(ibkr.report().path("initList").findValuesAsText("compete")).containsOnly("false");
   }
 
   @Test

@@ -1,0 +1,21 @@
+package io.understudy.node.core.failover;
+
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.MonotonicTime;
+import java.util.Optional;
+
+/**
+ * What {@link MakeWayRules} remember.
+ *
+ * @param since since when this leader cannot trade, and nothing excuses that
+ * @param cutOffSince since when its probe of IBKR fails while a standby would do better
+ * @param fruitless how often it has made way since it last saw a node trade
+ */
+@Immutable
+record Stall(Optional<MonotonicTime> since, Optional<MonotonicTime> cutOffSince, int fruitless) {
+  static final Stall NONE = new Stall(Optional.empty(), Optional.empty(), 0);
+
+  Stall madeWay() {
+    return new Stall(Optional.empty(), Optional.empty(), fruitless + 1);
+  }
+}
