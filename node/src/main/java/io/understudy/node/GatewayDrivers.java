@@ -1,5 +1,6 @@
 package io.understudy.node;
 
+import io.understudy.node.spi.RelayedOrderStore;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -70,13 +71,14 @@ final class GatewayDrivers implements AutoCloseable {
   }
 
   /** Opens the endpoint of a REST driver, before its relay and its driver are made. */
-  void openEndpoint(GatewayConfig gateway, Endpoint.Gate gate, ChoiceStore choices)
+  void openEndpoint(GatewayConfig gateway, Endpoint.Gate gate, ChoiceStore choices, RelayedOrderStore relayed)
       throws DriverException {
     if (gateway.driver() == Driver.IB_GATEWAY) {
       return;
     }
     EndpointSettings settings = EndpointSettings.of(gateway);
     Endpoint endpoint = endpoints.endpoint(settings, gate, choices);
+    endpoint.sessions().relayed().keepIn(relayed);
     endpointOf.put(gateway.id(), endpoint);
     try {
       endpoint.listen();

@@ -271,7 +271,7 @@ public final class Fills {
         .map(fill ->
             (fill.origin() == Execution.Origin.OTHER
                     ? "no API order made this fill: "
-                    : "IBKR does not say that an API order made this fill, since the order had no cOID: ")
+                    : "IBKR does not say that an API order made this fill, since the order had no cOID and is not known to have passed the relay: ")
                 + Explanation.words(fill))
         .orElse(doubt);
   }

@@ -1,29 +1,36 @@
 package io.understudy.node.driver.endpoint;
 
+import io.understudy.node.driver.rest.RelayedOrders;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Longs;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.List;
+import java.util.Map;
 import io.understudy.node.driver.rest.OrderList;
 import io.understudy.node.driver.rest.OrderTally;
 import java.lang.ref.WeakReference;
-import java.util.Collections;
-import java.util.Set;
 import java.util.function.Consumer;
 
-/** Counts the orders that pass, and reads along in the lists of orders. Changes nothing. */
+/** Counts the orders that pass, notes those without a cOID, and reads along in the lists of orders. Changes nothing. */
 final class CountedOrders implements RequestStage {
   private static final int QUESTIONS_MAX = 64;
 
   private final RequestStage next;
   private final OrderTally tally;
+  private final RelayedOrders relayed;
   private final Consumer<OrderList> reader;
 
   /** The questions about new orders. The reply to any other one only changes an order. */
-  private final Set<String> questions = Collections.newSetFromMap(OrderBook.bounded(QUESTIONS_MAX));
+  private final Map<String, Placement> questions = OrderBook.bounded(QUESTIONS_MAX);
 
   private WeakReference<byte[]> lastList = new WeakReference<>(new byte[0]);
 
   /**
    * @param reader gets each list, too
    */
-  CountedOrders(RequestStage next, OrderTally tally, Consumer<OrderList> reader) {
+  CountedOrders(RequestStage next, OrderTally tally, RelayedOrders relayed, Consumer<OrderList> reader) {
+this.relayed = relayed;
     this.next = next;
     this.tally = tally;
     this.reader = reader;
@@ -32,9 +39,12 @@ final class CountedOrders implements RequestStage {
   @Override
   public Response send(Request request, Caller caller) {
     Response response = next.send(request, caller);
-    if (OrderPages.placedAccount(request).isPresent()
-        || OrderPages.answeredQuestion(request).filter(questions::contains).isPresent()) {
-      count(OrderAnswer.of(response));
+    Optional<Placement> placement =
+        OrderPages.placedAccount(request)
+            .map(account -> Placement.of(account, request.body()))
+            .or(() -> OrderPages.answeredQuestion(request).map(questions::get));
+    if (placement.isPresent()) {
+      count(placement.get(), OrderAnswer.of(response));
     } else if (request.method().equals("GET")
         && request.page().equals(OrderPages.LIST)
         && response.ok()) {
@@ -43,14 +53,20 @@ final class CountedOrders implements RequestStage {
     return response;
   }
 
-  private void count(OrderAnswer answer) {
+  private void count(Placement placement, OrderAnswer answer) {
     switch (answer) {
-      case OrderAnswer.Accepted(var rows) ->
+      case OrderAnswer.Accepted(var rows) -> {
+        List<String> numbers =
           rows.stream()
               .map(row -> OrderBook.number(row.path("order_id")))
               .filter(number -> !number.isEmpty())
-              .forEach(tally::accepted);
-      case OrderAnswer.Question(String id, _) -> questions.add(id);
+              .toList();
+        numbers.forEach(tally::accepted);
+        if (placement.named().size() < placement.size()) {
+          relayed.add(numbers.stream().map(Longs::tryParse).filter(Objects::nonNull).collect(ImmutableSet.toImmutableSet()));
+        }
+      }
+      case OrderAnswer.Question(String id, _) -> questions.put(id, placement);
       case OrderAnswer.Other.REJECTED -> tally.refused();
       case OrderAnswer.Other.REGISTERED,
           OrderAnswer.Other.NOT_TAKEN,

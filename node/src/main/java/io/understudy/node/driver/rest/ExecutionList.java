@@ -1,5 +1,7 @@
 package io.understudy.node.driver.rest;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.node.core.positions.Execution;
 import io.understudy.node.core.positions.Instrument;
@@ -49,8 +51,12 @@ public record ExecutionList(String account, JsonNode rows) {
         : Optional.empty();
   }
 
-  /** Empty for a row that is not understood, such as an expiry, whose side is X. */
-  Optional<Execution> execution(JsonNode row) {
+  /**
+   * Empty for a row that is not understood, such as an expiry, whose side is X.
+   *
+   * @param relayed whether the order with that number has passed a relay
+   */
+  Optional<Execution> execution(JsonNode row, LongPredicate relayed) {
     String id = row.path("execution_id").asText("");
     String conid = row.path("conid").asText("");
     Optional<Instant> time = time(row);
@@ -83,17 +89,17 @@ public record ExecutionList(String account, JsonNode rows) {
             price.get(),
             order > 0 ? Long.toString(order) : "",
             row.path("order_ref").asText(""),
-            origin(row),
+            origin(row, () -> order > 0 && relayed.test(order)),
             new Instrument(row.path("symbol").asText(""), kind, "", "", "", "")));
   }
 
-  /** No field says who placed the order. Only a program's own id, its cOID, shows it. */
-  private static Execution.Origin origin(JsonNode row) {
+  /** No field says who placed the order. A program's own id, its cOID, shows it, and so does the relay. */
+  private static Execution.Origin origin(JsonNode row, BooleanSupplier relayed) {
     String reference = row.path("order_ref").asText("");
     if (row.path("liquidation_trade").asInt() != 0 || TOOL.matcher(reference).matches()) {
       return Execution.Origin.OTHER;
     }
-    return reference.isBlank() ? Execution.Origin.UNKNOWN : Execution.Origin.API;
+    return reference.isBlank() && !relayed.getAsBoolean() ? Execution.Origin.UNKNOWN : Execution.Origin.API;
   }
 
   private static Optional<BigDecimal> decimal(JsonNode value) {

@@ -1,5 +1,7 @@
 package io.understudy.node.driver.rest;
 
+import com.google.common.base.Suppliers;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
@@ -40,6 +42,7 @@ final class ExecutionLists {
             ExecutionList.DAYS_MIN,
             ExecutionList.DAYS_MAX);
     Instant completeSince = now.minus(Duration.ofDays(days - 1L));
+    Supplier<ImmutableSet<Long>> relayed = Suppliers.memoize(sessions.relayed()::read);
     boolean complete = true;
     List<Execution> all = new ArrayList<>();
     Set<String> answered = new HashSet<>();
@@ -53,7 +56,7 @@ final class ExecutionLists {
         if (ExecutionList.isCombination(row)) {
           continue;
         }
-        Optional<Execution> execution = list.execution(row);
+        Optional<Execution> execution = list.execution(row, order -> relayed.get().contains(order));
         execution.ifPresent(all::add);
         if (execution.isEmpty()) {
           Optional<Instant> time = ExecutionList.time(row);

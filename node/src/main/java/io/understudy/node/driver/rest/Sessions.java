@@ -26,6 +26,7 @@ public final class Sessions {
 
   private final AtomicLong number = new AtomicLong();
   private final OrderTally tally = new OrderTally();
+  private final RelayedOrders relayed = new RelayedOrders();
   private volatile Optional<Watcher> watcher = Optional.empty();
   private boolean loggingIn = true;
 
@@ -40,6 +41,10 @@ public final class Sessions {
 
   public OrderTally tally() {
     return tally;
+  }
+
+  public RelayedOrders relayed() {
+    return relayed;
   }
 
   /** The next session is the first of a login. */

@@ -44,6 +44,11 @@ record ClusterPaths(String clusterName) {
   }
 
   /** Created by its first write. */
+  String relayedOrders(GatewayId gateway) {
+    return gateway(gateway) + "/relayed-orders";
+  }
+
+  /** Created by its first write. */
   String books(GatewayId gateway) {
     return gateway(gateway) + "/books";
   }

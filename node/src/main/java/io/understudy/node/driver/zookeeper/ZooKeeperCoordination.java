@@ -1,5 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
+import io.understudy.node.spi.RelayedOrderStore;
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.understudy.node.core.drill.Drill;
@@ -242,6 +243,13 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
         () -> started().connection().session(),
         settings.callTimeout(),
         username);
+  }
+
+  public RelayedOrderStore relayedOrders(GatewayId gateway) {
+    return new RelayedOrderRecord(
+        paths.relayedOrders(known(gateway)),
+        () -> started().connection().session(),
+        settings.callTimeout());
   }
 
   /** Where the order ids of a gateway's trading programs are reserved. */

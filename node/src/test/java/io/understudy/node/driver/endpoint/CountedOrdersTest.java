@@ -1,5 +1,9 @@
 package io.understudy.node.driver.endpoint;
 
+import io.understudy.node.driver.rest.RelayedOrders;
+import com.google.common.collect.ImmutableSet;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.PROGRAM;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.get;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.post;
@@ -17,12 +21,29 @@ final class CountedOrdersTest {
 
   private final ScriptedIbkr ibkr = new ScriptedIbkr();
   private final OrderTally tally = new OrderTally();
-  private final RequestStage counted = new CountedOrders(ibkr, tally, _ -> {});
+  private final RelayedOrders relayed = new RelayedOrders();
+  private final RequestStage counted = new CountedOrders(ibkr, tally, relayed, _ -> {});
 
   private OrderCounts after(Request request, String answer) {
     ibkr.answers(request.page().substring(ScriptedIbkr.API.length()), answer);
     var _ = counted.send(request, PROGRAM);
     return tally.counts();
+  }
+
+  @Test
+  void theOrdersOfABracketAreKeptAlsoAfterAQuestionAndThoseWithAnIdAreNot() {
+    CompletableFuture<ImmutableSet<Long>> kept = new CompletableFuture<>();
+    relayed.keepIn(numbers -> {
+      kept.complete(numbers);
+      return numbers;
+    });
+
+    var _ = after(post("account/U1/orders", "{'orders': [{'cOID': 'plain'}]}"), ACCEPTED);
+    var _ = after(post("account/U1/orders", "{'orders': [{'cOID': 'entry'}, {'parentId': 'entry'}]}"),
+        "[{'id': 'q1', 'message': ['Sure?']}]");
+    var _ = after(post("reply/q1", "{}"), "[{'order_id': '4001'}, {'order_id': '4002'}]");
+
+    assertThat(kept).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(ImmutableSet.of(4001L, 4002L));
   }
 
   @Test

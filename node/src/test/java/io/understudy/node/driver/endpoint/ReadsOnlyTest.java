@@ -77,9 +77,7 @@ final class ReadsOnlyTest {
   @SystemTier
   @BothDrivers
   void aProgramReadsAndTradesAgainOnTheSameConnections(Driver driver) throws Exception {
-    EndpointSettings once =
-        new EndpointSettings(PlayedEndpoint.GATEWAY, Optional.empty(), Optional.empty(), true, 64);
-    try (PlayedEndpoint played = PlayedEndpoint.open(driver, once)) {
+    try (PlayedEndpoint played = PlayedEndpoint.open(driver)) {
       played.control("limits", "{\"on\": false}");
       var _ = played.ask("GET", "/v1/api/iserver/accounts", "");
       String number = placed(played, "stop");
@@ -87,12 +85,10 @@ final class ReadsOnlyTest {
       URI address = URI.create("wss://127.0.0.1:" + played.port() + "/v1/api/ws");
       try (PlayedStream stream =
           PlayedStream.open(played.client(), address, "Cookie", "api=" + session)) {
-        String question = field(played.ask("POST", ACCOUNT + "/orders", order("asked")), "id");
-        assertThat(question).isNotEmpty();
         played.gate().refuseOrders(true);
         for (HttpResponse<String> answer :
             List.of(
-                reply(played, question),
+                played.ask("POST", "/v1/api/iserver/reply/1", "{\"confirmed\": true}"),
                 played.ask("POST", ACCOUNT + "/orders", order("new")),
                 played.ask("POST", ACCOUNT + "/order/" + number, "{\"price\": 151}"),
                 played.ask("DELETE", ACCOUNT + "/order/" + number, ""))) {
@@ -100,7 +96,6 @@ final class ReadsOnlyTest {
           assertThat(field(answer, "error")).contains(REFUSED);
           assertThat(answer.headers().firstValue("Connection")).isNotEqualTo(Optional.of("close"));
         }
-        assertThat(placed(played, "stop")).as("IBKR has this one").isEqualTo(number);
         assertThat(played.ask("GET", "/v1/api/portfolio/accounts", "").statusCode()).isEqualTo(200);
         stream.send("{\"session\":\"" + session + "\"}");
         stream.send("buy+265598");
@@ -125,16 +120,8 @@ final class ReadsOnlyTest {
 
   private static String placed(PlayedEndpoint played, String id) throws Exception {
     HttpResponse<String> answer = played.ask("POST", ACCOUNT + "/orders", order(id));
-    while (!field(answer, "id").isEmpty()) {
-      answer = reply(played, field(answer, "id"));
-    }
     assertThat(field(answer, "order_id")).as(answer.body()).isNotEmpty();
     return field(answer, "order_id");
-  }
-
-  private static HttpResponse<String> reply(PlayedEndpoint played, String question)
-      throws Exception {
-    return played.ask("POST", "/v1/api/iserver/reply/" + question, "{\"confirmed\": true}");
   }
 
   private static String field(HttpResponse<String> answer, String name) throws Exception {

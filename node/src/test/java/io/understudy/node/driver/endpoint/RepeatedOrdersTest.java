@@ -1,5 +1,6 @@
 package io.understudy.node.driver.endpoint;
 
+import io.understudy.node.driver.rest.RelayedOrders;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.answer;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.get;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.post;
@@ -37,7 +38,7 @@ final class RepeatedOrdersTest {
   private final RepeatedOrders orders =
       new RepeatedOrders(
           PlayedEndpoint.GATEWAY,
-          new CountedOrders(ibkr, new OrderTally(), book::add),
+          new CountedOrders(ibkr, new OrderTally(), new RelayedOrders(), book::add),
           book,
           () -> now,
           Duration.ofMinutes(1));

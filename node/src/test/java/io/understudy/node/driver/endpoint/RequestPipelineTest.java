@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RequestPipelineTest {
+  private final PlayedGate gate = new PlayedGate();
   private final ScriptedIbkr ibkr = new ScriptedIbkr();
   private final FakeChoiceStore store = new FakeChoiceStore();
   private final Sessions sessions = new Sessions();
@@ -59,12 +60,27 @@ final class RequestPipelineTest {
     assertThat(ibkr.takePages()).hasSize(2);
   }
 
+  @Test
+  void whileOrdersAreRefusedAProgramStillLearnsThatIbkrHasARepeatedOne() {
+    ibkr.answers("account/orders", "{'orders': [], 'snapshot': true}");
+    ibkr.answers("account/trades", "[]");
+    ibkr.answers("account/U1/orders", "[{'order_id': '7', 'order_status': 'Submitted'}]");
+    Request order = ScriptedIbkr.post("account/U1/orders", "{'orders': [{'cOID': 'one'}]}");
+    RequestStage stages = loggedIn(true);
+    await("the order is placed").until(() -> stages.send(order, ScriptedIbkr.PROGRAM).ok());
+
+    gate.refuseOrders(true);
+
+    assertThat(stages.send(order, ScriptedIbkr.PROGRAM).text()).contains("\"order_id\":\"7\"");
+    assertThat(ibkr.bodies("account/U1/orders")).hasSize(1);
+  }
+
   private RequestStage loggedIn(boolean ordersOnce) {
     EndpointSettings settings =
         new EndpointSettings(
             PlayedEndpoint.GATEWAY, Optional.empty(), Optional.empty(), ordersOnce, 1);
     RequestPipeline stages =
-        new RequestPipeline(ibkr, settings, new PlayedGate(), store, sessions, endpoints);
+        new RequestPipeline(ibkr, settings, gate, store, sessions, endpoints);
     sessions.watch(stages);
     sessions.begin();
     return stages;

@@ -1,5 +1,8 @@
 package io.understudy.node.driver.rest;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSet;
@@ -55,6 +58,34 @@ final class ExecutionListsTest {
                 Execution.Origin.API,
                 new Instrument("AAPL", "STK", "", "", "", "")));
     assertThat(read.covers(THEN)).isTrue();
+  }
+
+  @Test
+  void theNextLeaderAttributesTheStopOfABracketButNoOtherFillWithoutAnId() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    CompletableFuture<ImmutableSet<Long>> record = new CompletableFuture<>();
+    RelayedOrders former = new RelayedOrders();
+    former.keepIn(numbers -> {
+      if (calls.incrementAndGet() == 1) {
+        throw DriverException.transientError("ZooKeeper does not answer");
+      }
+      record.complete(numbers);
+      return numbers;
+    });
+    former.add(ImmutableSet.of(17437897932L));
+    sessions.relayed().keepIn(_ -> record.orTimeout(20, TimeUnit.SECONDS).join());
+    String stop = SOLD.replace("mine-7", "");
+    String byHand = stop.replace("17437897932", "5").replace(".6576.", ".6577.");
+    ibkr.answer(TRADES, "[" + stop + "," + byHand + "]");
+
+    assertThat(read("U1").all())
+        .extracting(Execution::origin)
+        .containsExactly(Execution.Origin.API, Execution.Origin.UNKNOWN);
+
+    sessions.relayed().keepIn(_ -> {
+      throw DriverException.transientError("ZooKeeper does not answer");
+    });
+    assertThat(read("U1").all().getFirst().origin()).isEqualTo(Execution.Origin.API);
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.understudy.node.driver.zookeeper;
 
+import io.understudy.node.spi.RelayedOrderStore;
+import com.google.common.collect.ContiguousSet;
+import com.google.common.collect.ImmutableSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.account.OrderIdMarks;
@@ -43,6 +46,26 @@ final class OrderIdRecordTest {
         assertThat(store.raise(OrderIdMarks.NONE))
             .as("a damaged record is replaced")
             .isEqualTo(OrderIdMarks.NONE.raised(3, 100));
+      } finally {
+        raw.close();
+      }
+    }
+  }
+
+  @Test
+  void theNumbersOfRelayedOrdersAreBoundedAndTheNewestStay() throws Exception {
+    try (TestingServer server = TestServers.server()) {
+      ZooKeeper raw = TestServers.connect(server.getConnectString());
+      try {
+        CoordinationSession session = new CoordinationSession(raw, raw.getACL("/", null), "");
+        RelayedOrderStore store = new RelayedOrderRecord(PATH, () -> session, Duration.ofSeconds(15));
+        assertThat(store.add(ImmutableSet.of())).isEmpty();
+        var _ = store.add(ImmutableSet.of(-1L));
+        var _ = store.add(ContiguousSet.closedOpen(0L, RelayedOrderStore.NUMBERS_MAX));
+        assertThat(store.add(ImmutableSet.of())).hasSize(RelayedOrderStore.NUMBERS_MAX).doesNotContain(-1L);
+
+        raw.setData(PATH, new byte[] {-1}, -1);
+        assertThat(store.add(ImmutableSet.of(7L))).containsExactly(7L);
       } finally {
         raw.close();
       }
