@@ -1,6 +1,5 @@
 package io.understudy.node;
 
-import io.understudy.node.spi.RelayedOrderStore;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -29,6 +28,7 @@ import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.OrderIdStore;
 import io.understudy.node.spi.RelayTap;
+import io.understudy.node.spi.RelayedOrderStore;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
 import io.understudy.settings.gateway.Driver;
@@ -71,7 +71,8 @@ final class GatewayDrivers implements AutoCloseable {
   }
 
   /** Opens the endpoint of a REST driver, before its relay and its driver are made. */
-  void openEndpoint(GatewayConfig gateway, Endpoint.Gate gate, ChoiceStore choices, RelayedOrderStore relayed)
+  void openEndpoint(
+      GatewayConfig gateway, Endpoint.Gate gate, ChoiceStore choices, RelayedOrderStore relayed)
       throws DriverException {
     if (gateway.driver() == Driver.IB_GATEWAY) {
       return;

@@ -140,7 +140,10 @@ final class Wiring {
       SecretSource username =
           () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE));
       gatewayDrivers.openEndpoint(
-          gateway, gate(gateway.id()), coordination.choices(gateway.id(), username), coordination.relayedOrders(gateway.id()));
+          gateway,
+          gate(gateway.id()),
+          coordination.choices(gateway.id(), username),
+          coordination.relayedOrders(gateway.id()));
     }
     peers = GrpcPeerClient.create(config.node(), apiTls, revoked::current);
     files = FileWatch.start(watched());

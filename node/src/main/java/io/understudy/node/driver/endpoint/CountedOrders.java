@@ -1,18 +1,21 @@
 package io.understudy.node.driver.endpoint;
 
-import io.understudy.node.driver.rest.RelayedOrders;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Longs;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.List;
-import java.util.Map;
 import io.understudy.node.driver.rest.OrderList;
 import io.understudy.node.driver.rest.OrderTally;
+import io.understudy.node.driver.rest.RelayedOrders;
 import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Counts the orders that pass, notes those without a cOID, and reads along in the lists of orders. Changes nothing. */
+/**
+ * Counts the orders that pass, notes those without a cOID, and reads along in the lists of orders.
+ * Changes nothing.
+ */
 final class CountedOrders implements RequestStage {
   private static final int QUESTIONS_MAX = 64;
 
@@ -29,8 +32,9 @@ final class CountedOrders implements RequestStage {
   /**
    * @param reader gets each list, too
    */
-  CountedOrders(RequestStage next, OrderTally tally, RelayedOrders relayed, Consumer<OrderList> reader) {
-this.relayed = relayed;
+  CountedOrders(
+      RequestStage next, OrderTally tally, RelayedOrders relayed, Consumer<OrderList> reader) {
+    this.relayed = relayed;
     this.next = next;
     this.tally = tally;
     this.reader = reader;
@@ -57,13 +61,17 @@ this.relayed = relayed;
     switch (answer) {
       case OrderAnswer.Accepted(var rows) -> {
         List<String> numbers =
-          rows.stream()
-              .map(row -> OrderBook.number(row.path("order_id")))
-              .filter(number -> !number.isEmpty())
-              .toList();
+            rows.stream()
+                .map(row -> OrderBook.number(row.path("order_id")))
+                .filter(number -> !number.isEmpty())
+                .toList();
         numbers.forEach(tally::accepted);
         if (placement.named().size() < placement.size()) {
-          relayed.add(numbers.stream().map(Longs::tryParse).filter(Objects::nonNull).collect(ImmutableSet.toImmutableSet()));
+          relayed.add(
+              numbers.stream()
+                  .map(Longs::tryParse)
+                  .filter(Objects::nonNull)
+                  .collect(ImmutableSet.toImmutableSet()));
         }
       }
       case OrderAnswer.Question(String id, _) -> questions.put(id, placement);

@@ -50,7 +50,8 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
         new AccountsFirst(
             new Pacing(settings.gateway(), settings.places(), shared.limits, exchange));
     RequestStage counted =
-        new CountedOrders(new ReadsOnly(gate, paced), sessions.tally(), sessions.relayed(), this::listed);
+        new CountedOrders(
+            new ReadsOnly(gate, paced), sessions.tally(), sessions.relayed(), this::listed);
     repeated =
         book.map(each ->
             new RepeatedOrders(settings.gateway(), counted, each, clock, RepeatedOrders.WAIT_MAX));

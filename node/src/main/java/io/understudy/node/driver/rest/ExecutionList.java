@@ -1,7 +1,5 @@
 package io.understudy.node.driver.rest;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.LongPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.node.core.positions.Execution;
 import io.understudy.node.core.positions.Instrument;
@@ -9,6 +7,8 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -93,13 +93,18 @@ public record ExecutionList(String account, JsonNode rows) {
             new Instrument(row.path("symbol").asText(""), kind, "", "", "", "")));
   }
 
-  /** No field says who placed the order. A program's own id, its cOID, shows it, and so does the relay. */
+  /**
+   * No field says who placed the order. A program's own id, its cOID, shows it, and so does the
+   * relay.
+   */
   private static Execution.Origin origin(JsonNode row, BooleanSupplier relayed) {
     String reference = row.path("order_ref").asText("");
     if (row.path("liquidation_trade").asInt() != 0 || TOOL.matcher(reference).matches()) {
       return Execution.Origin.OTHER;
     }
-    return reference.isBlank() && !relayed.getAsBoolean() ? Execution.Origin.UNKNOWN : Execution.Origin.API;
+    return reference.isBlank() && !relayed.getAsBoolean()
+        ? Execution.Origin.UNKNOWN
+        : Execution.Origin.API;
   }
 
   private static Optional<BigDecimal> decimal(JsonNode value) {

@@ -1,8 +1,7 @@
 package io.understudy.node.driver.rest;
 
-import com.google.common.base.Suppliers;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Execution;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Reads the executions, account by account. For one thread.

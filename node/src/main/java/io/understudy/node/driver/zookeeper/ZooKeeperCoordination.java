@@ -1,6 +1,5 @@
 package io.understudy.node.driver.zookeeper;
 
-import io.understudy.node.spi.RelayedOrderStore;
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.understudy.node.core.drill.Drill;
@@ -16,6 +15,7 @@ import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.OrderIdStore;
+import io.understudy.node.spi.RelayedOrderStore;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.SecretSource;
 import io.understudy.node.spi.SessionRecord;

@@ -1,16 +1,16 @@
 package io.understudy.node.driver.endpoint;
 
-import io.understudy.node.driver.rest.RelayedOrders;
-import com.google.common.collect.ImmutableSet;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.PROGRAM;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.get;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.driver.rest.OrderTally;
+import io.understudy.node.driver.rest.RelayedOrders;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class CountedOrdersTest {
@@ -39,11 +39,15 @@ final class CountedOrdersTest {
     });
 
     var _ = after(post("account/U1/orders", "{'orders': [{'cOID': 'plain'}]}"), ACCEPTED);
-    var _ = after(post("account/U1/orders", "{'orders': [{'cOID': 'entry'}, {'parentId': 'entry'}]}"),
-        "[{'id': 'q1', 'message': ['Sure?']}]");
+    var _ =
+        after(
+            post("account/U1/orders", "{'orders': [{'cOID': 'entry'}, {'parentId': 'entry'}]}"),
+            "[{'id': 'q1', 'message': ['Sure?']}]");
     var _ = after(post("reply/q1", "{}"), "[{'order_id': '4001'}, {'order_id': '4002'}]");
 
-    assertThat(kept).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(ImmutableSet.of(4001L, 4002L));
+    assertThat(kept)
+        .succeedsWithin(Duration.ofSeconds(20))
+        .isEqualTo(ImmutableSet.of(4001L, 4002L));
   }
 
   @Test

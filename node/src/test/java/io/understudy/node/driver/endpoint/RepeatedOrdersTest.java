@@ -1,6 +1,5 @@
 package io.understudy.node.driver.endpoint;
 
-import io.understudy.node.driver.rest.RelayedOrders;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.answer;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.get;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.post;
@@ -8,6 +7,7 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.driver.rest.OrderTally;
+import io.understudy.node.driver.rest.RelayedOrders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

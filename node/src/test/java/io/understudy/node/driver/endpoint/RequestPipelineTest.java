@@ -79,8 +79,7 @@ final class RequestPipelineTest {
     EndpointSettings settings =
         new EndpointSettings(
             PlayedEndpoint.GATEWAY, Optional.empty(), Optional.empty(), ordersOnce, 1);
-    RequestPipeline stages =
-        new RequestPipeline(ibkr, settings, gate, store, sessions, endpoints);
+    RequestPipeline stages = new RequestPipeline(ibkr, settings, gate, store, sessions, endpoints);
     sessions.watch(stages);
     sessions.begin();
     return stages;

@@ -1,8 +1,5 @@
 package io.understudy.node.driver.rest;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSet;
@@ -15,6 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,9 +82,11 @@ final class ExecutionListsTest {
         .extracting(Execution::origin)
         .containsExactly(Execution.Origin.API, Execution.Origin.UNKNOWN);
 
-    sessions.relayed().keepIn(_ -> {
-      throw DriverException.transientError("ZooKeeper does not answer");
-    });
+    sessions
+        .relayed()
+        .keepIn(_ -> {
+          throw DriverException.transientError("ZooKeeper does not answer");
+        });
     assertThat(read("U1").all().getFirst().origin()).isEqualTo(Execution.Origin.API);
   }
 

@@ -1,13 +1,13 @@
 package io.understudy.node.driver.zookeeper;
 
-import io.understudy.node.spi.RelayedOrderStore;
-import com.google.common.collect.ContiguousSet;
-import com.google.common.collect.ImmutableSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ContiguousSet;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.OrderIdMarks;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.OrderIdStore;
+import io.understudy.node.spi.RelayedOrderStore;
 import io.understudy.testing.SystemTier;
 import java.time.Duration;
 import java.util.Map;
@@ -58,11 +58,14 @@ final class OrderIdRecordTest {
       ZooKeeper raw = TestServers.connect(server.getConnectString());
       try {
         CoordinationSession session = new CoordinationSession(raw, raw.getACL("/", null), "");
-        RelayedOrderStore store = new RelayedOrderRecord(PATH, () -> session, Duration.ofSeconds(15));
+        RelayedOrderStore store =
+            new RelayedOrderRecord(PATH, () -> session, Duration.ofSeconds(15));
         assertThat(store.add(ImmutableSet.of())).isEmpty();
         var _ = store.add(ImmutableSet.of(-1L));
         var _ = store.add(ContiguousSet.closedOpen(0L, RelayedOrderStore.NUMBERS_MAX));
-        assertThat(store.add(ImmutableSet.of())).hasSize(RelayedOrderStore.NUMBERS_MAX).doesNotContain(-1L);
+        assertThat(store.add(ImmutableSet.of()))
+            .hasSize(RelayedOrderStore.NUMBERS_MAX)
+            .doesNotContain(-1L);
 
         raw.setData(PATH, new byte[] {-1}, -1);
         assertThat(store.add(ImmutableSet.of(7L))).containsExactly(7L);
