@@ -337,7 +337,7 @@ final class CellLanes implements AutoCloseable {
       Assessment found = comparer.compare(compare, policy);
       end =
           new Observation.PositionsCompared(
-              compare.id(), Optional.of(found.report()), "", found.allowances());
+              compare.id(), Optional.of(found.report()), "", found.allowances(), found.notes());
       silent = false;
     } catch (DriverException e) {
       doubted |= e.kind() == DriverException.Kind.UNANSWERED;

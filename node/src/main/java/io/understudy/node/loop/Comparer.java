@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.failover.Effect;
@@ -73,6 +74,9 @@ final class Comparer {
   /** What the last comparison found, in full; only the first of them are published. */
   private volatile ImmutableList<Discrepancy> discrepancies = ImmutableList.of();
 
+  /** The notes of the last comparison, which the history has already. */
+  private ImmutableList<String> noted = ImmutableList.of();
+
   Comparer(CellDrivers cell, InstantSource wall) {
     this.cell = cell;
     this.wall = wall;
@@ -99,6 +103,7 @@ final class Comparer {
       cell.books().comparing(false);
     }
     discrepancies = found.discrepancies();
+    found = found.noting(news(found.notes()));
     ReconciliationReport report = found.report();
     if (!compare.strict() || report.orders().isPresent() || !cell.account().listsOrders()) {
       return found;
@@ -111,13 +116,20 @@ final class Comparer {
                 : listing(() -> policy.forDisplay().test(report))));
   }
 
+  private ImmutableList<String> news(ImmutableList<String> notes) {
+    ImmutableList<String> before = noted;
+    noted = notes;
+    return notes.stream().filter(note -> !before.contains(note)).collect(toImmutableList());
+  }
+
   private Assessment unchecked() throws DriverException {
     Basis basis = new Basis(wall.instant(), Optional.empty(), Optional.empty());
     return new Assessment(
         ReconciliationReport.unchecked(cell.account().positions().size()).with(basis),
         ImmutableList.of(),
         ImmutableList.of(),
-        Awaited.NOTHING);
+        Awaited.NOTHING,
+ ImmutableList.of());
   }
 
   /** A list that is only shown never keeps the gate shut. */
@@ -251,9 +263,10 @@ final class Comparer {
       Effect.ComparePositions compare, KnownBooks.Newest books, Held held, Listed listed)
       throws DriverException {
     ImmutableList<WorkingOrder> open = held.orders().map(Orders::open).orElse(ImmutableList.of());
+    Symbols.Resolved rows = byConid(books.expected().positions(), held, listed);
     Comparison comparison =
         Reconciliation.compare(
-            byConid(books.expected().positions(), held, listed),
+            rows.positions(),
             held.orders().map(orders -> toCompare(books, orders)).orElse(OptionalInt.empty()),
             held.positions(),
             open.size(),
@@ -277,13 +290,15 @@ final class Comparer {
             .with(
                 new Basis(
                     held.at(), Optional.of(books.version().writtenAt()), books.carriedFrom()));
-    return found.with(held.orders().map(Comparer::shown).map(report::with).orElse(report));
+    return found
+        .with(held.orders().map(Comparer::shown).map(report::with).orElse(report))
+        .noting(rows.notes());
   }
 
-  private static ImmutableList<Position> byConid(
+  private static Symbols.Resolved byConid(
       ImmutableList<Position> expected, Held held, Listed listed) throws DriverException {
     return switch (Symbols.resolve(expected, held.positions(), listed.executions().all())) {
-      case Symbols.Resolved resolved -> resolved.positions();
+      case Symbols.Resolved resolved -> resolved;
       case Symbols.Ambiguous ambiguous ->
           throw DriverException.permanentError(ambiguous.sentence());
     };

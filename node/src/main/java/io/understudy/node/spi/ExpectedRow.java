@@ -114,7 +114,7 @@ public record ExpectedRow(
 
   private String contract(RowRefusal refusal) throws DriverException {
     if (lacksConid(conid) && !symbol.symbol().isEmpty()) {
-      return InstrumentName.of(symbol.instrument(instrumentClass, refusal));
+      return InstrumentName.of(symbol.instrument(instrumentClass, !NO_CONID.matcher(quantity).matches(), refusal));
     }
     Matcher matcher = CONID.matcher(conid);
     if (!matcher.matches() || GROUPED.matcher(conid).matches()) {

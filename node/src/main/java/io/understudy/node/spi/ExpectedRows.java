@@ -1,5 +1,7 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.positions.InstrumentName;
+import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
 import io.understudy.node.core.positions.Position;
@@ -14,6 +16,7 @@ public final class ExpectedRows {
   private final int keptMax;
   private final List<Position> kept = new ArrayList<>();
   private int count;
+  private int partial;
   private long digest;
 
   private ExpectedRows(int keptMax) {
@@ -35,6 +38,7 @@ public final class ExpectedRows {
 
   public void add(Position position) {
     count++;
+    partial += position.quantity().signum() != 0 && InstrumentName.isPartial(position.instrument()) ? 1 : 0;
     // A sum, because a query may return its rows in any order.
     digest +=
         Hashing.farmHashFingerprint64()
@@ -54,6 +58,15 @@ public final class ExpectedRows {
 
   public ImmutableList<Position> kept() {
     return ImmutableList.copyOf(kept);
+  }
+
+  /** For the author of the source, about all rows. */
+  public Optional<String> remark() {
+    return partial == 0
+        ? Optional.empty()
+        : Optional.of(
+            "futures or options that agree with any contract of their symbol: %d (add expiry, strike and right, or write the conid)"
+                .formatted(partial));
   }
 
   /** Whether it has kept all rows. */

@@ -1,5 +1,7 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.positions.InstrumentClasses;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.positions.Instrument;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -13,15 +15,28 @@ import java.util.regex.Pattern;
  * parts are empty where the row does not say them.
  */
 public record ExpectedSymbol(
-    String symbol, String currency, String expiry, String strike, String right) {
-  public static final ExpectedSymbol NONE = new ExpectedSymbol("", "", "", "", "");
+    String symbol, String currency, String expiry, String strike, String right, String multiplier) {
+  public static final ExpectedSymbol NONE = new ExpectedSymbol("", "", "", "", "", "");
 
   private static final Pattern SYMBOL = Pattern.compile("[A-Z0-9][A-Z0-9 .&/_+-]{0,39}");
-  private static final Pattern CLASS = Pattern.compile("[A-Z]{0,10}");
   private static final Pattern CURRENCY = Pattern.compile("([A-Z]{3})?");
 
-  /** IBKR has EUR.USD as the symbol EUR in the currency USD. */
-  private static final Pattern PAIR = Pattern.compile("([A-Z]{3})[./]?([A-Z]{3})");
+  private static final String MONEY =
+      "(AED|AUD|CAD|CHF|CNH|CZK|DKK|EUR|GBP|HKD|HUF|ILS|JPY|KRW|MXN|NOK|NZD|PLN|SEK|SGD|TRY|USD|ZAR)";
+
+  /** By class. IBKR has EUR.USD as the symbol EUR in the currency USD. */
+  private static final ImmutableMap<String, Pattern> PAIRS =
+      ImmutableMap.of(
+          "CASH", Pattern.compile("([A-Z]{3})[./_ -]?([A-Z]{3})"),
+          "CRYPTO", Pattern.compile("([A-Z]{2,10})[./_ -]" + MONEY),
+          "CFD", Pattern.compile(MONEY + "[./_ -]?" + MONEY),
+          "", Pattern.compile(MONEY + "[./]" + MONEY));
+
+  /** The exchanges' codes. Years are few, so that an index like WIG20 is not taken for one. */
+  private static final Pattern FUTURE_CODE =
+      Pattern.compile("([A-Z0-9]{2,4}?)[FGHJKMNQUVXZ](?:[0-9]|2[6-9]|3[0-4])(?: [CP][0-9.]+)?");
+
+  private static final Pattern OPTION_CODE = Pattern.compile("(\\S{1,6}?) *[0-9]{6}[CP][0-9]{8}");
 
   /** Data frames add .0 to a number and midnight to a date. */
   private static final Pattern EXPIRY =
@@ -44,32 +59,58 @@ public record ExpectedSymbol(
     expiry = ExpectedRow.trimmed(expiry);
     strike = ExpectedRow.trimmed(strike);
     right = ExpectedRow.trimmed(right);
+    multiplier = ExpectedRow.trimmed(multiplier);
   }
 
-  /** The instrument that it means, in the broker's spelling. */
-  Instrument instrument(String instrumentClass, RowRefusal refusal) throws DriverException {
+  /**
+   * The instrument that it means, in the broker's spelling.
+   *
+   * @param held whether the row expects anything, and so must be able to match
+   */
+  Instrument instrument(String instrumentClass, boolean held, RowRefusal refusal) throws DriverException {
     String name = upper(symbol);
-    String kind = upper(instrumentClass);
+    String kind = InstrumentClasses.spelled(instrumentClass);
     String money = upper(currency);
     if (!SYMBOL.matcher(name).matches()) {
       throw refusal.invalid(symbol, "symbol", "IBKR's, like AAPL, BRK B or EUR.USD");
     }
-    if (!CLASS.matcher(kind).matches()) {
-      throw refusal.invalidOptional(instrumentClass, "instrument class", "one like STK");
+    if (!kind.matches("[A-Z]{0,10}")
+        || (held && !kind.isEmpty() && !InstrumentClasses.ALL.contains(kind))) {
+      throw refusal.invalidOptional(
+          instrumentClass, "instrument class", "one of " + String.join(", ", InstrumentClasses.ALL));
+    }
+    if (held) {
+      refuseCode(name, kind, refusal);
     }
     if (!CURRENCY.matcher(money).matches()) {
       throw refusal.invalidOptional(currency, "currency", "three letters, like USD");
     }
-    Matcher pair = PAIR.matcher(name);
-    if (kind.equals("CASH") && pair.matches()) {
+    Matcher pair = PAIRS.containsKey(kind) ? PAIRS.get(kind).matcher(name) : null;
+    if (pair != null && pair.matches()) {
       if (!money.isEmpty() && !money.equals(pair.group(2))) {
         throw refusal.contradictory(
             currency, "not the second currency of the pair", "USD or nothing with EUR.USD");
       }
       name = pair.group(1);
       money = pair.group(2);
+      kind = kind.isEmpty() ? "CASH" : kind;
     }
-    return new Instrument(name, kind, money, lastDay(refusal), price(refusal), letter(refusal));
+    String price = number(strike, "strike", refusal);
+    String size = Instrument.isDerivative(kind) ? number(multiplier, "multiplier", refusal) : "";
+    return new Instrument(name, kind, money, lastDay(refusal), price, letter(refusal)).sized(size);
+  }
+
+  private void refuseCode(String name, String kind, RowRefusal refusal) throws DriverException {
+    boolean ofFuture = kind.equals("FUT") || kind.equals("FOP");
+    Matcher code = (ofFuture ? FUTURE_CODE : OPTION_CODE).matcher(name);
+    if (code.matches()) {
+      String root = refusal.values() == ExpectedRow.Values.SHOWN ? code.group(1) : "ES or SPY";
+      throw refusal.contradictory(
+          symbol,
+          "the exchange's code of a contract",
+          "the conid; or IBKR's symbol of the underlying, like %s, with %s"
+              .formatted(root, kind.equals("FUT") ? "the expiry" : "expiry, strike and right"));
+    }
   }
 
   private String lastDay(RowRefusal refusal) throws DriverException {
@@ -93,15 +134,15 @@ public record ExpectedSymbol(
         expiry, "expiry", "the year first, like 20261218, 2026-12-18 or 202612");
   }
 
-  private String price(RowRefusal refusal) throws DriverException {
-    if (NOTHING.matcher(strike).matches()) {
+  private static String number(String text, String noun, RowRefusal refusal) throws DriverException {
+    if (NOTHING.matcher(text).matches()) {
       return "";
     }
-    if (!STRIKE.matcher(upper(strike)).matches()) {
+    if (!STRIKE.matcher(upper(text)).matches()) {
       throw refusal.invalidOptional(
-          strike, "strike", "a number like 150 or 152.5, without thousands separators");
+          text, noun, "a number like 150 or 152.5, without thousands separators");
     }
-    return new BigDecimal(strike, STRIKE_DIGITS).toPlainString();
+    return new BigDecimal(text, STRIKE_DIGITS).toPlainString();
   }
 
   private String letter(RowRefusal refusal) throws DriverException {

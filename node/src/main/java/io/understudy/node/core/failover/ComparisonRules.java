@@ -89,6 +89,10 @@ final class ComparisonRules {
         end.allowances().stream()
             .anyMatch(one -> one.explained() && !cell.watch().allowances().contains(one));
     end.report().filter(_ -> allowed).ifPresent(report -> recordFills(cell, report));
+    for (String note : end.notes()) {
+      cell.effect(
+          id -> new Effect.RecordHistory(id, cell.gateway(), cell.history("PositionsNote", note)));
+    }
     cell.watch(cell.watch().ended(end, cell.now.monotonic()));
   }
 

@@ -114,8 +114,18 @@ public sealed interface Observation {
       EffectId effect,
       Optional<ReconciliationReport> report,
       String sentence,
-      ImmutableList<Allowance> allowances)
+      ImmutableList<Allowance> allowances,
+      ImmutableList<String> notes)
       implements Observation {
+    /** One without news for the history. */
+    public PositionsCompared(
+        EffectId effect,
+        Optional<ReconciliationReport> report,
+        String sentence,
+        ImmutableList<Allowance> allowances) {
+      this(effect, report, sentence, allowances, ImmutableList.of());
+    }
+
     /** One that lets no difference pass. */
     public PositionsCompared(
         EffectId effect, Optional<ReconciliationReport> report, String sentence) {

@@ -11,13 +11,15 @@ import java.time.Duration;
  * @param discrepancies all that remain
  * @param allowances for the next comparison
  * @param awaited what may be behind, so that the result could change if it is read again
+ * @param notes what has passed, and belongs into the history
  */
 @Immutable
 public record Assessment(
     ReconciliationReport report,
     ImmutableList<Discrepancy> discrepancies,
     ImmutableList<Allowance> allowances,
-    Awaited awaited) {
+    Awaited awaited,
+    ImmutableList<String> notes) {
   /** One of IBKR's lists, which lag behind each other. */
   public enum Awaited {
     NOTHING(Duration.ZERO),
@@ -39,7 +41,11 @@ public record Assessment(
   }
 
   public Assessment with(ReconciliationReport value) {
-    return new Assessment(value, discrepancies, allowances, awaited);
+    return new Assessment(value, discrepancies, allowances, awaited, notes);
+  }
+
+  public Assessment noting(ImmutableList<String> value) {
+    return new Assessment(report, discrepancies, allowances, awaited, value);
   }
 
   /** Whether the books lack no fill. */

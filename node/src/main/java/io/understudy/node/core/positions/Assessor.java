@@ -85,7 +85,8 @@ public final class Assessor {
             .assessed(all, new Explanation(passed, held, unbooked.size(), first, obstacle)),
         all,
         allowances.stream().limit(ALLOWANCES_MAX).collect(toImmutableList()),
-        awaited);
+        awaited,
+ ImmutableList.of());
   }
 
   private void assess(Discrepancy found) {

@@ -1,5 +1,7 @@
 package io.understudy.node.core.positions;
 
+import com.google.common.collect.ImmutableSet;
+import java.util.Optional;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Sentence;
 import java.math.BigDecimal;
@@ -16,6 +18,7 @@ import java.util.Locale;
  * @param right C or P
  * @param otherMonth the contract month as yyyyMM, where the broker shows that it is not the month
  *     of the expiry: crude oil for January ends in December
+ * @param multiplier the size of a future or option, where it is known
  */
 @Immutable
 public record Instrument(
@@ -25,7 +28,9 @@ public record Instrument(
     String expiry,
     String strike,
     String right,
-    String otherMonth) {
+    String otherMonth,
+    Optional<String> multiplier) {
+  private static final ImmutableSet<String> OPTIONS = ImmutableSet.of("OPT", "FOP", "WAR");
   private static final int TEXT_MAX = 40;
 
   public static final Instrument UNKNOWN = new Instrument("", "", "", "", "", "");
@@ -34,7 +39,8 @@ public record Instrument(
     symbol = Sentence.cut(symbol.strip(), TEXT_MAX).intern();
     instrumentClass = code(instrumentClass);
     currency = code(currency);
-    expiry = code(expiry);
+    // The TWS API says 0 for a contract that it has not loaded.
+    expiry = expiry.strip().equals("0") ? "" : code(expiry);
     strike = number(code(strike)).intern();
     right =
         switch (code(right)) {
@@ -43,6 +49,18 @@ public record Instrument(
           default -> "";
         };
     otherMonth = expiry.startsWith(code(otherMonth)) ? "" : code(otherMonth);
+    multiplier = multiplier.map(size -> number(code(size)).intern()).filter(size -> !size.isEmpty());
+  }
+
+  public Instrument(
+      String symbol,
+      String instrumentClass,
+      String currency,
+      String expiry,
+      String strike,
+      String right,
+      String otherMonth) {
+    this(symbol, instrumentClass, currency, expiry, strike, right, otherMonth, Optional.empty());
   }
 
   /** One that ends in its contract month, as far as is known. */
@@ -54,6 +72,30 @@ public record Instrument(
       String strike,
       String right) {
     this(symbol, instrumentClass, currency, expiry, strike, right, "");
+  }
+
+  /** Whether one symbol stands for many contracts of this class. */
+  public static boolean isDerivative(String instrumentClass) {
+    return instrumentClass.equals("FUT") || OPTIONS.contains(instrumentClass);
+  }
+
+  /** With this multiplier, unless it is of a class in which that distinguishes nothing. */
+  public Instrument sized(String size) {
+    return size.isEmpty() || !(instrumentClass.isEmpty() || isDerivative(instrumentClass))
+        ? this
+        : new Instrument(
+            symbol, instrumentClass, currency, expiry, strike, right, otherMonth, Optional.of(size));
+  }
+
+  /** As yyyyMM; empty if it has no expiry. */
+  public String month() {
+    return otherMonth.isEmpty() ? expiry.substring(0, Math.min(expiry.length(), 6)) : otherMonth;
+  }
+
+  /** Whether it says all that a contract of that class needs besides its symbol. */
+  boolean namesOneOf(String kind) {
+    return !isDerivative(kind)
+        || (!expiry.isEmpty() && (kind.equals("FUT") || !(strike.isEmpty() || right.isEmpty())));
   }
 
   /** Interned, because thousands of holdings share a few codes. */

@@ -16,7 +16,8 @@ public final class InstrumentName {
   private static final Pattern NAME =
       Pattern.compile(
           "(?<symbol>.+) \\((?:any|(?<class>[A-Z]+))(?: (?<expiry>[0-9]{6,8}))?"
-              + "(?: @(?<strike>[-.0-9]+))?(?: (?<right>[CP]))?(?: (?<currency>[A-Z]{3}))?\\)");
+              + "(?: @(?<strike>[-.0-9]+))?(?: (?<right>[CP]))?(?: (?<currency>[A-Z]{3}))?"
+ + "(?: x(?<size>[-.0-9]+))?\\)");
 
   private InstrumentName() {}
 
@@ -27,7 +28,8 @@ public final class InstrumentName {
             instrument.expiry(),
             instrument.strike().isEmpty() ? "" : "@" + instrument.strike(),
             instrument.right(),
-            instrument.currency())
+            instrument.currency(),
+ instrument.multiplier().map(size -> "x" + size).orElse(""))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(" ", instrument.symbol() + " (", ")"));
   }
@@ -38,7 +40,7 @@ public final class InstrumentName {
   }
 
   /** What the name says; empty for a conid. */
-  static Optional<Instrument> read(String instrument) {
+  public static Optional<Instrument> read(String instrument) {
     return Optional.of(instrument)
         .filter(InstrumentName::isName)
         .map(NAME::matcher)
@@ -50,7 +52,12 @@ public final class InstrumentName {
                 part(name, "currency"),
                 part(name, "expiry"),
                 part(name, "strike"),
-                part(name, "right")));
+                part(name, "right")).sized(part(name, "size")));
+  }
+
+  /** Whether it names a future or option, and leaves its expiry, strike or right open. */
+  public static boolean isPartial(String instrument) {
+    return read(instrument).filter(name -> !name.namesOneOf(name.instrumentClass())).isPresent();
   }
 
   private static String part(Matcher name, String group) {

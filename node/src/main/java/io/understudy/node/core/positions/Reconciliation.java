@@ -76,6 +76,12 @@ public final class Reconciliation {
       return before.signum() == 0 ? line : before.add(line);
     }
 
+    /** A Flex query counts bonds by their face value, and the TWS API in thousands of it. */
+    boolean inFaceValue() {
+      return (instrumentClass.equals("BOND") || instrumentClass.equals("BILL"))
+          && expected.compareTo(actual.movePointRight(3)) == 0;
+    }
+
     boolean nothing() {
       return expected.signum() == 0 && actual.signum() == 0;
     }
@@ -135,7 +141,7 @@ public final class Reconciliation {
 
   private static Optional<Discrepancy> discrepancy(Key key, Sides sides, Tolerances tolerances) {
     BigDecimal tolerance = tolerances.of(sides.instrumentClass());
-    if (agrees(sides.actual().subtract(sides.expected()), tolerance)) {
+    if (agrees(sides.actual().subtract(sides.expected()), tolerance) || sides.inFaceValue()) {
       return Optional.empty();
     }
     BigDecimal expected = plain(sides.expected());

@@ -1,5 +1,6 @@
 package io.understudy.node.core.positions;
 
+import java.util.ArrayList;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.base.CharMatcher;
@@ -34,9 +35,13 @@ public final class Symbols {
   @Immutable
   public sealed interface Resolution {}
 
-  /** The rows in their order. */
+  /**
+   * The rows in their order.
+   *
+   * @param notes the first rows that say too little to be sure of their contract
+   */
   @Immutable
-  public record Resolved(ImmutableList<Position> positions) implements Resolution {}
+  public record Resolved(ImmutableList<Position> positions, ImmutableList<String> notes) implements Resolution {}
 
   /** A row may mean several contracts; the sentence names it and them. */
   @Immutable
@@ -48,7 +53,7 @@ public final class Symbols {
       ImmutableList<Position> holdings,
       ImmutableList<Execution> executions) {
     if (expected.stream().noneMatch(row -> InstrumentName.isName(row.instrument()))) {
-      return new Resolved(expected);
+      return new Resolved(expected, ImmutableList.of());
     }
     Contracts held =
         Contracts.of(
@@ -56,6 +61,7 @@ public final class Symbols {
     Contracts closed = Contracts.of(closed(holdings, executions));
     ImmutableList.Builder<Position> resolved =
         ImmutableList.builderWithExpectedSize(expected.size());
+    List<String> notes = new ArrayList<>();
     for (int i = 0; i < expected.size(); i++) {
       Position row = expected.get(i);
       // A row that expects nothing changes no sum, whichever contract it means.
@@ -75,9 +81,16 @@ public final class Symbols {
       if (fitting.size() == 1 && fitting.getFirst().lacksDayOf(name.orElseThrow())) {
         return withoutDay(i + 1, row, fitting.getFirst());
       }
+      if (fitting.size() == 1
+          && !fitting.getFirst().isSurely(name.orElseThrow())
+          && notes.size() < ReconciliationReport.SHOWN_MAX) {
+        notes.add(
+            "took %s for %s without comparing all of expiry, strike, right and multiplier (write the conid to be sure)"
+                .formatted(row.instrument(), fitting.getFirst().shown()));
+      }
       resolved.add(fitting.size() == 1 ? byConid(row, fitting.getFirst()) : row);
     }
-    return new Resolved(resolved.build());
+    return new Resolved(resolved.build(), ImmutableList.copyOf(notes));
   }
 
   /**
@@ -105,7 +118,7 @@ public final class Symbols {
     String candidates =
         fitting.stream()
             .limit(SHOWN_MAX)
-            .map(one -> one.conid() + " = " + InstrumentName.of(one.description()))
+            .map(Contract::shown)
             .collect(Collectors.joining(", ", "", fitting.size() > SHOWN_MAX ? " and more" : ""));
     return new Ambiguous(
         "expected position %d, %s, fits several holdings: %s (add what distinguishes them, or write the conid)"
@@ -114,15 +127,14 @@ public final class Symbols {
 
   private static Ambiguous withoutDay(int number, Position row, Contract contract) {
     return new Ambiguous(
-        "expected position %d, %s, may not be %s = %s, whose last trading day IBKR has not reported (if this persists, write the contract month or the conid)"
+        "expected position %d, %s, may not be %s, whose last trading day IBKR has not reported (if this persists, write the contract month or the conid)"
             .formatted(
                 number,
                 row.instrument(),
-                contract.conid(),
-                InstrumentName.of(contract.description())));
+                contract.shown()));
   }
 
-  private static String spelled(String symbol) {
+  static String spelled(String symbol) {
     return SEPARATOR.replaceFrom(symbol.toUpperCase(Locale.ROOT), ' ');
   }
 
@@ -145,6 +157,16 @@ public final class Symbols {
       return new Contract(account, spelled(description.symbol()), kind, conid, description);
     }
 
+    String shown() {
+      return conid + " = " + InstrumentName.of(description);
+    }
+
+    boolean isSurely(Instrument row) {
+      return !Instrument.isDerivative(instrumentClass)
+          || (row.namesOneOf(instrumentClass)
+              && (row.multiplier().isEmpty() || description.multiplier().isPresent()));
+    }
+
     String strike() {
       return description.strike();
     }
@@ -165,6 +187,7 @@ public final class Symbols {
       return allows(row.strike(), strike())
           && allows(row.right(), description.right())
           && (description.currency().isEmpty() || allows(row.currency(), description.currency()))
+          && description.multiplier().map(size -> allows(row.multiplier().orElse(""), size)).orElse(true)
           && endsAt(row.expiry());
     }
 

@@ -1,5 +1,7 @@
 package io.understudy.node.driver.file;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.spi.ContractColumns;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -24,7 +26,6 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,7 +47,8 @@ final class JsonPositions {
           "currency",
           "expiry",
           "strike",
-          "right");
+          "right",
+          "multiplier");
   private static final String FORMS = "[...] or {\"positions\": [...], \"openOrders\": 3}";
 
   /** More zeros than a conid or a count has. */
@@ -87,6 +89,11 @@ final class JsonPositions {
   private final EntryReader entries;
   private int count;
   private boolean fromIbkr;
+
+  /** Those of the last position, which the next one usually has too. */
+  private ImmutableList<String> fields = ImmutableList.of();
+
+  private ContractColumns contract = new ContractColumns(fields);
 
   JsonPositions(Path file, FileText text, PositionCollector holdings) {
     this.entries = new EntryReader(text.open());
@@ -204,7 +211,12 @@ final class JsonPositions {
         ExpectedRow row = row(place, entry, "acctId", "conid", "assetClass", "position");
         holdings.portfolio(place, row, entry.path("model").asText(""));
       } else {
-        refuseUnknown(place, entry);
+        ImmutableList<String> names = ImmutableList.copyOf(entry.fieldNames());
+        if (!names.equals(fields)) {
+          fields = names;
+          contract = new ContractColumns(names);
+          refuseUnknown(place);
+        }
         holdings.line(
             place,
             entry.hasNonNull("symbol")
@@ -246,12 +258,22 @@ final class JsonPositions {
         text(place, entry, "class"),
         text(place, entry, "quantity"),
         optional(place, entry, "side"),
-        new ExpectedSymbol(
+        described(
+            entry,
+            new ExpectedSymbol(
             text(place, entry, "symbol"),
             optional(place, entry, "currency"),
             optional(place, entry, "expiry"),
             optional(place, entry, "strike"),
-            optional(place, entry, "right")));
+            optional(place, entry, "right"),
+            optional(place, entry, "multiplier"))));
+  }
+
+  private ExpectedSymbol described(JsonNode entry, ExpectedSymbol said) {
+    return contract.complete(
+        said,
+        entry.path("class").asText(""),
+        i -> entry.hasNonNull(fields.get(i)) ? plain(entry.get(fields.get(i))) : "");
   }
 
   private String optional(String place, JsonNode entry, String field) throws DriverException {
@@ -280,13 +302,13 @@ final class JsonPositions {
     return value.asText();
   }
 
-  private void refuseUnknown(String place, JsonNode entry) throws DriverException {
-    for (Map.Entry<String, JsonNode> field : entry.properties()) {
-      if (!FIELDS.contains(field.getKey())) {
+  private void refuseUnknown(String place) throws DriverException {
+    for (int i = 0; i < fields.size(); i++) {
+      if (!FIELDS.contains(fields.get(i)) && !contract.indexes().contains(i)) {
         throw refused(
             place,
             "unknown field '%s' (known: %s)"
-                .formatted(ExpectedRow.shown(field.getKey()), String.join(", ", FIELDS)));
+                .formatted(ExpectedRow.shown(fields.get(i)), String.join(", ", FIELDS)));
       }
     }
   }

@@ -182,6 +182,7 @@ final class PositionCollector {
     if (time.isEmpty()) {
       remark("ignored the time of the file, " + writtenAt + " (check the clock that set it)");
     }
+    positions.remark().ifPresent(this::remark);
     lastExecution.remark().ifPresent(this::remark);
     return new PositionsReading(
         format,

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.file;
 
+import io.understudy.node.spi.ContractColumns;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.SymbolColumns;
@@ -52,6 +53,7 @@ final class TablePositions {
   /** The indexes of the columns; the instrument and the last three are optional. */
   private record Places(
       boolean flexNames,
+      ContractColumns contract,
       int account,
       int instrument,
       int instrumentClass,
@@ -117,6 +119,7 @@ final class TablePositions {
     }
     return new Places(
         flexNames,
+        new ContractColumns(header.names()),
         header.require(used.account(), remedy),
         onlySymbols ? TableHeader.NOWHERE : header.require(used.instrument(), remedy),
         header.require(used.instrumentClass(), remedy),
@@ -182,19 +185,35 @@ final class TablePositions {
         side(row.field(places.side())),
         // The symbol of an option or future in a Flex query is not its underlying's.
         ExpectedRow.lacksConid(conid) && !places.flexNames()
-            ? symbol(row, symbolPlaces(header), place, decimalCommas)
+            ? withPoints(described(row, places, symbol(row, symbolPlaces(header))), place, decimalCommas)
             : ExpectedSymbol.NONE);
   }
 
-  private ExpectedSymbol symbol(Row row, SymbolPlaces places, String place, boolean decimalCommas)
-      throws DriverException {
-    String strike = row.field(places.strike());
+  private static ExpectedSymbol symbol(Row row, SymbolPlaces places) {
     return new ExpectedSymbol(
         row.field(places.symbol()),
         row.field(places.currency()),
         row.field(places.expiry()),
-        decimalCommas ? withPoint(strike, place) : strike,
-        row.field(places.right()));
+        row.field(places.strike()),
+        row.field(places.right()),
+        "");
+  }
+
+  private static ExpectedSymbol described(Row row, Places places, ExpectedSymbol said) {
+    return places.contract().complete(said, row.field(places.instrumentClass()), row::field);
+  }
+
+  private ExpectedSymbol withPoints(ExpectedSymbol said, String place, boolean decimalCommas)
+      throws DriverException {
+    return decimalCommas
+        ? new ExpectedSymbol(
+            said.symbol(),
+            said.currency(),
+            said.expiry(),
+            withPoint(said.strike(), place),
+            said.right(),
+            withPoint(said.multiplier(), place))
+        : said;
   }
 
   private String side(String word) {

@@ -41,7 +41,8 @@ final class LineReader {
       return readRecord(node, type);
     }
     if (raw == ImmutableList.class) {
-      return ImmutableList.copyOf(elements(node, type));
+      // The version that wrote the line may not have known this list.
+      return node.isNull() ? ImmutableList.of() : ImmutableList.copyOf(elements(node, type));
     }
     if (raw == ImmutableSet.class) {
       return ImmutableSet.copyOf(elements(node, type));

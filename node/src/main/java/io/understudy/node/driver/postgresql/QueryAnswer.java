@@ -1,5 +1,6 @@
 package io.understudy.node.driver.postgresql;
 
+import io.understudy.node.spi.ContractColumns;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
@@ -49,6 +50,7 @@ final class QueryAnswer {
   }
 
   private record Places(
+      ContractColumns contract,
       int account,
       int instrument,
       int instrumentClass,
@@ -93,6 +95,7 @@ final class QueryAnswer {
               + WRITTEN_AT
               + ", whose time cannot be right (check the clock that set it)");
     }
+    rows.remark().ifPresent(remarks::add);
     lastExecution.remark().ifPresent(remarks::add);
     return new PositionsReading(
         "PostgreSQL",
@@ -114,6 +117,7 @@ final class QueryAnswer {
                 && find(columns.instrument()) == 0
                 && find(symbols.symbol()) != 0);
     return new Places(
+        new ContractColumns(names),
         require(columns.account()),
         onlySymbols ? 0 : require(columns.instrument()),
         require(columns.instrumentClass()),
@@ -146,13 +150,21 @@ final class QueryAnswer {
         text(places.quantity()),
         columns.side().isPresent() || ExpectedRow.isLongOrShort(side) ? side : "",
         ExpectedRow.lacksConid(conid)
-            ? new ExpectedSymbol(
+            ? described(places, new ExpectedSymbol(
                 text(places.symbol()),
                 text(places.currency()),
                 text(places.expiry()),
                 text(places.strike()),
-                text(places.right()))
+                text(places.right()), ""))
             : ExpectedSymbol.NONE);
+  }
+
+  private ExpectedSymbol described(Places places, ExpectedSymbol said) throws SQLException {
+    String[] cells = new String[names.size()];
+    for (int index : places.contract().indexes()) {
+      cells[index] = text(index + 1);
+    }
+    return places.contract().complete(said, text(places.instrumentClass()), index -> cells[index]);
   }
 
   private int require(String name) throws DriverException {

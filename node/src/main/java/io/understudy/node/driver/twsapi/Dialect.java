@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import io.understudy.node.core.positions.ContractText;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
@@ -205,13 +206,19 @@ final class Dialect {
     String expiry = fields.longText(name).replaceFirst("(?s)\\D.*", "");
     String strike = fields.longText(name);
     String right = fields.longText(name);
-    // Multiplier, exchange.
-    fields.skip(2, name);
+    String multiplier = fields.longText(name);
+    // Exchange.
+    fields.skip(1, name);
     String currency = fields.longText(name);
     String month = ContractMonth.of(fields.longText(name), expiry);
     // Trading class.
     fields.skip(1, name);
-    return new Instrument(symbol, instrumentClass, currency, expiry, strike, right, month);
+    Instrument given =
+        new Instrument(symbol, instrumentClass, currency, expiry, strike, right, month);
+    return ContractText.read(symbol, instrumentClass, currency)
+        .filter(_ -> given.expiry().isEmpty())
+        .orElse(given)
+        .sized(multiplier);
   }
 
   /** An unreadable execution makes a list incomplete, and does not end the connection. */

@@ -1,5 +1,8 @@
 package io.understudy.node.driver.zookeeper;
 
+import io.understudy.node.core.positions.InstrumentName;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.protobuf.ByteString;
@@ -29,6 +32,7 @@ import java.util.zip.GZIPOutputStream;
 final class BooksMessages {
   private static final int PACKED_MAX = 64 << 10;
   private static final int UNPACKED_MAX = 1 << 20;
+  private static final Pattern MULTIPLIER = Pattern.compile(" x([-.0-9]+)\\)$");
 
   private BooksMessages() {}
 
@@ -82,14 +86,23 @@ final class BooksMessages {
     books.openOrders().ifPresent(rows::setOpenOrders);
     books.lastExecution().ifPresent(rows::setLastExecution);
     for (Position position : books.positions()) {
+      Matcher sized = MULTIPLIER.matcher(position.instrument());
       rows.addRows(
           StoredRow.newBuilder()
               .setAccount(position.account())
-              .setInstrument(position.instrument())
+              .setMultiplier(sized.find() ? sized.group(1) : "")
+              .setInstrument(sized.replaceFirst(")"))
               .setInstrumentClass(position.instrumentClass())
               .setQuantity(position.quantity().toPlainString()));
     }
     return rows.build();
+  }
+
+  private static String instrument(StoredRow row) {
+    String name = row.getInstrument();
+    return row.getMultiplier().isEmpty() || !InstrumentName.isName(name)
+        ? name
+        : name.substring(0, name.length() - 1) + " x" + row.getMultiplier() + ")";
   }
 
   private static ByteString packed(StoredRows rows) {
@@ -115,7 +128,7 @@ final class BooksMessages {
             .map(row ->
                 new Position(
                     row.getAccount(),
-                    row.getInstrument(),
+                    instrument(row),
                     row.getInstrumentClass(),
                     new BigDecimal(row.getQuantity())))
             .collect(toImmutableList()),

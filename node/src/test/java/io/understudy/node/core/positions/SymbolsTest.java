@@ -166,6 +166,44 @@ final class SymbolsTest {
             "may not be 20 = CL (FUT 202612 USD), whose last trading day IBKR has not reported");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "DAX (FUT 20261218 x25), DAX (FUT 20261218 x25), true, 0",
+    "DAX (FUT 20261218 x1), DAX (FUT 20261218 x25), false, 0",
+    "DAX (FUT 20261218), DAX (FUT 20261218 x25), true, 0",
+    "DAX (FUT 20261218 x1), DAX (FUT 20261218), true, 1",
+    "DAX (FUT), DAX (FUT 20261218 x25), true, 1",
+    "DAX (any), DAX (FUT 20261218 x25), true, 1",
+    "DAX (OPT 20261218 C), DAX (OPT 20261218 @24000 C x5), true, 1"
+  })
+  void aContractAgreesSilentlyOnlyIfAllOfItIsCompared(
+      String name, String holding, boolean agrees, int notes) {
+    Symbols.Resolved found =
+        (Symbols.Resolved)
+            Symbols.resolve(
+                ImmutableList.of(row(name, 1)),
+                ImmutableList.of(held("U1", "30", holding, 1)),
+                ImmutableList.of());
+
+    assertThat(found.positions().getFirst().instrument()).isEqualTo(agrees ? "30" : name);
+    assertThat(found.notes()).hasSize(notes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BOND, 5000, true", "BOND, 5, true", "BOND, 6000, false", "STK, 5000, false"})
+  void bondsMayBeCountedByTheirFaceValue(String kind, int expected, boolean agrees) {
+    Comparison found =
+        Reconciliation.compare(
+            ImmutableList.of(new Position("U1", "30", "", BigDecimal.valueOf(expected))),
+            OptionalInt.empty(),
+            ImmutableList.of(new Position("U1", "30", kind, BigDecimal.valueOf(5))),
+            0,
+            Tolerances.EXACT,
+            ImmutableList.of());
+
+    assertThat(found.report().clean()).isEqualTo(agrees);
+  }
+
   @Test
   void aRowThatExpectsNothingIsNeverAmbiguous() {
     assertThat(resolved(ImmutableList.of(row("SHOP (STK)", 0)), HELD)).hasSize(1);

@@ -49,6 +49,13 @@ final class SymbolRowsTest {
           EUR.USD,CASH,,,,                               | EUR (CASH USD)
           eur/usd,cash,usd,,,                            | EUR (CASH USD)
           EURUSD,CASH,,,,                                | EUR (CASH USD)
+          AAPL,Stock,,,,                                 | AAPL (STK)
+          EUR.USD,CFD,,,,                                | EUR (CFD USD)
+          EUR.USD,,,,,                                   | EUR (CASH USD)
+          XAUUSD,CFD,,,,                                 | XAUUSD (CFD)
+          BTC-USD,CRYPTO,,,,                             | BTC (CRYPTO USD)
+          WIG20,Future,,202612,,                         | WIG20 (FUT 202612)
+          ESTX50,FUT,,202612,,                           | ESTX50 (FUT 202612)
           XAUUSD,CMDTY,,,,                               | XAUUSD (CMDTY)
           """)
   void eachSpellingMeansTheSame(String cells, String name) throws Exception {
@@ -66,6 +73,10 @@ final class SymbolRowsTest {
           ,STK,,,,                  | no conid (expected: IBKR's number of the contract, like 265598; or none, and a symbol
           NASDAQ:AAPL,STK,,,,       | 'NASDAQ:AAPL' is not a valid symbol
           AAPL,US stock,,,,         | 'US stock' is not a valid instrument class
+          AAPL,SHARE,,,,            | 'SHARE' is not a valid instrument class (expected: one of STK, OPT
+          ESH1,FUT,,,,              | 'ESH1' is the exchange's code of a contract (expected: the conid; or IBKR's symbol of the underlying, like ES, with the expiry)
+          MESZ26,FUT,,202612,,      | 'MESZ26' is the exchange's code of a contract (expected: the conid; or IBKR's symbol of the underlying, like MES,
+          SPY   261218C00500000,OPT,,,, | 'SPY   261218C00500000' is the exchange's code of a contract (expected: the conid; or IBKR's symbol of the underlying, like SPY,
           AAPL,STK,$,,,             | '$' is not a valid currency
           ES,FUT,,12/01/2026,,      | '12/01/2026' is not a valid expiry (expected: the year first
           ES,FUT,,20260231,,        | '20260231' is not a valid expiry
@@ -79,6 +90,46 @@ final class SymbolRowsTest {
   void whatCouldBeMisreadIsRefused(String cells, String refusal) throws Exception {
     assertThat(file.holds(HEADER + "U1,1," + cells + "\n").refusal())
         .startsWith(", line 2: " + refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lastTradeDateOrContractMonth, strike, right, multiplier",
+    "Expiry, Strike, Put/Call, Multiplier",
+    "lastTradingDay, strike, putOrCall, multiplier",
+    "expiration_date, strike_price, option_type, contract_multiplier",
+    "contract.lastTradeDateOrContractMonth, contract.strike, contract.right, contract.multiplier"
+  })
+  void theUsualNamesOfTheColumnsAreRead(String expiry, String strike, String right, String size)
+      throws Exception {
+    Position put = position("U1", "SPY (OPT 20261218 @500 P x100)", "OPT", "1");
+    file.holds(
+        "account,quantity,symbol,instrument_class,%s,%s,%s,%s\nU1,1,SPY,OPT,20261218,500,P,100.0\n"
+            .formatted(expiry, strike, right, size));
+    assertThat(file.read().positions()).containsExactly(put);
+    assertThat(file.read().remarks()).isEmpty();
+
+    file.holds(
+        """
+        [{"account": "U1", "quantity": 1, "symbol": "SPY", "class": "OPT",
+          "%s": 20261218, "%s": 500, "%s": "P", "%s": "100"}]
+        """
+            .formatted(expiry, strike, right, size));
+    assertThat(file.read().positions()).containsExactly(put);
+  }
+
+  @Test
+  void besideAStockSuchColumnsMayMeanSomethingElse() throws Exception {
+    file.holds("account,quantity,symbol,instrument_class,expiration,multiplier\nU1,1,IBM,STK,GTC,2x\n");
+
+    assertThat(file.read().positions()).containsExactly(position("U1", "IBM (STK)", "STK", "1"));
+  }
+
+  @Test
+  void aContractThatIsNotFullyNamedGetsANote() throws Exception {
+    file.holds(HEADER + "U1,1,ES,FUT,,,,\nU1,1,SPY,OPT,,20261218,500,\nU1,0,ESH1,FUT,,,,\n");
+
+    assertThat(file.read().remarks()).singleElement().asString().contains("of their symbol: 2 (");
   }
 
   @Test

@@ -26,6 +26,7 @@ final class PositionDescriptionTest {
   @CsvSource({
     "STK, BRK B, BRK B (STK USD)",
     "CASH, EUR.USD, EUR (CASH USD)",
+    "CFD, EUR.USD, EUR (CFD USD)",
     "CRYPTO, BTC CRYPTO, BTC (CRYPTO USD)",
     "FUT, ES       MAR2026, ES (FUT 202603 USD)",
     "OPT, SPY    JAN2025 440 C [SPY   250117C00440000 100], SPY (OPT 20250117 @440 C USD)",
@@ -38,9 +39,9 @@ final class PositionDescriptionTest {
   @Test
   void theFieldsOfALaterAnswerCount() {
     ObjectNode row =
-        firstAnswer("FUT", "CL       DEC2026").put("ticker", "CL").put("expiry", "20261120");
+        firstAnswer("FUT", "CL       DEC2026").put("ticker", "CL").put("expiry", "20261120").put("multiplier", 1000.0);
 
-    assertThat(InstrumentName.of(PositionDescription.of(row))).isEqualTo("CL (FUT 20261120 USD)");
+    assertThat(InstrumentName.of(PositionDescription.of(row))).isEqualTo("CL (FUT 20261120 USD x1000)");
     assertThat(PositionDescription.of(row).otherMonth()).isEqualTo("202612");
   }
 }

@@ -84,7 +84,7 @@ final class RecordedMessagesTest {
                     Optional.of(BigDecimal.ONE),
                     OpenOrder.Status.UNKNOWN,
                     "",
-                    new Instrument("OBDC", "OPT", "USD", "20261120", "10", "P"))),
+                    new Instrument("OBDC", "OPT", "USD", "20261120", "10", "P").sized("100"))),
             new TwsResponse.OrderStatus(OPTION, OpenOrder.Status.PRE_SUBMITTED),
             new TwsResponse.Summed(
                 1001, new AccountValue("DU1234567", "BuyingPower", "300000.00", "EUR")));
@@ -107,7 +107,7 @@ final class RecordedMessagesTest {
                 "637533641",
                 "FUT",
                 BigDecimal.ONE,
-                new Instrument("ES", "FUT", "USD", "20250919", "", "")));
+                new Instrument("ES", "FUT", "USD", "20250919", "", "").sized("50")));
     assertThat(answers).contains(new TwsResponse.Time(Instant.parse("2025-07-15T19:05:07Z")));
   }
 

@@ -50,7 +50,7 @@ final class TwsClientTest {
                     "637533641",
                     "FUT",
                     BigDecimal.ONE,
-                    new Instrument("ES", "FUT", "USD", "20250919", "", "")));
+                    new Instrument("ES", "FUT", "USD", "20250919", "", "").sized("50")));
         assertThat(client.openOrders()).isEmpty();
         assertThat(client.accountSummary(ImmutableList.of("NetLiquidation", "TotalCashValue")))
             .contains(new AccountValue(ACCOUNT, "NetLiquidation", "246447.83", "USD"))

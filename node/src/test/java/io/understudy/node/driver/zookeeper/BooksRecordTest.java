@@ -84,7 +84,7 @@ final class BooksRecordTest {
       BooksStore standby = coordination.books(LIVE);
       assertThat(standby.read()).isEmpty();
 
-      Copy usual = copy(i -> String.valueOf(400_000_000 + i * 7_919));
+      Copy usual = copy(i -> i == 0 ? "DAX (FUT 20261218 x25)" : String.valueOf(400_000_000 + i * 7_919));
       assertThat(leader.write(usual, EPOCH).whole()).isTrue();
       assertThat(standby.read()).contains(usual);
 
