@@ -475,6 +475,7 @@ final class Wiring {
         codes,
         PositionSources.of(gateway.positions()).map(source -> source),
         gateway.positions().tolerances(),
+        gateway.positions().scope(),
         relay,
         gateway.get(GatewayKeys.LOGOUT_TIMEOUT),
         gateway.get(GatewayKeys.FENCE_TIMEOUT),

@@ -2,7 +2,9 @@ package io.understudy.node.config;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Key;
@@ -21,14 +23,24 @@ import java.util.function.Function;
  * @param timeout for asking the source
  */
 @Immutable
-public record PositionsConfig(Source source, Duration timeout, Tolerances tolerances) {
+public record PositionsConfig(Source source, Duration timeout, Tolerances tolerances, Scope scope) {
   static PositionsConfig of(GatewayConfig gateway) {
     Map<String, BigDecimal> byClass = new LinkedHashMap<>(gateway.get(GatewayKeys.TOLERANCE));
     BigDecimal otherwise = Objects.requireNonNull(byClass.remove(GatewayKeys.OTHER_CLASSES));
     return new PositionsConfig(
         source(gateway),
         gateway.get(GatewayKeys.POSITIONS_TIMEOUT),
-        new Tolerances(ImmutableMap.copyOf(byClass), otherwise));
+        new Tolerances(ImmutableMap.copyOf(byClass), otherwise),
+        new Scope(
+            listed(gateway, GatewayKeys.SCOPE_ACCOUNTS),
+            listed(gateway, GatewayKeys.SCOPE_CLASSES),
+            listed(gateway, GatewayKeys.SCOPE_INSTRUMENTS),
+            listed(gateway, GatewayKeys.SCOPE_EXCEPT)));
+  }
+
+  private static ImmutableSet<String> listed(
+      GatewayConfig gateway, Key<ImmutableList<String>> key) {
+    return ImmutableSet.copyOf(gateway.find(key).orElse(ImmutableList.of()));
   }
 
   private static Source source(GatewayConfig gateway) {

@@ -2,6 +2,7 @@ package io.understudy.node.loop;
 
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.spi.AccountSource;
 import io.understudy.node.spi.CodeSource;
@@ -33,6 +34,7 @@ public record CellDrivers(
     Optional<CodeSource> codes,
     Optional<PositionSource> expected,
     Tolerances tolerances,
+    Scope scope,
     TradingRelay relay,
     Duration logoutTimeout,
     Duration fenceTimeout,
@@ -58,6 +60,7 @@ public record CellDrivers(
         codes,
         expected,
         tolerances,
+        Scope.ALL,
         relay,
         logoutTimeout,
         fenceTimeout,

@@ -1,16 +1,20 @@
 package io.understudy.node.loop;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Assessment.Awaited;
 import io.understudy.node.core.positions.Assessor;
 import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.positions.Expiries;
 import io.understudy.node.core.positions.Fills;
+import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.Orders;
@@ -18,6 +22,7 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.ReconciliationReport.Basis;
+import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Symbols;
 import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.DriverException;
@@ -66,7 +71,7 @@ final class Comparer {
 
   /** Without the books: two readings together may need more memory than there is. */
   private record FirstTry(
-      Held held, Instant booksAsOf, ReconciliationReport report, Optional<Assessment> clean) {}
+      Held held, Instant since, ReconciliationReport report, Optional<Assessment> clean) {}
 
   private final CellDrivers cell;
   private final InstantSource wall;
@@ -104,6 +109,8 @@ final class Comparer {
     }
     discrepancies = found.discrepancies();
     found = found.noting(news(found.notes()));
+    ImmutableList<Allowance> allowances = found.allowances();
+    cell.books().learn(learned -> learned.after(allowances));
     ReconciliationReport report = found.report();
     if (!compare.strict() || report.orders().isPresent() || !cell.account().listsOrders()) {
       return found;
@@ -129,7 +136,7 @@ final class Comparer {
         ImmutableList.of(),
         ImmutableList.of(),
         Awaited.NOTHING,
- ImmutableList.of());
+        ImmutableList.of());
   }
 
   /** A list that is only shown never keeps the gate shut. */
@@ -201,14 +208,14 @@ final class Comparer {
         compare.leniency() == Leniency.NONE
             ? () -> policy.forDisplay().test(first.report())
             : policy.forFills();
-    Instant since = Fills.since(first.booksAsOf(), first.held().at(), compare.leniency());
+    Instant since = first.since();
     Listed listed = executions(since, mayWait);
     requireWanted(policy);
     KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
     Instant readAt = wall.instant();
     Assessment found = assessed(compare, books, first.held(), listed);
     if (found.awaited() != Awaited.FILLS) {
-      return found;
+      return trusted(found, books);
     }
     waitOut(Awaited.FILLS, policy);
     Listed later = executions(since, policy.forFills());
@@ -216,7 +223,22 @@ final class Comparer {
       throw DriverException.transientError(later.failure());
     }
     Executions all = listed.executions().completedBy(later.executions(), readAt);
-    return assessed(compare, books, first.held(), new Listed(all, ""));
+    return trusted(assessed(compare, books, first.held(), new Listed(all, "")), books);
+  }
+
+  /** The last known books say nothing about a difference that fills do not explain. */
+  private static Assessment trusted(Assessment found, KnownBooks.Newest books)
+      throws DriverException {
+    ReconciliationReport report = found.report();
+    if (books.failure().isPresent() && report.differing() > report.explanation().held()) {
+      throw books.failure().get();
+    }
+    return found;
+  }
+
+  /** The last known books lack every fill since the source has failed. */
+  private static Leniency reach(Effect.ComparePositions compare, KnownBooks.Newest books) {
+    return books.failure().isPresent() ? Leniency.EXPLAINED : compare.leniency();
   }
 
   /** IB Gateway and a database finish a call that has begun, and a logout waits behind it. */
@@ -248,7 +270,10 @@ final class Comparer {
             ? found.booksAreCurrent()
             : found.report().clean();
     return new FirstTry(
-        held, books.version().asOf(), found.report(), Optional.of(found).filter(_ -> clean));
+        held,
+        Fills.since(books.version().asOf(), at, reach(compare, books)),
+        found.report(),
+        Optional.of(found).filter(_ -> clean));
   }
 
   private Listed executions(Instant since, BooleanSupplier mayWait) {
@@ -263,12 +288,20 @@ final class Comparer {
       Effect.ComparePositions compare, KnownBooks.Newest books, Held held, Listed listed)
       throws DriverException {
     ImmutableList<WorkingOrder> open = held.orders().map(Orders::open).orElse(ImmutableList.of());
-    Symbols.Resolved rows = byConid(books.expected().positions(), held, listed);
+    Scope scope = cell.scope();
+    ImmutableList<Position> all = books.expected().positions();
+    Symbols.Resolved resolved = byConid(scope.ofBooks(all, held.positions()), held, listed);
+    ImmutableList<Position> rows = scope.ofBooks(resolved.positions(), held.positions());
+    Learned learned = cell.books().learned();
+    Expiries expiries =
+        new Expiries(
+            learned.lastDays(), rows, held.positions(), listed.executions().all(), held.at());
+    cell.books().learn(known -> known.with(expiries));
     Comparison comparison =
         Reconciliation.compare(
-            rows.positions(),
+            rows,
             held.orders().map(orders -> toCompare(books, orders)).orElse(OptionalInt.empty()),
-            held.positions(),
+            scope.ofBroker(held.positions(), rows),
             open.size(),
             cell.tolerances(),
             compare.accepted());
@@ -277,10 +310,15 @@ final class Comparer {
             books.version().asOf(), books.expected().lastExecution(), held.at(), held.until());
     Fills fills =
         listed.failure().isEmpty()
-            ? Fills.of(listed.executions(), moments, compare.leniency())
+            ? Fills.of(listed.executions(), moments, reach(compare, books))
             : Fills.unknown(listed.failure());
     Assessment found =
-        Assessor.assess(comparison, compare.allowances(), compare.leniency(), fills, open);
+        Assessor.assess(
+            expiries.leftOutOf(comparison),
+            learned.besides(compare.allowances()),
+            compare.leniency(),
+            fills,
+            open);
     if (found.booksAreCurrent()) {
       cell.books().agreed(books.version().digest(), held.at());
     }
@@ -290,9 +328,17 @@ final class Comparer {
             .with(
                 new Basis(
                     held.at(), Optional.of(books.version().writtenAt()), books.carriedFrom()));
+    ImmutableList.Builder<String> notes = ImmutableList.builder();
+    books
+        .failure()
+        .ifPresent(_ -> notes.add("compared with the last known books, since their source fails"));
+    if (rows.isEmpty() && !all.isEmpty()) {
+      notes.add("positions.scope leaves out every row of the books (check its spelling)");
+    }
+    expiries.notes(comparison).forEach(notes::add);
     return found
         .with(held.orders().map(Comparer::shown).map(report::with).orElse(report))
-        .noting(rows.notes());
+        .noting(notes.addAll(resolved.notes()).build());
   }
 
   private static Symbols.Resolved byConid(

@@ -5,6 +5,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.BooksChoice;
 import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.Learned;
 import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.BooksStore.Copy;
 import io.understudy.node.spi.DriverException;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +44,13 @@ public final class KnownBooks {
    * The books to compare with.
    *
    * @param carriedFrom empty for those of the node's own source
+   * @param failure of the source, if these are only the last known books
    */
-  record Newest(Expected expected, BooksVersion version, Optional<NodeId> carriedFrom) {}
+  record Newest(
+      Expected expected,
+      BooksVersion version,
+      Optional<NodeId> carriedFrom,
+      Optional<DriverException> failure) {}
 
   /** The last answer of the source; without rows if they are too many to keep. */
   private record Own(BooksVersion version, Optional<Expected> books) {}
@@ -66,6 +73,7 @@ public final class KnownBooks {
   /** Whether the store lacks something that this node knows. */
   private boolean unsent;
 
+  private Learned learned = Learned.NOTHING;
   private boolean comparing;
   private Epoch epoch = Epoch.NONE;
   private Optional<Long> polledAt = Optional.empty();
@@ -148,7 +156,7 @@ public final class KnownBooks {
     return carried.filter(copy -> !replaced && copy.books().isPresent());
   }
 
-  /** Reads the source. Only a missing file is passed over: a broken one may be the newest. */
+  /** Reads the source. If that fails, they are the last known ones. */
   Newest newest(PositionSource source, Epoch under) throws DriverException {
     if (!under.equals(epoch())) {
       poll();
@@ -158,10 +166,7 @@ public final class KnownBooks {
     try {
       expected = source.expected();
     } catch (DriverException e) {
-      if (e.getCause() instanceof NoSuchFileException) {
-        return insteadOfFile().orElseThrow(() -> e);
-      }
-      throw e;
+      return lastKnown(e).orElseThrow(() -> e);
     }
     ExpectedRows rows = ExpectedRows.few();
     expected.positions().forEach(rows::add);
@@ -171,13 +176,24 @@ public final class KnownBooks {
   private synchronized Newest newest(Expected expected, long digest, boolean few) {
     read(digest, expected.writtenAt(), Optional.of(expected).filter(_ -> few));
     return newerCopy()
-        .map(KnownBooks::fromCopy)
-        .orElseGet(() -> new Newest(expected, own.orElseThrow().version(), Optional.empty()));
+        .map(copy -> fromCopy(copy, Optional.empty()))
+        .orElseGet(() ->
+            new Newest(expected, own.orElseThrow().version(), Optional.empty(), Optional.empty()));
   }
 
-  private synchronized Optional<Newest> insteadOfFile() {
-    own = Optional.empty();
-    return newerCopy().map(KnownBooks::fromCopy);
+  /** A missing file is no failure while the copy stands in: the engine writes on the leader. */
+  private synchronized Optional<Newest> lastKnown(DriverException e) {
+    if (e.getCause() instanceof NoSuchFileException && usableCopy().isPresent()) {
+      own = Optional.empty();
+      return usableCopy().map(copy -> fromCopy(copy, Optional.empty()));
+    }
+    Optional<DriverException> failure = Optional.of(e);
+    return newerCopy()
+        .map(copy -> fromCopy(copy, failure))
+        .or(() ->
+            own.flatMap(last ->
+                last.books()
+                    .map(books -> new Newest(books, last.version(), Optional.empty(), failure))));
   }
 
   private Optional<Copy> newerCopy() {
@@ -186,8 +202,17 @@ public final class KnownBooks {
     return whole.filter(_ -> choice == BooksChoice.COPY);
   }
 
-  private static Newest fromCopy(Copy copy) {
-    return new Newest(copy.books().orElseThrow(), copy.version(), Optional.of(copy.from()));
+  private static Newest fromCopy(Copy copy, Optional<DriverException> failure) {
+    return new Newest(
+        copy.books().orElseThrow(), copy.version(), Optional.of(copy.from()), failure);
+  }
+
+  synchronized Learned learned() {
+    return learned;
+  }
+
+  synchronized void learn(UnaryOperator<Learned> more) {
+    learned = more.apply(learned);
   }
 
   /** The books with this digest contained every fill at that time. */
@@ -200,7 +225,13 @@ public final class KnownBooks {
     if (carried.isPresent() && carried.get().version().digest() == digest) {
       Copy copy = carried.get();
       carried =
-          Optional.of(new Copy(copy.from(), copy.sentAt(), copy.version().asOf(at), copy.books()));
+          Optional.of(
+              new Copy(
+                  copy.from(),
+                  copy.sentAt(),
+                  copy.version().asOf(at),
+                  copy.books(),
+                  copy.learned()));
       unsent = true;
     }
   }
@@ -239,8 +270,8 @@ public final class KnownBooks {
     Optional<Copy> newer = newerCopy();
     Optional<Copy> next =
         newer
-            .map(copy -> new Copy(copy.from(), now, copy.version(), copy.books()))
-            .or(() -> own.map(last -> new Copy(self, now, last.version(), last.books())));
+            .map(copy -> new Copy(copy.from(), now, copy.version(), copy.books(), learned))
+            .or(() -> own.map(last -> new Copy(self, now, last.version(), last.books(), learned)));
     if (next.isEmpty() || (!unsent && carried.filter(copy -> same(copy, next.get())).isPresent())) {
       return Optional.empty();
     }
@@ -253,6 +284,7 @@ public final class KnownBooks {
   private static boolean same(Copy one, Copy other) {
     return one.version().digest() == other.version().digest()
         && one.version().asOf().equals(other.version().asOf())
+        && one.learned().equals(other.learned())
         && one.books()
             .flatMap(Expected::lastExecution)
             .equals(other.books().flatMap(Expected::lastExecution));
@@ -288,7 +320,9 @@ public final class KnownBooks {
                 copy.from(),
                 copy.sentAt(),
                 copy.version().received(copy.sentAt(), witnessed && !unsent, wall.instant()),
-                copy.books()));
+                copy.books(),
+                copy.learned()));
+    learned = stored.map(Copy::learned).orElse(Learned.NOTHING);
     replaced = false;
     unsent = false;
     adoptTime();

@@ -100,6 +100,14 @@ final class GatewayGauges {
   private void registerPositions() {
     report(MeterName.DISCREPANCIES, cell -> !cell.drifts(), ReconciliationReport::differing);
     report(MeterName.POSITIONS_DRIFT, CellRecord::drifts, ReconciliationReport::differing);
+    gauge(
+        MeterName.INPUTS_UNUSABLE,
+        tags,
+        status ->
+            (double)
+                status.unusableInputs().stream()
+                    .filter(input -> input.gateway().equals(gateway))
+                    .count());
     report(
         MeterName.POSITIONS_EXPLAINED,
         _ -> true,

@@ -191,6 +191,12 @@ public enum MeterName {
       "",
       by("gateway"),
       "Discrepancies found while serving; the gate stays open"),
+  INPUTS_UNUSABLE(
+      "understudy.inputs.unusable",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "Sources of positions, programs and ports that this node cannot use"),
   POSITIONS_EXPLAINED(
       "understudy.positions.explained",
       Kind.GAUGE,

@@ -3,6 +3,7 @@ package io.understudy.node.spi;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.Learned;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -36,7 +37,11 @@ public interface BooksStore {
    * @param books empty if they are too large. The copy then only replaces an older one
    */
   record Copy(
-      NodeId from, Instant sentAt, BooksVersion version, Optional<PositionSource.Expected> books) {}
+      NodeId from,
+      Instant sentAt,
+      BooksVersion version,
+      Optional<PositionSource.Expected> books,
+      Learned learned) {}
 
   /**
    * What a write has stored.

@@ -1,7 +1,6 @@
 package io.understudy.node.spi;
 
-import static com.google.common.collect.ImmutableList.toImmutableList;
-
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.InstrumentClasses;
@@ -37,23 +36,21 @@ public final class ContractColumns {
 
   private static final Pattern PUNCTUATION = Pattern.compile("[ _./-]");
 
-  /** By the ordinal of the part. */
-  private final ImmutableList<ImmutableList<Integer>> places;
+  private final ImmutableListMultimap<Part, Integer> places;
 
   public ContractColumns(List<String> names) {
-    places =
-        Stream.of(Part.values())
-            .map(part ->
-                IntStream.range(0, names.size())
-                    .filter(i -> part.isCalled(names.get(i)))
-                    .boxed()
-                    .collect(toImmutableList()))
-            .collect(toImmutableList());
+    ImmutableListMultimap.Builder<Part, Integer> found = ImmutableListMultimap.builder();
+    for (Part part : Part.values()) {
+      IntStream.range(0, names.size())
+          .filter(i -> part.isCalled(names.get(i)))
+          .forEach(i -> found.put(part, i));
+    }
+    places = found.build();
   }
 
   /** The indexes of all such columns. */
   public ImmutableList<Integer> indexes() {
-    return places.stream().flatMap(List::stream).collect(toImmutableList());
+    return places.values().asList();
   }
 
   /**
@@ -77,7 +74,7 @@ public final class ContractColumns {
   }
 
   private String or(String said, Part part, IntFunction<String> cell) {
-    return Stream.concat(Stream.of(said), places.get(part.ordinal()).stream().map(cell::apply))
+    return Stream.concat(Stream.of(said), places.get(part).stream().map(cell::apply))
         .filter(text -> !text.isBlank())
         .findFirst()
         .orElse("");

@@ -2,6 +2,8 @@ package io.understudy.node.spi;
 
 import com.google.common.base.CharMatcher;
 import io.understudy.node.core.model.Sentence;
+import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.positions.InstrumentClasses;
 import io.understudy.node.core.positions.InstrumentName;
 import io.understudy.node.core.positions.Position;
 import java.math.BigDecimal;
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
  *     keep numbers as fractions
  * @param quantity signed, unless {@code side} says whether it is long or short
  * @param side empty where the source has no such column
- * @param symbol counts only if the row {@linkplain #lacksConid lacks a conid}
+ * @param symbol beside a conid only its expiry counts, and only if that is a day
  */
 public record ExpectedRow(
     String account,
@@ -81,8 +83,8 @@ public record ExpectedRow(
   }
 
   /**
-   * Whether the row needs its symbol. Only then may a source look at those columns: beside a conid
-   * they may hold anything.
+   * Whether the row needs its symbol. Only then may those columns be refused: beside a conid they
+   * may hold anything.
    */
   public static boolean lacksConid(String conid) {
     return NO_CONID.matcher(trimmed(conid)).matches();
@@ -109,12 +111,19 @@ public record ExpectedRow(
     }
     // Most rows of a large source have the same account and class.
     String kind = Sentence.cut(instrumentClass.toUpperCase(Locale.ROOT), CLASS_MAX).intern();
-    return new Position(account.intern(), contract, kind, signed(refusal));
+    boolean dated = !lacksConid(conid) && Instrument.isDerivative(InstrumentClasses.spelled(kind));
+    return new Position(
+        account.intern(),
+        contract,
+        kind,
+        signed(refusal),
+        Instrument.endingOn(dated ? symbol.dayIfAny() : ""));
   }
 
   private String contract(RowRefusal refusal) throws DriverException {
     if (lacksConid(conid) && !symbol.symbol().isEmpty()) {
-      return InstrumentName.of(symbol.instrument(instrumentClass, !NO_CONID.matcher(quantity).matches(), refusal));
+      return InstrumentName.of(
+          symbol.instrument(instrumentClass, !NO_CONID.matcher(quantity).matches(), refusal));
     }
     Matcher matcher = CONID.matcher(conid);
     if (!matcher.matches() || GROUPED.matcher(conid).matches()) {

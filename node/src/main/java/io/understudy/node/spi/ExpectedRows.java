@@ -1,12 +1,12 @@
 package io.understudy.node.spi;
 
-import io.understudy.node.core.positions.InstrumentName;
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
+import io.understudy.node.core.positions.InstrumentName;
 import io.understudy.node.core.positions.Position;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Takes the positions of one reading of a source. */
@@ -38,7 +38,10 @@ public final class ExpectedRows {
 
   public void add(Position position) {
     count++;
-    partial += position.quantity().signum() != 0 && InstrumentName.isPartial(position.instrument()) ? 1 : 0;
+    partial +=
+        position.quantity().signum() != 0 && InstrumentName.isPartial(position.instrument())
+            ? 1
+            : 0;
     // A sum, because a query may return its rows in any order.
     digest +=
         Hashing.farmHashFingerprint64()

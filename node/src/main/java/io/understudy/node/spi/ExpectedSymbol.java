@@ -1,8 +1,8 @@
 package io.understudy.node.spi;
 
-import io.understudy.node.core.positions.InstrumentClasses;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.positions.InstrumentClasses;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.YearMonth;
@@ -67,7 +67,8 @@ public record ExpectedSymbol(
    *
    * @param held whether the row expects anything, and so must be able to match
    */
-  Instrument instrument(String instrumentClass, boolean held, RowRefusal refusal) throws DriverException {
+  Instrument instrument(String instrumentClass, boolean held, RowRefusal refusal)
+      throws DriverException {
     String name = upper(symbol);
     String kind = InstrumentClasses.spelled(instrumentClass);
     String money = upper(currency);
@@ -77,7 +78,9 @@ public record ExpectedSymbol(
     if (!kind.matches("[A-Z]{0,10}")
         || (held && !kind.isEmpty() && !InstrumentClasses.ALL.contains(kind))) {
       throw refusal.invalidOptional(
-          instrumentClass, "instrument class", "one of " + String.join(", ", InstrumentClasses.ALL));
+          instrumentClass,
+          "instrument class",
+          "one of " + String.join(", ", InstrumentClasses.ALL));
     }
     if (held) {
       refuseCode(name, kind, refusal);
@@ -113,6 +116,19 @@ public record ExpectedSymbol(
     }
   }
 
+  /** For a row with a conid. */
+  public static ExpectedSymbol ending(String expiry) {
+    return new ExpectedSymbol("", "", expiry, "", "", "");
+  }
+
+  /** The expiry as yyyyMMdd; empty if it is anything else. */
+  String dayIfAny() {
+    Matcher date = EXPIRY.matcher(expiry);
+    return date.matches() && date.group("day") != null
+        ? date.group("year") + date.group("month") + date.group("day")
+        : "";
+  }
+
   private String lastDay(RowRefusal refusal) throws DriverException {
     if (NOTHING.matcher(expiry).matches()) {
       return "";
@@ -134,7 +150,8 @@ public record ExpectedSymbol(
         expiry, "expiry", "the year first, like 20261218, 2026-12-18 or 202612");
   }
 
-  private static String number(String text, String noun, RowRefusal refusal) throws DriverException {
+  private static String number(String text, String noun, RowRefusal refusal)
+      throws DriverException {
     if (NOTHING.matcher(text).matches()) {
       return "";
     }

@@ -589,6 +589,10 @@ final class NodeConfigTest {
             gateways.live.drill.timeout=15m
             gateways.live.drill.market-hours=[]
             gateways.live.positions.source=none
+            gateways.live.positions.scope.accounts=[]
+            gateways.live.positions.scope.classes=[]
+            gateways.live.positions.scope.instruments=[]
+            gateways.live.positions.scope.except=[]
             gateways.live.positions.timeout=5s
             gateways.live.positions.tolerance.default=0
             gateways.live.positions.explained=hold

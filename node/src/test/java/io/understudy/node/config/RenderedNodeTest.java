@@ -105,6 +105,7 @@ class RenderedNodeTest {
             columns: {account: "no", instrument: conid, instrument-class: class, quantity: "1e3", side: way,
               symbol: ticker, currency: ccy, expiry: ends, strike: level, right: kind}
             tolerance: {CASH: 0.01}
+            scope: {accounts: [U1234567], classes: [STK], instruments: [AAPL, 265598], except: [BRK B]}
             explained: open
             on-difference: refuse-orders
             interval: 10m
@@ -281,6 +282,7 @@ class RenderedNodeTest {
             "gateways.book.positions.columns.instrument=conid",
             "gateways.book.positions.tolerance.default=0",
             "gateways.book.positions.tolerance.CASH=0.01",
+            "gateways.book.positions.scope.instruments=[AAPL, 265598]",
             "gateways.book.positions.explained=open",
             "gateways.book.positions.interval=10m",
             "gateways.book.positions.query=select \"account\", 'a\\b'\n  from positions\n");

@@ -148,27 +148,36 @@ final class KnownBooksTest {
   }
 
   @Test
-  void theCopyStandsInForAMissingFileButNotForABrokenOne() throws DriverException {
+  void theCopyStandsInForAMissingFileAndIsTheLastKnownBesideABrokenOne() throws DriverException {
     assertThat(b.books.standIn()).isEmpty();
+    b.writes(1);
+    pass(5);
     aLeadsWith(100);
-
-    assertThat(b.books.standIn()).isPresent();
     assertThat(shares(b.takesOver())).isEqualTo(100);
-    assertThatThrownBy(() ->
-            b.books.newest(
-                () -> {
-                  throw DriverException.permanentError("line 3");
-                },
-                b.epoch))
-        .hasMessage("line 3");
+
+    KnownBooks.Newest known =
+        b.books.newest(
+            () -> {
+              throw DriverException.permanentError("line 3");
+            },
+            b.epoch);
+    assertThat(shares(known)).isEqualTo(100);
+    assertThat(known.failure().orElseThrow()).hasMessage("line 3");
+
+    b.file = Optional.empty();
+    assertThat(b.books.standIn()).isPresent();
+    assertThat(shares(b.newest())).isEqualTo(100);
+    assertThat(b.newest().failure()).isEmpty();
   }
 
   @Test
-  void aLeaderThatLosesItsFileDoesNotFallBackOnItsOwnCopy() throws DriverException {
+  void aLeaderThatLosesItsFileHasOnlyTheLastKnownBooks() throws DriverException {
     aLeadsWith(100);
     a.file = Optional.empty();
 
-    assertThatThrownBy(a::newest).hasMessage("no such file");
+    assertThat(shares(a.newest())).isEqualTo(100);
+    assertThat(a.newest().failure().orElseThrow()).hasMessage("no such file");
+    assertThat(a.books.standIn()).isEmpty();
   }
 
   @Test

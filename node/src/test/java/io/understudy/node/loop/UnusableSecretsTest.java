@@ -14,6 +14,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FaultInjector;
@@ -43,6 +44,7 @@ class UnusableSecretsTest {
               Optional.empty(),
               Optional.empty(),
               Tolerances.EXACT,
+              Scope.ALL,
               new FakeRelay(),
               PATIENCE,
               PATIENCE,

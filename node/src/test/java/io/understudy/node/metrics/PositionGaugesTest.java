@@ -9,6 +9,7 @@ import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +38,17 @@ final class PositionGaugesTest {
       assertThat(value(node, "understudy_positions_drift")).isEqualTo(drift);
       assertThat(value(node, "understudy_positions_explained")).isEqualTo(2);
       assertThat(value(node, "understudy_positions_compared_timestamp_seconds")).isEqualTo(1_000);
+    }
+  }
+
+  @Test
+  void aSourceThatFailsIsCounted() {
+    try (BusyNode node = new BusyNode()) {
+      assertThat(value(node, "understudy_inputs_unusable")).isZero();
+      node.cluster().unusableInput("gateways.live.positions: the database is not reachable");
+      node.publish();
+
+      assertThat(value(node, "understudy_inputs_unusable")).isOne();
     }
   }
 

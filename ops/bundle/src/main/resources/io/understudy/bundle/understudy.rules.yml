@@ -419,6 +419,18 @@ groups:
           description: Orders still pass through node {{ $labels.node }}. The next login or outage of IBKR may stop them.
           now: *now
           runbook_url: runbooks/alerts/PositionsDrift.md
+      - alert: InputUnusable
+        expr: >-
+          max by (cluster, gateway, node) (understudy_inputs_unusable) > 0
+          and on (cluster, gateway, node) understudy:leader_epoch
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The leader of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} cannot use its source of positions, or a program or port
+          description: Node {{ $labels.node }} compares with the last known books, as long as IBKR agrees with them or fills explain the rest.
+          now: *now
+          runbook_url: runbooks/alerts/InputUnusable.md
       - alert: TradingHalted
         expr: max by (cluster, gateway) (understudy:directive{directive="trading_halted"}) == 1
         labels: {severity: warning}

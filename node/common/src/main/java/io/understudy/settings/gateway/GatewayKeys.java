@@ -591,6 +591,36 @@ public final class GatewayKeys {
       key("positions.columns.right", TEXT, "The column with C or Call, P or Put.")
           .unset("a column right, if there is one")
           .shown("put_call");
+
+  static {
+    var _ = section("positions.scope", "Which holdings are compared.");
+  }
+
+  public static final Key<ImmutableList<String>> SCOPE_ACCOUNTS =
+      key(
+              "positions.scope.accounts",
+              listOf("an account like U1234567", "U1", "[A-Z]{1,3}[0-9][A-Z0-9]{0,28}"),
+              "Only these accounts.")
+          .unset("all")
+          .shown("[U1234567]");
+  public static final Key<ImmutableList<String>> SCOPE_CLASSES =
+      key(
+              "positions.scope.classes",
+              listOf(
+                  "an instrument class like STK",
+                  "STK",
+                  "STK|OPT|FUT|FOP|CASH|CFD|BOND|BILL|FUND|WAR|IOPT|CMDTY|CRYPTO|FWD|FIXED|SLB"),
+              "Only these instrument classes.")
+          .unset("all; CASH only if the books name a pair")
+          .shown("[STK, OPT]");
+  public static final Key<ImmutableList<String>> SCOPE_INSTRUMENTS =
+      key("positions.scope.instruments", instruments(), "Only these conids and symbols.")
+          .unset("all")
+          .shown("[AAPL, ES]");
+  public static final Key<ImmutableList<String>> SCOPE_EXCEPT =
+      key("positions.scope.except", instruments(), "Never these conids and symbols.")
+          .unset("none")
+          .shown("[VT, EUR.USD]");
   public static final Key<Duration> POSITIONS_TIMEOUT =
       key("positions.timeout", duration(ofMillis(100), ofMinutes(1)), "The wait for the source.")
           .byDefault(ofSeconds(5));
@@ -762,6 +792,24 @@ public final class GatewayKeys {
   @CanIgnoreReturnValue
   private static Key<Section> section(String path, String mainKey, String description) {
     return key(path, new Type.Group(Optional.of(mainKey), /* optional= */ false), description);
+  }
+
+  private static Type<ImmutableList<String>> instruments() {
+    return listOf("a conid, or a symbol like AAPL", "AAPL", "[A-Za-z0-9][A-Za-z0-9 .&/_+-]{0,39}");
+  }
+
+  private static Type<ImmutableList<String>> listOf(String expected, String sample, String form) {
+    Format.Parser<String> parser =
+        text -> {
+          if (!text.matches(form)) {
+            throw new IllegalArgumentException(text);
+          }
+          return text;
+        };
+    return new Type.Several<>(
+        new Type.Single<>(
+            new Format<>(expected, sample, parser, text -> text),
+            Map.of("type", List.of("string", "integer"), "pattern", "^(" + form + ")$")));
   }
 
   private static Key<String> path(String path, FileKind kind, String description) {

@@ -51,6 +51,10 @@ final class Sample {
     if (dialect == Dialect.CLUSTER && key.path().equals("client-portal.selectors")) {
       return false;
     }
+    // None of its keys has a value, and the schema refuses an empty section.
+    if (key.path().equals("positions.scope")) {
+      return false;
+    }
     if (key.type() instanceof Type.Group group && group.optional()) {
       return false;
     }

@@ -5,10 +5,11 @@ import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
- * A difference that an earlier comparison of this epoch let pass. It ends when the holding agrees.
+ * A difference that an earlier comparison let pass. It ends when the holding agrees.
  *
- * @param accepted by an operator, so that it holds while the engine trades on. Otherwise fills
- *     explained it, and it holds until the engine changes this line of its books
+ * @param accepted by an operator, so that it holds while the engine trades on, and on the next
+ *     leader. Otherwise fills explained it, and it holds until the engine changes this line of its
+ *     books
  * @param doubt if present, only a lag explained it, and it allows nothing to the next comparison
  */
 @Immutable

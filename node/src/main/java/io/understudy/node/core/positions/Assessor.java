@@ -86,7 +86,7 @@ public final class Assessor {
         all,
         allowances.stream().limit(ALLOWANCES_MAX).collect(toImmutableList()),
         awaited,
- ImmutableList.of());
+        ImmutableList.of());
   }
 
   private void assess(Discrepancy found) {

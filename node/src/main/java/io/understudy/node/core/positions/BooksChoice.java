@@ -11,7 +11,7 @@ public enum BooksChoice {
   /**
    * The newer ones.
    *
-   * @param own the last answer of the node's source
+   * @param own the last answer of the node's source, even if it has failed since
    * @param copy what the cluster carries
    * @param replaced whether the own source has changed, or was carried, while this node leads. It
    *     then counts, whatever time it has

@@ -1,11 +1,11 @@
 package io.understudy.node.core.positions;
 
 import com.google.common.collect.ImmutableSet;
-import java.util.Optional;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Sentence;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * How the broker describes a contract; its key is the conid. What the broker does not say is empty.
@@ -49,7 +49,8 @@ public record Instrument(
           default -> "";
         };
     otherMonth = expiry.startsWith(code(otherMonth)) ? "" : code(otherMonth);
-    multiplier = multiplier.map(size -> number(code(size)).intern()).filter(size -> !size.isEmpty());
+    multiplier =
+        multiplier.map(size -> number(code(size)).intern()).filter(size -> !size.isEmpty());
   }
 
   public Instrument(
@@ -74,6 +75,11 @@ public record Instrument(
     this(symbol, instrumentClass, currency, expiry, strike, right, "");
   }
 
+  /** One of which only the last trading day is known, or nothing if that is empty. */
+  public static Instrument endingOn(String day) {
+    return day.isEmpty() ? UNKNOWN : new Instrument("", "", "", day, "", "");
+  }
+
   /** Whether one symbol stands for many contracts of this class. */
   public static boolean isDerivative(String instrumentClass) {
     return instrumentClass.equals("FUT") || OPTIONS.contains(instrumentClass);
@@ -84,7 +90,14 @@ public record Instrument(
     return size.isEmpty() || !(instrumentClass.isEmpty() || isDerivative(instrumentClass))
         ? this
         : new Instrument(
-            symbol, instrumentClass, currency, expiry, strike, right, otherMonth, Optional.of(size));
+            symbol,
+            instrumentClass,
+            currency,
+            expiry,
+            strike,
+            right,
+            otherMonth,
+            Optional.of(size));
   }
 
   /** As yyyyMM; empty if it has no expiry. */

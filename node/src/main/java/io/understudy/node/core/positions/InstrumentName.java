@@ -17,7 +17,7 @@ public final class InstrumentName {
       Pattern.compile(
           "(?<symbol>.+) \\((?:any|(?<class>[A-Z]+))(?: (?<expiry>[0-9]{6,8}))?"
               + "(?: @(?<strike>[-.0-9]+))?(?: (?<right>[CP]))?(?: (?<currency>[A-Z]{3}))?"
- + "(?: x(?<size>[-.0-9]+))?\\)");
+              + "(?: x(?<size>[-.0-9]+))?\\)");
 
   private InstrumentName() {}
 
@@ -29,7 +29,7 @@ public final class InstrumentName {
             instrument.strike().isEmpty() ? "" : "@" + instrument.strike(),
             instrument.right(),
             instrument.currency(),
- instrument.multiplier().map(size -> "x" + size).orElse(""))
+            instrument.multiplier().map(size -> "x" + size).orElse(""))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(" ", instrument.symbol() + " (", ")"));
   }
@@ -47,12 +47,13 @@ public final class InstrumentName {
         .filter(Matcher::matches)
         .map(name ->
             new Instrument(
-                part(name, "symbol"),
-                part(name, "class"),
-                part(name, "currency"),
-                part(name, "expiry"),
-                part(name, "strike"),
-                part(name, "right")).sized(part(name, "size")));
+                    part(name, "symbol"),
+                    part(name, "class"),
+                    part(name, "currency"),
+                    part(name, "expiry"),
+                    part(name, "strike"),
+                    part(name, "right"))
+                .sized(part(name, "size")));
   }
 
   /** Whether it names a future or option, and leaves its expiry, strike or right open. */

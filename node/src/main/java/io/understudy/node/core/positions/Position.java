@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param instrument the contract's key: IBKR's conid where known, else an {@link InstrumentName}
  * @param instrumentClass STK, OPT, FUT, CASH, CRYPTO, …: selects the tolerance
  * @param quantity signed, exact
- * @param description the broker's; {@link Instrument#UNKNOWN} for an expected position
+ * @param description the broker's; an expected position has at most the last trading day
  */
 @Immutable
 public record Position(

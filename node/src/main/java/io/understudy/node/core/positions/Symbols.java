@@ -1,12 +1,12 @@
 package io.understudy.node.core.positions;
 
-import java.util.ArrayList;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +41,8 @@ public final class Symbols {
    * @param notes the first rows that say too little to be sure of their contract
    */
   @Immutable
-  public record Resolved(ImmutableList<Position> positions, ImmutableList<String> notes) implements Resolution {}
+  public record Resolved(ImmutableList<Position> positions, ImmutableList<String> notes)
+      implements Resolution {}
 
   /** A row may mean several contracts; the sentence names it and them. */
   @Immutable
@@ -128,10 +129,7 @@ public final class Symbols {
   private static Ambiguous withoutDay(int number, Position row, Contract contract) {
     return new Ambiguous(
         "expected position %d, %s, may not be %s, whose last trading day IBKR has not reported (if this persists, write the contract month or the conid)"
-            .formatted(
-                number,
-                row.instrument(),
-                contract.shown()));
+            .formatted(number, row.instrument(), contract.shown()));
   }
 
   static String spelled(String symbol) {
@@ -187,7 +185,10 @@ public final class Symbols {
       return allows(row.strike(), strike())
           && allows(row.right(), description.right())
           && (description.currency().isEmpty() || allows(row.currency(), description.currency()))
-          && description.multiplier().map(size -> allows(row.multiplier().orElse(""), size)).orElse(true)
+          && description
+              .multiplier()
+              .map(size -> allows(row.multiplier().orElse(""), size))
+              .orElse(true)
           && endsAt(row.expiry());
     }
 

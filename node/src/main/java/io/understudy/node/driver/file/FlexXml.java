@@ -2,6 +2,7 @@ package io.understudy.node.driver.file;
 
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
+import io.understudy.node.spi.ExpectedSymbol;
 import io.understudy.node.spi.PositionsReading;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -125,7 +126,8 @@ final class FlexXml {
             value(xml, "conid", ""),
             value(xml, "assetCategory", ""),
             value(xml, "position", ""),
-            value(xml, "side", ""));
+            value(xml, "side", ""),
+            ExpectedSymbol.ending(value(xml, "expiry", "")));
     PositionCollector.Detail detail =
         new PositionCollector.Detail(
             value(xml, "levelOfDetail", ""), value(xml, "reportDate", day));

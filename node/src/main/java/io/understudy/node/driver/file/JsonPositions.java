@@ -1,7 +1,5 @@
 package io.understudy.node.driver.file;
 
-import com.google.common.collect.ImmutableList;
-import io.understudy.node.spi.ContractColumns;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -11,7 +9,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.spi.ContractColumns;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import io.understudy.node.spi.ExpectedSymbol;
@@ -248,7 +248,10 @@ final class JsonPositions {
         text(place, entry, instrument),
         text(place, entry, instrumentClass),
         text(place, entry, quantity),
-        entry.has("side") ? text(place, entry, "side") : "");
+        entry.has("side") ? text(place, entry, "side") : "",
+        entry.has("conid")
+            ? ExpectedSymbol.ending(entry.path("expiry").asText(""))
+            : described(entry, ExpectedSymbol.NONE));
   }
 
   private ExpectedRow rowWithSymbol(String place, JsonNode entry) throws DriverException {
@@ -261,12 +264,12 @@ final class JsonPositions {
         described(
             entry,
             new ExpectedSymbol(
-            text(place, entry, "symbol"),
-            optional(place, entry, "currency"),
-            optional(place, entry, "expiry"),
-            optional(place, entry, "strike"),
-            optional(place, entry, "right"),
-            optional(place, entry, "multiplier"))));
+                text(place, entry, "symbol"),
+                optional(place, entry, "currency"),
+                optional(place, entry, "expiry"),
+                optional(place, entry, "strike"),
+                optional(place, entry, "right"),
+                optional(place, entry, "multiplier"))));
   }
 
   private ExpectedSymbol described(JsonNode entry, ExpectedSymbol said) {

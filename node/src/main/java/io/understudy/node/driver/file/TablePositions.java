@@ -1,11 +1,11 @@
 package io.understudy.node.driver.file;
 
-import io.understudy.node.spi.ContractColumns;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import io.understudy.node.driver.file.CsvTable.Row;
 import io.understudy.node.driver.file.PositionCollector.Detail;
+import io.understudy.node.spi.ContractColumns;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import io.understudy.node.spi.ExpectedSymbol;
@@ -54,6 +54,7 @@ final class TablePositions {
   private record Places(
       boolean flexNames,
       ContractColumns contract,
+      int expiry,
       int account,
       int instrument,
       int instrumentClass,
@@ -120,6 +121,7 @@ final class TablePositions {
     return new Places(
         flexNames,
         new ContractColumns(header.names()),
+        header.first(columns.symbols().expiry()),
         header.require(used.account(), remedy),
         onlySymbols ? TableHeader.NOWHERE : header.require(used.instrument(), remedy),
         header.require(used.instrumentClass(), remedy),
@@ -185,8 +187,9 @@ final class TablePositions {
         side(row.field(places.side())),
         // The symbol of an option or future in a Flex query is not its underlying's.
         ExpectedRow.lacksConid(conid) && !places.flexNames()
-            ? withPoints(described(row, places, symbol(row, symbolPlaces(header))), place, decimalCommas)
-            : ExpectedSymbol.NONE);
+            ? withPoints(
+                described(row, places, symbol(row, symbolPlaces(header))), place, decimalCommas)
+            : described(row, places, ExpectedSymbol.ending(row.field(places.expiry()))));
   }
 
   private static ExpectedSymbol symbol(Row row, SymbolPlaces places) {

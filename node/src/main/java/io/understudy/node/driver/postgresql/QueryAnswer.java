@@ -1,11 +1,11 @@
 package io.understudy.node.driver.postgresql;
 
-import io.understudy.node.spi.ContractColumns;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import io.understudy.node.core.model.Sentence;
+import io.understudy.node.spi.ContractColumns;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import io.understudy.node.spi.ExpectedRows;
@@ -150,13 +150,16 @@ final class QueryAnswer {
         text(places.quantity()),
         columns.side().isPresent() || ExpectedRow.isLongOrShort(side) ? side : "",
         ExpectedRow.lacksConid(conid)
-            ? described(places, new ExpectedSymbol(
-                text(places.symbol()),
-                text(places.currency()),
-                text(places.expiry()),
-                text(places.strike()),
-                text(places.right()), ""))
-            : ExpectedSymbol.NONE);
+            ? described(
+                places,
+                new ExpectedSymbol(
+                    text(places.symbol()),
+                    text(places.currency()),
+                    text(places.expiry()),
+                    text(places.strike()),
+                    text(places.right()),
+                    ""))
+            : described(places, ExpectedSymbol.ending(text(places.expiry()))));
   }
 
   private ExpectedSymbol described(Places places, ExpectedSymbol said) throws SQLException {

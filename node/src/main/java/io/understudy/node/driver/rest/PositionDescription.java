@@ -1,14 +1,9 @@
 package io.understudy.node.driver.rest;
 
-import io.understudy.node.core.positions.ContractText;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Strings;
-import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.positions.ContractText;
 import io.understudy.node.core.positions.Instrument;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /**
  * Describes the contract of a row of IBKR's portfolio. Positions are compared right after a login,

@@ -1,10 +1,10 @@
 package io.understudy.node.driver.twsapi;
 
-import io.understudy.node.core.positions.ContractText;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.model.Sentence;
+import io.understudy.node.core.positions.ContractText;
 import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;

@@ -1,18 +1,21 @@
 package io.understudy.node.driver.zookeeper;
 
-import io.understudy.node.core.positions.InstrumentName;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.positions.InstrumentName;
+import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.BooksStore.Copy;
 import io.understudy.node.spi.PositionSource.Expected;
 import io.understudy.node.wire.WireTimes;
+import io.understudy.v1.StoredAcceptance;
 import io.understudy.v1.StoredBooks;
 import io.understudy.v1.StoredRow;
 import io.understudy.v1.StoredRows;
@@ -25,6 +28,8 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -45,6 +50,15 @@ final class BooksMessages {
             .setDigest(copy.version().digest())
             .setWrittenAt(WireTimes.timestamp(copy.version().writtenAt()))
             .setAsOf(WireTimes.timestamp(copy.version().asOf()));
+    message.putAllLastDays(copy.learned().lastDays());
+    for (Allowance accepted : copy.learned().accepted()) {
+      message.addAccepted(
+          StoredAcceptance.newBuilder()
+              .setAccount(accepted.account())
+              .setInstrument(accepted.instrument())
+              .setExpected(accepted.expected().toPlainString())
+              .setDifference(accepted.difference().toPlainString()));
+    }
     copy.books()
         .map(BooksMessages::rows)
         .filter(rows -> rows.getSerializedSize() <= UNPACKED_MAX)
@@ -67,10 +81,25 @@ final class BooksMessages {
               instant(message.getSentAt()),
               new BooksVersion(
                   message.getDigest(), instant(message.getWrittenAt()), instant(message.getAsOf())),
-              message.hasRows() ? Optional.of(books(message.getRows())) : Optional.empty()));
+              message.hasRows() ? Optional.of(books(message.getRows())) : Optional.empty(),
+              learned(message)));
     } catch (IOException | IllegalArgumentException | DateTimeException | ArithmeticException _) {
       return Optional.empty();
     }
+  }
+
+  private static Learned learned(StoredBooks message) {
+    return new Learned(
+        message.getAcceptedList().stream()
+            .map(one ->
+                new Allowance(
+                    one.getAccount(),
+                    one.getInstrument(),
+                    new BigDecimal(one.getExpected()),
+                    new BigDecimal(one.getDifference()),
+                    /* accepted= */ true))
+            .collect(toImmutableList()),
+        ImmutableMap.copyOf(message.getLastDaysMap()));
   }
 
   private static Instant instant(Timestamp timestamp) {
@@ -92,6 +121,7 @@ final class BooksMessages {
               .setAccount(position.account())
               .setMultiplier(sized.find() ? sized.group(1) : "")
               .setInstrument(sized.replaceFirst(")"))
+              .setLastDay(position.description().expiry())
               .setInstrumentClass(position.instrumentClass())
               .setQuantity(position.quantity().toPlainString()));
     }
@@ -130,7 +160,8 @@ final class BooksMessages {
                     row.getAccount(),
                     instrument(row),
                     row.getInstrumentClass(),
-                    new BigDecimal(row.getQuantity())))
+                    new BigDecimal(row.getQuantity()),
+                    Instrument.endingOn(row.getLastDay())))
             .collect(toImmutableList()),
         rows.hasOpenOrders() ? OptionalInt.of(rows.getOpenOrders()) : OptionalInt.empty(),
         Optional.empty(),

@@ -120,7 +120,8 @@ final class SymbolRowsTest {
 
   @Test
   void besideAStockSuchColumnsMayMeanSomethingElse() throws Exception {
-    file.holds("account,quantity,symbol,instrument_class,expiration,multiplier\nU1,1,IBM,STK,GTC,2x\n");
+    file.holds(
+        "account,quantity,symbol,instrument_class,expiration,multiplier\nU1,1,IBM,STK,GTC,2x\n");
 
     assertThat(file.read().positions()).containsExactly(position("U1", "IBM (STK)", "STK", "1"));
   }

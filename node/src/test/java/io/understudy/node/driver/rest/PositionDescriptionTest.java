@@ -39,9 +39,13 @@ final class PositionDescriptionTest {
   @Test
   void theFieldsOfALaterAnswerCount() {
     ObjectNode row =
-        firstAnswer("FUT", "CL       DEC2026").put("ticker", "CL").put("expiry", "20261120").put("multiplier", 1000.0);
+        firstAnswer("FUT", "CL       DEC2026")
+            .put("ticker", "CL")
+            .put("expiry", "20261120")
+            .put("multiplier", 1000.0);
 
-    assertThat(InstrumentName.of(PositionDescription.of(row))).isEqualTo("CL (FUT 20261120 USD x1000)");
+    assertThat(InstrumentName.of(PositionDescription.of(row)))
+        .isEqualTo("CL (FUT 20261120 USD x1000)");
     assertThat(PositionDescription.of(row).otherMonth()).isEqualTo("202612");
   }
 }

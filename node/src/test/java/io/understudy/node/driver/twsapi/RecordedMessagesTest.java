@@ -9,6 +9,7 @@ import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -88,6 +89,16 @@ final class RecordedMessagesTest {
             new TwsResponse.OrderStatus(OPTION, OpenOrder.Status.PRE_SUBMITTED),
             new TwsResponse.Summed(
                 1001, new AccountValue("DU1234567", "BuyingPower", "300000.00", "EUR")));
+  }
+
+  /** Rebuilt from a report (QuantConnect/Lean 5083), not recorded. */
+  @Test
+  void readsAContractThatTheGatewayHasNotLoaded() throws Exception {
+    String sent = "SPY    JUN2031 345 P [SPY   310620P00345000 100]|OPT|0|0.0|0|100||USD|||";
+    Fields fields = new Fields(sent.replace('|', '\0').getBytes(StandardCharsets.UTF_8));
+
+    assertThat(Dialect.description(fields, "a contract"))
+        .isEqualTo(new Instrument("SPY", "OPT", "USD", "20310620", "345", "P").sized("100"));
   }
 
   @Test

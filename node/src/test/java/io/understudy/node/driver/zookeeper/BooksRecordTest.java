@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
 import io.understudy.node.core.failover.GuardedWrite.RecordName;
 import io.understudy.node.core.failover.NodeRecord;
@@ -13,7 +14,9 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.BooksStore.Copy;
@@ -52,8 +55,10 @@ final class BooksRecordTest {
         A,
         AT,
         new BooksVersion(-7, AT.minusSeconds(1), AT.minusSeconds(2)),
-        Optional.of(
-            new Expected(rows, OptionalInt.of(0), Optional.empty(), Optional.of("a.1.01"))));
+        Optional.of(new Expected(rows, OptionalInt.of(0), Optional.empty(), Optional.of("a.1.01"))),
+        new Learned(
+            ImmutableList.of(new Allowance("U1", "7", BigDecimal.ONE, BigDecimal.TEN, true)),
+            ImmutableMap.of("8", "20261218")));
   }
 
   @Test
@@ -84,7 +89,8 @@ final class BooksRecordTest {
       BooksStore standby = coordination.books(LIVE);
       assertThat(standby.read()).isEmpty();
 
-      Copy usual = copy(i -> i == 0 ? "DAX (FUT 20261218 x25)" : String.valueOf(400_000_000 + i * 7_919));
+      Copy usual =
+          copy(i -> i == 0 ? "DAX (FUT 20261218 x25)" : String.valueOf(400_000_000 + i * 7_919));
       assertThat(leader.write(usual, EPOCH).whole()).isTrue();
       assertThat(standby.read()).contains(usual);
 
@@ -93,7 +99,8 @@ final class BooksRecordTest {
           .isInstanceOf(DriverException.class);
       assertThat(standby.read()).contains(usual);
       assertThat(leader.write(huge, EPOCH).whole()).isFalse();
-      assertThat(standby.read()).contains(new Copy(A, AT, huge.version(), Optional.empty()));
+      assertThat(standby.read())
+          .contains(new Copy(A, AT, huge.version(), Optional.empty(), huge.learned()));
 
       var _ = raw.setData(paths.books(LIVE), new byte[] {-1}, -1);
       assertThat(standby.read()).as("damaged").isEmpty();

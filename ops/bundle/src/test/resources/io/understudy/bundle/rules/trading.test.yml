@@ -41,6 +41,8 @@ tests:
       - {series: 'understudy_discrepancies{cluster="main", gateway="live", node="alpha"}', values: '0x4 2x16 0x20'}
       - {series: 'understudy_discrepancies{cluster="main", gateway="live", node="beta"}', values: '1x50'}
       - {series: 'understudy_positions_drift{cluster="main", gateway="live", node="alpha"}', values: '0x40 1x16 0x20'}
+      - {series: 'understudy_inputs_unusable{cluster="main", gateway="live", node="alpha"}', values: '0x40 1x16 0x20'}
+      - {series: 'understudy_inputs_unusable{cluster="main", gateway="live", node="beta"}', values: '1x76'}
     alert_rule_test:
       - alertname: ReconciliationMismatch
         eval_time: 1m15s
@@ -68,6 +70,20 @@ tests:
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/PositionsDrift.md"
       - alertname: PositionsDrift
+        eval_time: 16m
+      # Meanwhile the source of the positions fails. For a standby, StandbyNotReady says so.
+      - alertname: InputUnusable
+        eval_time: 12m
+      - alertname: InputUnusable
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
+            exp_annotations:
+              summary: "The leader of gateway live of cluster main cannot use its source of positions, or a program or port"
+              description: "Node alpha compares with the last known books, as long as IBKR agrees with them or fills explain the rest."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/InputUnusable.md"
+      - alertname: InputUnusable
         eval_time: 16m
 
   # An operator halts trading, and resumes it.
