@@ -33,6 +33,8 @@ const instance = settings.state ? `@${settings.nodes[0].name}.${process.env.UNDE
 
 const books = new Map(saved.books.map(row => [Number(row.instrument), { ...row, quantity: Number(row.quantity) }]));
 const booked = new Set(saved.booked);
+/** The newest execution in the books. They may arrive in any order. */
+let last = saved.last;
 /** The orders that may be working, by our own reference. `wanted` is a request about one that has had no answer. */
 const orders = new Map();
 const named = new Set();
@@ -55,9 +57,9 @@ function random(bound) {
 let version;
 
 function writeBooks() {
-  version = { at: new Date(), text: JSON.stringify([...books.values()]) };
+  version = { at: new Date(), text: JSON.stringify({ positions: [...books.values()], lastExecution: last?.id }) };
   if (settings.state) {
-    fs.writeFileSync(settings.state + '.new', JSON.stringify({ books: [...books.values()], booked: [...booked] }));
+    fs.writeFileSync(settings.state + '.new', JSON.stringify({ books: [...books.values()], booked: [...booked], last }));
     fs.renameSync(settings.state + '.new', settings.state);
   }
   say('books', { positions: Object.fromEntries([...books].map(([conid, row]) => [conid, row.quantity])) });
@@ -66,6 +68,7 @@ function writeBooks() {
 function book(execution) {
   if (booked.has(execution.id) || !(execution.reference?.startsWith(PREFIX) || named.has(execution.reference))) return;
   booked.add(execution.id);
+  if (!last || execution.time > last.time || (execution.time === last.time && execution.id > last.id)) last = { id: execution.id, time: execution.time };
   books.get(execution.conid).quantity += execution.quantity;
   const order = orders.get(execution.reference);
   if (order) {

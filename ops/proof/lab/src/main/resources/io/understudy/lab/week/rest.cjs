@@ -53,7 +53,7 @@ module.exports = class {
 
   async executions() {
     return (await this.ask('GET', '/iserver/account/trades')).map(row => ({
-      id: row.execution_id, reference: name(row), conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
+      id: row.execution_id, time: row.trade_time_r, reference: name(row), conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
     }));
   }
 

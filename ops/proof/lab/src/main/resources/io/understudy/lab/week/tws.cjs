@@ -15,8 +15,8 @@ const contract = ({ conid, symbol }) => ({ conId: conid, symbol, secType: 'STK',
 
 const priceField = order => (order.type === 'STP' ? 'auxPrice' : 'lmtPrice');
 
-const execution = ({ conId }, { execId, orderRef, side, shares }) =>
-  ({ id: execId, reference: orderRef, conid: conId, quantity: side === 'BOT' ? shares : -shares });
+const execution = ({ conId }, { execId, time, orderRef, side, shares }) =>
+  ({ id: execId, time, reference: orderRef, conid: conId, quantity: side === 'BOT' ? shares : -shares });
 
 module.exports = class {
   constructor(node, settings, engine) {
