@@ -596,6 +596,7 @@ final class NodeConfigTest {
             gateways.live.positions.timeout=5s
             gateways.live.positions.tolerance.default=0
             gateways.live.positions.explained=hold
+            gateways.live.positions.on-difference=shut
             gateways.live.positions.interval=5m
             """);
   }
