@@ -405,15 +405,15 @@ gateways:
       #   # The column with C or Call, P or Put. Default: a column right, if there is one.
       #   right: put_call
       # Which holdings are compared.
-      scope:
-        # Only these accounts. Default: all.
-        # accounts: [U1234567]
-        # Only these instrument classes. Default: all; CASH only if the books name a pair.
-        # classes: [STK, OPT]
-        # Only these conids and symbols. Default: all.
-        # instruments: [AAPL, ES]
-        # Never these conids and symbols. Default: none.
-        # except: [VT, EUR.USD]
+      # scope:
+      #   # Only these accounts. Default: all.
+      #   accounts: [U1234567]
+      #   # Only these instrument classes. Default: all; CASH only if the books name a pair.
+      #   classes: [STK, OPT]
+      #   # Only these conids and symbols. Default: all.
+      #   instruments: [AAPL, ES]
+      #   # Never these conids and symbols. Default: none.
+      #   except: [VT, EUR.USD]
       # The wait for the source. Values: 100ms to 1m.
       timeout: 5s
       # The allowed difference by instrument class, such as {CASH: 0.01, default: 0}.

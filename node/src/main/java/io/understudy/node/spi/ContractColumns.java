@@ -1,7 +1,7 @@
 package io.understudy.node.spi;
 
-import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
 import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.InstrumentClasses;
 import java.util.List;
