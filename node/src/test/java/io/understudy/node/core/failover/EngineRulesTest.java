@@ -20,10 +20,12 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
 import io.understudy.node.testing.SampleEngine;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -98,6 +100,28 @@ final class EngineRulesTest {
     b.start(record, a, Duration.ofSeconds(1));
     a.waits(MOMENT);
     return b;
+  }
+
+  @Test
+  void itStartsWhileOrdersAreRefusedAndIsNotRestartedWhenTheyPass() throws DriverException {
+    EngineSettings restarting = new EngineSettings(STOP_TIMEOUT, true, 1, Optional.empty());
+    OneNode a =
+        OneNode.begunWith(ComparisonSettings.OnDifference.REFUSE_ORDERS, Optional.of(restarting));
+    a.reconciles();
+    a.compares(
+        new Discrepancy(
+            "d", "U1", "265598", "STK", BigDecimal.ZERO, BigDecimal.TEN, BigDecimal.ZERO));
+    starts(a);
+    assertThat(a.record().refusesOrders()).isTrue();
+
+    for (int i = 0; i < 7; i++) {
+      a.waits(Duration.ofSeconds(1));
+    }
+    a.compares();
+
+    assertThat(a.record().refusesOrders()).isFalse();
+    assertThat(engine(a).condition()).isEqualTo(Condition.RUNNING);
+    assertThat(a.asks(Effect.StopEngine.class)).isFalse();
   }
 
   @Test

@@ -154,13 +154,14 @@ final class OneNode implements CoordinationDriver.Listener {
             false));
   }
 
-  static OneNode begunWith(ComparisonSettings.OnDifference policy) throws DriverException {
+  static OneNode begunWith(ComparisonSettings.OnDifference policy, Optional<EngineSettings> engine)
+      throws DriverException {
     FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(LIVE));
     ensemble.useBefore();
     CellSettings cell =
         cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of())
             .withComparisons(new ComparisonSettings(false, policy, Duration.ZERO));
-    return begun(new OneNode(ensemble, cell, false));
+    return begun(new OneNode(ensemble, cell.withEngine(engine), false));
   }
 
   /** Its engine has no state, and is stopped. */

@@ -111,7 +111,7 @@ final class RecheckRulesTest {
 
   @Test
   void ordersAreRefusedUntilTheBooksAgreeAndTheRelayStaysOpen() throws DriverException {
-    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS);
+    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS, Optional.empty());
     node.reconciles();
     node.compares(differs(5));
     assertThat(node.record().gateOpen()).isTrue();
@@ -136,7 +136,7 @@ final class RecheckRulesTest {
 
   @Test
   void anOperatorsComparisonBeginsAndEndsTheRefusal() throws DriverException {
-    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS);
+    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS, Optional.empty());
     node.serves();
     reconcile("bare");
     node.compares(differs(5));
@@ -151,7 +151,7 @@ final class RecheckRulesTest {
 
   @Test
   void theRefusalOutlastsThePhaseBecauseTheRelayShutsLater() throws DriverException {
-    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS);
+    node = OneNode.begunWith(OnDifference.REFUSE_ORDERS, Optional.empty());
     node.reconciles();
     node.compares(differs(5));
 
@@ -166,7 +166,7 @@ final class RecheckRulesTest {
 
   @Test
   void withAlertADifferenceIsShownAndOrdersPass() throws DriverException {
-    node = OneNode.begunWith(OnDifference.ALERT);
+    node = OneNode.begunWith(OnDifference.ALERT, Optional.empty());
     node.reconciles();
     node.compares(differs(5));
     assertThat(node.record().gateOpen()).isTrue();

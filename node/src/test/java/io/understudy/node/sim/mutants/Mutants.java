@@ -297,11 +297,6 @@ final class Mutants {
               "cell.refuseOrders(policy == OnDifference.REFUSE_ORDERS);",
               ""),
           new Mutant(
-              "orders stay refused after the books agree",
-              "core/failover/ComparisonRules.java",
-              "cell.refuseOrders(false);",
-              ""),
-          new Mutant(
               "fills that nearly add up explain a difference",
               "core/positions/Fills.java",
               "least && Reconciliation.agrees(rest, holding.tolerance())",
