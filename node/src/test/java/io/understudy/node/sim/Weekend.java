@@ -79,12 +79,12 @@ final class Weekend {
     world.note(() -> "a weekend with " + twist);
     cluster.machines().forEach(machine -> machine.program(username.gateway).wedged = false);
     cluster.machines().forEach(Machine::beSteady);
-    username.failsSilently = chance.of(0.5);
     goAway();
     for (int step = 0; step < STEPS; step++) {
       username.probeLies = lie(twist, step);
+      username.failsSilently = step % 2 == 0;
       if (twist == Twist.OPERATOR_INSISTS) {
-        operators.insist(username.gateway, chance.of(0.5));
+        operators.insist(username.gateway, step % 2 == 1);
       }
       runWithoutLock(STEP);
       if (twist != Twist.OPERATOR_INSISTS && username.failuresWithin(Duration.ofMinutes(1)) > 2) {

@@ -164,16 +164,6 @@ final class Mutants {
                       "r.epoch().isAfter(cell.epoch())",
                       "cell.epoch().isAfter(r.epoch())"))),
           new Mutant(
-              "a permit is asked for without the budget",
-              "core/login/LoginLedger.java",
-              ".filter(LoginAttempt::counts).count();",
-              ".filter(LoginAttempt::counts).limit(0).count();"),
-          new Mutant(
-              "logins that lead to no stable service go on",
-              LOGIN,
-              "LoginPauses.afterLoginsInVain(logins.size())",
-              "LoginPauses.afterLoginsInVain(0)"),
-          new Mutant(
               "a service counts as stable when it begins",
               "core/failover/SessionRules.java",
               "STABLE_AFTER = Duration.ofMinutes(1)",
@@ -373,11 +363,6 @@ final class Mutants {
               "core/failover/Stage.java",
               "OPENING_PAUSE = Duration.ofSeconds(10)",
               "OPENING_PAUSE = Duration.ofMillis(100)"),
-          new Mutant(
-              "an address that waits for a person logs in again by itself",
-              "core/failover/OperatorRules.java",
-              "cell.loginOrdered() || AddressRules.confirmed(cell)",
-              "cell.loginOrdered() || cell.harmless()"),
           // ---- drills
           new Mutant(
               "the fault of a drill is asked for again",

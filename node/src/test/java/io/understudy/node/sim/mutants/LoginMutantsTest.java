@@ -1,0 +1,49 @@
+package io.understudy.node.sim.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.sim.LoginHunt;
+import io.understudy.testing.DefaultTier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A fault that meets every login causes no stream of them. */
+@DefaultTier
+final class LoginMutantsTest {
+  private static final long SEEDS = 6;
+  private static final long SEEDS_MAX = 90;
+
+  @Test
+  void theRealRulesHold() {
+    assertThat(LoginHunt.hunt(1, SEEDS)).isEmpty();
+  }
+
+  static ImmutableList<Mutant> mutants() {
+    return ImmutableList.of(
+          new Mutant(
+              "a permit is asked for without the budget",
+              "core/login/LoginLedger.java",
+              ".filter(LoginAttempt::counts).count();",
+              ".filter(LoginAttempt::counts).limit(0).count();"),
+          new Mutant(
+              "logins that lead to no stable service go on",
+              "core/failover/LoginObstacles.java",
+              "LoginPauses.afterLoginsInVain(logins.size())",
+              "LoginPauses.afterLoginsInVain(0)"),
+          new Mutant(
+              "an address that waits for a person logs in again by itself",
+              "core/failover/OperatorRules.java",
+              "cell.loginOrdered() || AddressRules.confirmed(cell)",
+              "cell.loginOrdered() || cell.harmless()"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutants")
+  void theSearchFindsEveryMutant(Mutant mutant) throws Exception {
+    String found = Workshop.hunt("LoginHunt", mutant, 1, SEEDS_MAX);
+    System.out.println("Mutant: " + mutant + ". Found: " + found);
+    assertThat(found).containsAnyOf("LoginBudget", "AllowedPace");
+  }
+}
