@@ -16,7 +16,8 @@ public final class LoginHunt {
       ImmutableList.of(
           (_, program) -> program.username().wrongPassword = true,
           (_, program) -> program.unconfirmed = true,
-          LoginHunt::endSession);
+          LoginHunt::endSession,
+          (_, program) -> program.wedged = true);
 
   private LoginHunt() {}
 
@@ -35,8 +36,12 @@ public final class LoginHunt {
     return "";
   }
 
-  private static void strike(World world, Cluster cluster, BiConsumer<Cluster, GatewayProgram> fault) {
-    cluster.machines().forEach(machine -> machine.programs().values().forEach(program -> fault.accept(cluster, program)));
+  private static void strike(
+      World world, Cluster cluster, BiConsumer<Cluster, GatewayProgram> fault) {
+    cluster
+        .machines()
+        .forEach(machine ->
+            machine.programs().values().forEach(program -> fault.accept(cluster, program)));
     if (world.now() + EVERY < TROUBLED) {
       world.after(EVERY, () -> strike(world, cluster, fault));
     }

@@ -80,7 +80,9 @@ final class Weekend {
     cluster.machines().forEach(machine -> machine.program(username.gateway).wedged = false);
     cluster.machines().forEach(Machine::beSteady);
     goAway();
-    for (int step = 0; step < STEPS; step++) {
+    // A working probe must end the early pauses too.
+    int steps = twist == Twist.NONE ? FIRST_STEPS + chance.below(STEPS - FIRST_STEPS) : STEPS;
+    for (int step = 0; step < steps; step++) {
       username.probeLies = lie(twist, step);
       username.failsSilently = step % 2 == 0;
       if (twist == Twist.OPERATOR_INSISTS) {

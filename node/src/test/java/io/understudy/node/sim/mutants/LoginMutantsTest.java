@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A fault that meets every login causes no stream of them. */
 @DefaultTier
 final class LoginMutantsTest {
-  private static final long SEEDS = 6;
+  private static final long SEEDS = 8;
   private static final long SEEDS_MAX = 90;
 
   @Test
@@ -22,21 +22,26 @@ final class LoginMutantsTest {
 
   static ImmutableList<Mutant> mutants() {
     return ImmutableList.of(
-          new Mutant(
-              "a permit is asked for without the budget",
-              "core/login/LoginLedger.java",
-              ".filter(LoginAttempt::counts).count();",
-              ".filter(LoginAttempt::counts).limit(0).count();"),
-          new Mutant(
-              "logins that lead to no stable service go on",
-              "core/failover/LoginObstacles.java",
-              "LoginPauses.afterLoginsInVain(logins.size())",
-              "LoginPauses.afterLoginsInVain(0)"),
-          new Mutant(
-              "an address that waits for a person logs in again by itself",
-              "core/failover/OperatorRules.java",
-              "cell.loginOrdered() || AddressRules.confirmed(cell)",
-              "cell.loginOrdered() || cell.harmless()"));
+        new Mutant(
+            "a lost answer is believed to be no submission",
+            "core/gateway/LoginResult.java",
+            "NO_ANSWER(Verdict.UNKNOWN)",
+            "NO_ANSWER(Verdict.NOT_SUBMITTED)"),
+        new Mutant(
+            "a permit is asked for without the budget",
+            "core/login/LoginLedger.java",
+            ".filter(LoginAttempt::counts).count();",
+            ".filter(LoginAttempt::counts).limit(0).count();"),
+        new Mutant(
+            "logins that lead to no stable service go on",
+            "core/failover/LoginObstacles.java",
+            "LoginPauses.afterLoginsInVain(logins.size())",
+            "LoginPauses.afterLoginsInVain(0)"),
+        new Mutant(
+            "an address that waits for a person logs in again by itself",
+            "core/failover/OperatorRules.java",
+            "cell.loginOrdered() || AddressRules.confirmed(cell)",
+            "cell.loginOrdered() || cell.harmless()"));
   }
 
   @ParameterizedTest

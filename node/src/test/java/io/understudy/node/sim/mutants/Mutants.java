@@ -179,11 +179,6 @@ final class Mutants {
               "|| failures.getLast().overruled()",
               "|| failures.getLast().verdict() == LoginAttempt.Verdict.FORGIVEN"),
           new Mutant(
-              "a lost answer is believed to be no submission",
-              "core/gateway/LoginResult.java",
-              "NO_ANSWER(Verdict.UNKNOWN)",
-              "NO_ANSWER(Verdict.NOT_SUBMITTED)"),
-          new Mutant(
               "server faults have no cap for a day",
               "core/login/LoginPauses.java",
               "FAILURES_A_DAY_MAX = 9",

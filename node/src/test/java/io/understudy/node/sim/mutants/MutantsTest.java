@@ -47,7 +47,6 @@ final class MutantsTest {
           .put("an unhalt ends a halt that it has not seen", 12L)
           .put("the login does not ask again whether the lease runs", 13L)
           .put("renewals are spaced from send to send", 108L)
-          .put("a lost answer is believed to be no submission", 8L)
           .put("a login without an answer waits for a person", 8L)
           .put("an unlock lifts the cap for a day", 16L)
           .put("a password that never worked is tried again", 21L)
