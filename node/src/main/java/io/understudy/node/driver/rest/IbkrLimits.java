@@ -33,6 +33,9 @@ public final class IbkrLimits {
   /** The market moves: after this time the trading program must decide again. */
   private static final Duration ORDER_WAIT_MAX = Duration.ofSeconds(5);
 
+  /** A program that cancels many orders and exits cannot send a refused one again. */
+  private static final Duration CANCELLATION_WAIT_MAX = Duration.ofMinutes(1);
+
   /** How often a waiting request checks whether it is free to leave, and still wanted. */
   private static final long POLL_MILLIS = 20;
 
@@ -104,7 +107,12 @@ public final class IbkrLimits {
   public Turn await(GatewayId gateway, String method, String path, BooleanSupplier isAborted) {
     IbkrPage page = IbkrPage.of(path);
     RequestKind kind = RequestKind.of(method, page);
-    Duration waitMax = kind == RequestKind.ORDER ? ORDER_WAIT_MAX : PROGRAM_WAIT_MAX;
+    Duration waitMax =
+        switch (kind) {
+          case ORDER -> ORDER_WAIT_MAX;
+          case CANCELLATION -> CANCELLATION_WAIT_MAX;
+          default -> PROGRAM_WAIT_MAX;
+        };
     return await(gateway, kind, page, waitMax, isAborted);
   }
 

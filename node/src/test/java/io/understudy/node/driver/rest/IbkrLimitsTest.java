@@ -117,6 +117,26 @@ final class IbkrLimitsTest {
   }
 
   @Test
+  void aCancellationIsStillSentAfterALongBurstOfOthers() {
+    for (int cancellation = 0; cancellation < 9; cancellation++) {
+      answer(program("DELETE", ORDER), 200);
+    }
+
+    Turn late =
+        limits.await(
+            LIVE,
+            "DELETE",
+            ORDER,
+            () -> {
+              passSeconds(20);
+              return false;
+            });
+
+    assertThat(nanoTime.get()).as("it had to wait").isPositive();
+    answer(late, 200);
+  }
+
+  @Test
   void requestsAreCountedByKindAndOutcome() {
     answer(program("GET", LIST), 429);
     answer(program("DELETE", ORDER), 200);
