@@ -6,7 +6,6 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
-import io.understudy.node.core.positions.WorkingOrder;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
@@ -38,11 +37,6 @@ public interface AccountSource {
    */
   Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn) throws DriverException;
 
-  /** The open orders of {@link #orders}, even if the list may be incomplete. */
-  default ImmutableList<WorkingOrder> openOrders(BooleanSupplier mayGoOn) throws DriverException {
-    return orders(ImmutableSet.of(), mayGoOn).open();
-  }
-
   /**
    * The executions of all accounts, whoever placed the orders. May take as long as {@link #orders}.
    *
@@ -52,7 +46,7 @@ public interface AccountSource {
    */
   Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException;
 
-  /** Whether {@link #openOrders} may be called now only to show them. */
+  /** Whether {@link #orders} may be called now only to show them. */
   boolean listsOrders();
 
   /** Whether that list takes seconds and the gate is shut, so that the gate should open first. */

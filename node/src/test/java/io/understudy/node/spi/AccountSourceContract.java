@@ -4,6 +4,7 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Execution;
 import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.WorkingOrder;
@@ -47,7 +48,7 @@ public abstract class AccountSourceContract {
   void ordersAndFillsOfOtherClientsAreListed() throws Exception {
     restTwoOrders();
     AccountSource account = loggedIn();
-    assertThat(account.openOrders(() -> true))
+    assertThat(account.orders(ImmutableSet.of(), () -> true).open())
         .extracting(WorkingOrder::id, WorkingOrder::reference, each -> each.description().symbol())
         .containsExactlyInAnyOrder(tuple("71", "mine-71", "AAPL"), tuple("72", "mine-72", "AAPL"));
 

@@ -135,7 +135,7 @@ public abstract class GatewayContract extends AccountSourceContract {
     restTwoOrders();
     AccountSource account = loggedIn();
     ImmutableSet<String> both = ImmutableSet.of("71", "72");
-    ImmutableList<WorkingOrder> open = account.openOrders(() -> true);
+    ImmutableList<WorkingOrder> open = account.orders(ImmutableSet.of(), () -> true).open();
 
     try {
       assertThat(driver.cancel(open, () -> false)).containsOnlyKeys(both);
@@ -145,7 +145,7 @@ public abstract class GatewayContract extends AccountSourceContract {
     fillFirstOrder();
     awaitExecution(account);
 
-    ImmutableList<WorkingOrder> left = account.openOrders(() -> true);
+    ImmutableList<WorkingOrder> left = account.orders(ImmutableSet.of(), () -> true).open();
     assertThat(left).extracting(WorkingOrder::id).containsExactly("72");
     assertThat(driver.cancel(left, () -> true)).isEmpty();
     Orders expected =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -79,7 +80,7 @@ final class LoginTest {
           .containsExactlyInAnyOrder(
               tuple("265598", "STK", new BigDecimal("100.25")),
               tuple("12087792", "CASH", new BigDecimal("-2E+4")));
-      assertThat(driver.openOrders(() -> true)).hasSize(1);
+      assertThat(driver.orders(ImmutableSet.of(), () -> true).open()).hasSize(1);
 
       driver.logout(END);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.account.OrderCounts;
@@ -327,7 +328,7 @@ final class SessionTest {
     logIn();
     var _ = driver.positions();
 
-    assertThat(driver.openOrders(() -> true)).hasSize(1);
+    assertThat(driver.orders(ImmutableSet.of(), () -> true).open()).hasSize(1);
     assertThat(driver.listsOrders()).isTrue();
     ibkr.gate.shut();
     assertThat(driver.listsOrders()).as("a shut gate does not wait for the list").isFalse();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -184,7 +185,7 @@ class IbGatewayDriverTest {
                 "STK",
                 new BigDecimal(100),
                 new Instrument("AAPL", "STK", "USD", "", "", "")));
-    assertThat(driver.openOrders(() -> true)).isEmpty();
+    assertThat(driver.orders(ImmutableSet.of(), () -> true).open()).isEmpty();
     assertThat(driver.account(() -> true).accounts()).hasSize(1);
     assertThat(IbGatewayDriver.picture(directory, "live")).startsWith(0x89, 'P', 'N', 'G');
 
@@ -413,7 +414,7 @@ class IbGatewayDriverTest {
               {"orderId": 73, "conid": 265598, "status": "Inactive", "cannot_cancel_order": true}]}
             """);
     var _ = loggedIn(driver);
-    assertThat(driver.openOrders(() -> true)).extracting(WorkingOrder::id).containsExactly("71");
+    assertThat(driver.orders(ImmutableSet.of(), () -> true).open()).extracting(WorkingOrder::id).containsExactly("71");
 
     Cancellation result = PlayedHalt.cancelOrders(driver);
 
