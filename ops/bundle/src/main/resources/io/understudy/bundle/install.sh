@@ -431,7 +431,7 @@ delete_table() { ! has_table "$1" || nft delete table inet "$1"; }
 is_stale() { active "$FIREWALL_UNIT" && { newer_than "$FIREWALL_UNIT" StateChangeTimestamp "$2" || ! has_table "$1"; }; } # TABLE RULES
 put_firewall_into_force() {
   local rules=/etc/understudy/firewall.nft command=/usr/bin/true
-  # Also with none, a host loads the rules of the gate. It starts without them if its kernel has no nftables; the doctor then reports that.
+  # Also with none, a host loads the rules of the gate. It starts without them if its kernel has no nftables; on a node, the doctor then reports that.
   [ ! -e "$BUNDLE/files$GATE" ] || command="-/usr/sbin/nft -f $GATE"
   [ "$FIREWALL" = ufw ] || remove_file "$FIREWALL_DROP_INS/ufw.conf"
   if [ "$FIREWALL" = none ]; then

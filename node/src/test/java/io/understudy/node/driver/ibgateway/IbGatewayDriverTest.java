@@ -414,7 +414,9 @@ class IbGatewayDriverTest {
               {"orderId": 73, "conid": 265598, "status": "Inactive", "cannot_cancel_order": true}]}
             """);
     var _ = loggedIn(driver);
-    assertThat(driver.orders(ImmutableSet.of(), () -> true).open()).extracting(WorkingOrder::id).containsExactly("71");
+    assertThat(driver.orders(ImmutableSet.of(), () -> true).open())
+        .extracting(WorkingOrder::id)
+        .containsExactly("71");
 
     Cancellation result = PlayedHalt.cancelOrders(driver);
 
