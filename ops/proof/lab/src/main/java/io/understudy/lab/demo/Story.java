@@ -229,7 +229,6 @@ final class Story implements AutoCloseable {
         operator.waits(
             Waiting.PATIENCE, "The end of the refusal", view -> view.serves(leader.id()));
     narrator.say("Orders pass again.");
-    // An acceptance ends with the leadership, so later failovers of a kept cluster need true books.
     book(-SOLD_SHARES);
     narrator.say("The engine books the sale.");
   }

@@ -216,23 +216,23 @@ final class EventRunner {
     Instant noticed = dailyRestart();
     BooleanSupplier traded = () -> trading.tradesAfter(noticed) > 0;
     trading.await(
-        "the call for an operator",
+        "the refusal of orders",
         Waiting.PATIENCE,
-        () -> traded.getAsBoolean() || trading.pager().shows(leader, Pager.NEEDS_OPERATOR));
+        () -> traded.getAsBoolean() || trading.pager().shows(leader, Pager.REFUSES_ORDERS));
     int orders = orders();
     trading.goOnFor(WATCHED);
     if (traded.getAsBoolean()
         || orders() != orders
-        || trading.pager().shows(leader, Pager.GATE_OPEN)) {
+        || !trading.pager().shows(leader, Pager.REFUSES_ORDERS)) {
       throw new LabException(
-          "The gate opened although no fill explains "
+          "Orders could pass although no fill explains "
               + PLANTED_SHARES
               + " shares"
               + leader.daemon().last());
     }
     trading.pager().expectAlert(leader, "ReconciliationMismatch");
     trading.checkOrdersAndLogins();
-    narrator.say("The gate stays shut, and the node's rules raise ReconciliationMismatch.");
+    narrator.say("Orders are refused, and the node's rules raise ReconciliationMismatch.");
   }
 
   private void resumes(Instant noticed, Duration limit) {

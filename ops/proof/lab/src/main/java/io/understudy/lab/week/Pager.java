@@ -19,9 +19,9 @@ import java.util.Map;
 
 /** What would wake an operator, by the nodes' metrics. One thread. */
 final class Pager {
-  static final String NEEDS_OPERATOR =
+  private static final String NEEDS_OPERATOR =
       "understudy_cell_phase{gateway=\"live\",phase=\"needs_operator\"}";
-  static final String GATE_OPEN = "understudy_gate_open{gateway=\"live\"}";
+  static final String REFUSES_ORDERS = "understudy_gate_refuses_orders{gateway=\"live\"}";
   static final String LOCKED = "understudy_login_locked{gateway=\"live\"}";
 
   /** As long as the alert about different positions waits. */
@@ -43,7 +43,7 @@ final class Pager {
     operatorExpected = true;
   }
 
-  /** Fails if logins are locked, or if a node waits for an operator and does not help itself. */
+  /** Fails if logins are locked, or if a node keeps waiting for an operator or refusing orders. */
   void listen() {
     if (System.nanoTime() - next < 0) {
       return;
@@ -53,11 +53,11 @@ final class Pager {
       if (isOn(metrics, LOCKED)) {
         throw new LabException("Logins are locked");
       }
-      if (operatorExpected || !isOn(metrics, NEEDS_OPERATOR)) {
+      if (operatorExpected || !(isOn(metrics, NEEDS_OPERATOR) || isOn(metrics, REFUSES_ORDERS))) {
         waitingSince.remove(node.id());
       } else if (System.nanoTime() - waitingSince.computeIfAbsent(node.id(), _ -> System.nanoTime())
           > WAKES_AFTER.toNanos()) {
-        throw new LabException("Node " + node.id() + " needs an operator");
+        throw new LabException("Node " + node.id() + " needs an operator, or refuses orders");
       }
     }
     next = System.nanoTime() + POLL_PAUSE.toNanos();
