@@ -34,7 +34,8 @@ public record ExpectedSymbol(
 
   /** The exchanges' codes. Years are few, so that an index like WIG20 is not taken for one. */
   private static final Pattern FUTURE_CODE =
-      Pattern.compile("([A-Z0-9]{2,4}?)[FGHJKMNQUVXZ](?:[0-9]|2[6-9]|3[0-4])(?: [CP][0-9.]+)?");
+      Pattern.compile(
+          "([A-Z0-9]{2,4}?)[FGHJKMNQUVXZ](?<year>[0-9]|2[6-9]|3[0-4])(?: [CP][0-9.]+)?");
 
   private static final Pattern OPTION_CODE = Pattern.compile("(\\S{1,6}?) *[0-9]{6}[CP][0-9]{8}");
 
@@ -106,7 +107,7 @@ public record ExpectedSymbol(
   private void refuseCode(String name, String kind, RowRefusal refusal) throws DriverException {
     boolean ofFuture = kind.equals("FUT") || kind.equals("FOP");
     Matcher code = (ofFuture ? FUTURE_CODE : OPTION_CODE).matcher(name);
-    if (code.matches()) {
+    if (code.matches() && (!ofFuture || mayEndIn(code.group("year")))) {
       String root = refusal.values() == ExpectedRow.Values.SHOWN ? code.group(1) : "ES or SPY";
       throw refusal.contradictory(
           symbol,
@@ -114,6 +115,19 @@ public record ExpectedSymbol(
           "the conid; or IBKR's symbol of the underlying, like %s, with %s"
               .formatted(root, kind.equals("FUT") ? "the expiry" : "expiry, strike and right"));
     }
+  }
+
+  /**
+   * Whether the expiry fits the year of a code, or the one before. If not, the symbol only looks
+   * like a code, as the shares MUV2 and HEN3 do.
+   */
+  private boolean mayEndIn(String year) {
+    Matcher date = EXPIRY.matcher(expiry);
+    if (!date.matches()) {
+      return true;
+    }
+    String said = date.group("year");
+    return said.endsWith(year) || Integer.toString(Integer.parseInt(said) + 1).endsWith(year);
   }
 
   /** For a row with a conid. */

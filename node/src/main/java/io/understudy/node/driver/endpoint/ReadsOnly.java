@@ -29,7 +29,7 @@ record ReadsOnly(Endpoint.Gate gate, RequestStage next) implements RequestStage 
   /** The start and the end of each subscription, the signs of life, and the session's id. */
   private static final Pattern HARMLESS_MESSAGES =
       Pattern.compile(
-          "(?s)\\s*([su](md|mh|bd|or|tr|pl|sd|ld)(\\+.*)?|tic|ech\\+hb"
+          "(?s)\\s*([su](md|mh|bd|or|tr|pl|sd|ld)([+{].*)?|tic|ech\\+hb"
               + "|\\{\\s*\"session\"\\s*:\\s*\"[^\"]*\"\\s*})\\s*");
 
   static boolean refuses(Endpoint.Gate gate, Request request) {

@@ -57,6 +57,15 @@ final class ReadsOnlyTest {
     assertThat(ReadsOnly.refuses(gate, Request.of(method, target))).isEqualTo(refused);
   }
 
+  /** IBKR's older guide to the WebSocket ends a subscription without the plus sign. */
+  @ParameterizedTest
+  @CsvSource({"smd+265598+{}, false", "upl{}, false", "tic, false", "sorry, true", "xyz+{}, true"})
+  void onlyKnownMessagesPass(String message, boolean refused) {
+    PlayedGate gate = new PlayedGate();
+    gate.refuseOrders(true);
+    assertThat(ReadsOnly.refuses(gate, message)).isEqualTo(refused);
+  }
+
   @Test
   void anOrderWhoseTurnComesAfterTheChangeIsRefused() {
     PlayedGate gate = new PlayedGate();

@@ -127,6 +127,14 @@ final class SymbolRowsTest {
   }
 
   @Test
+  void aFutureOnASharesSymbolThatLooksLikeACodeIsRead() throws Exception {
+    assertThat(file.holds(HEADER + "U1,1,MUV2,FUT,,20261218,,\n").read().positions())
+        .containsExactly(position("U1", "MUV2 (FUT 20261218)", "FUT", "1"));
+    assertThat(file.holds(HEADER + "U1,1,CLF7,FUT,,20261221,,\n").refusal())
+        .contains("'CLF7' is the exchange's code");
+  }
+
+  @Test
   void aContractThatIsNotFullyNamedGetsANote() throws Exception {
     file.holds(HEADER + "U1,1,ES,FUT,,,,\nU1,1,SPY,OPT,,20261218,500,\nU1,0,ESH1,FUT,,,,\n");
 
