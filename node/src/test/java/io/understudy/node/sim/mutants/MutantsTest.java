@@ -69,7 +69,7 @@ final class MutantsTest {
           .put("a probe that is wrong keeps the login away", 8L)
           .put("server faults have no cap for a day", 16L)
           .put("a refused password is taken for a server fault", 21L)
-          .put("the return of IBKR does not end the wait", 99L)
+          .put("the return of IBKR does not end the wait", 162L)
           .put("orders pass although a difference lets programs only read", 5L)
           .put("fills that nearly add up explain a difference", 1L)
           .put("a difference that remains opens the gate at the next comparison", 11L)
