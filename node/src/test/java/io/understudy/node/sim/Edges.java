@@ -253,7 +253,7 @@ final class Edges {
     daemon.later(
         probeDelay,
         () -> {
-          Reach reach = probe.probeIbkr() ? program.username().reach() : Reach.UNKNOWN;
+          Reach reach = probe.probeIbkr() ? program.reach() : Reach.UNKNOWN;
           var status = program.status(daemon.machine().wallOffset.negated()).with(reach);
           daemon.later(
               length - probeDelay,
@@ -376,9 +376,7 @@ final class Edges {
             daemon.machine().shutOut(chance.millis(20_000, 120_000));
           }
           boolean readable =
-              program.established()
-                  && program.answers()
-                  && program.username().up
+              program.lists()
                   && !daemon.machine().refusedByIbkr();
           cluster.judge().positions().comparing(cell(compare.gateway()));
           daemon.observe(readable ? compared(compare, forGate) : comparedInVain(compare));
@@ -399,7 +397,7 @@ final class Edges {
     daemon.later(
         ACCOUNT_READ.toNanos(),
         () -> {
-          boolean readable = program.established() && program.answers() && program.username().up;
+          boolean readable = program.lists();
           BigDecimal worth = BigDecimal.valueOf(1_000_000 + world.now() / World.SECOND % 600);
           AccountReading reading =
               new AccountReading(
@@ -413,7 +411,7 @@ final class Edges {
                   read.id(),
                   read.gateway(),
                   readable ? Optional.of(reading) : Optional.empty(),
-                  "the account is out of reach"));
+                  "the account is out of reach", program.silent()));
           done.run();
         });
   }
@@ -440,7 +438,7 @@ final class Edges {
     daemon.later(
         chance.delay(Duration.ofMillis(1), RELAY_MAX),
         () -> {
-          boolean works = open.isEmpty() || chance.of(0.98);
+          boolean works = open.isEmpty() || (chance.of(0.98) && program(gateway).defect != Defect.PORT_TAKEN);
           if (works) {
             cell(gateway).relayOpen = open;
           }

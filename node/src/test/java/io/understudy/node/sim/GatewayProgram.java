@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -25,6 +26,8 @@ final class GatewayProgram {
   private boolean strayed;
   private int life;
   boolean hung;
+
+  Defect defect = Defect.NONE;
 
   /** It takes a submission and never answers it, until it is ended. */
   boolean wedged;
@@ -84,8 +87,21 @@ final class GatewayProgram {
     return process == ProcessState.LISTENING && !hung;
   }
 
+  boolean reachesIbkr() {
+    return username.up && defect != Defect.CUT_FROM_IBKR;
+  }
+
+  boolean silent() {
+    return defect == Defect.NO_LISTS || defect == Defect.NO_LISTS_UNTIL_RESTART;
+  }
+
+  /** Whether a request for a list would be answered. */
+  boolean lists() {
+    return established() && answers() && reachesIbkr() && !silent();
+  }
+
   void start() {
-    if (process == ProcessState.STOPPED) {
+    if (process == ProcessState.STOPPED && defect != Defect.CANNOT_START) {
       process = ProcessState.STARTING;
       int started = life;
       later(
@@ -114,7 +130,7 @@ final class GatewayProgram {
     later(
         chance.millis(50, 2_000),
         () -> {
-          boolean comes = username.up && !username.neverEstablishes && !username.onlyWhenAsked;
+          boolean comes = reachesIbkr() && !username.neverEstablishes && !username.onlyWhenAsked;
           if (life == started && signedOn && comes && !machine.refusedByIbkr()) {
             username.take(this);
           }
@@ -131,7 +147,7 @@ final class GatewayProgram {
 
   /** Without competing, a session that another program holds is left to it. */
   boolean reopen(boolean compete) {
-    if (!answers() || !signedOn || !username.up || machine.refusedByIbkr()) {
+    if (!answers() || !signedOn || !reachesIbkr() || machine.refusedByIbkr()) {
       return false;
     }
     if (!compete && username.isHeldElsewhere(this)) {
@@ -151,7 +167,7 @@ final class GatewayProgram {
   /** One of its own tickles failed: it runs its whole handshake again, and insists. */
   void ownTickleFails() {
     boolean able = process == ProcessState.LISTENING && signedOn && !machine.asleep();
-    if (able && !username.holds(this) && username.up) {
+    if (able && !username.holds(this) && reachesIbkr()) {
       displaced = false;
       world.note(() -> username.gateway + " gateway of " + machine.id() + " insists by itself");
       username.take(this);
@@ -187,11 +203,18 @@ final class GatewayProgram {
     process = ProcessState.STOPPED;
     hung = false;
     wedged = false;
+    if (defect == Defect.NO_LISTS_UNTIL_RESTART) {
+      defect = Defect.NONE;
+    }
     signedOff();
   }
 
   int life() {
     return life;
+  }
+
+  Reach reach() {
+    return defect == Defect.CUT_FROM_IBKR ? Reach.UNREACHABLE : username.reach();
   }
 
   GatewayStatus status(Duration clockOffset) {
@@ -212,7 +235,7 @@ final class GatewayProgram {
     if (!signedOn) {
       return SessionState.LOGGED_OUT;
     }
-    if (machine.refusedByIbkr()) {
+    if (machine.refusedByIbkr() || !reachesIbkr()) {
       return SessionState.UNKNOWN;
     }
     if (username.holds(this)) {

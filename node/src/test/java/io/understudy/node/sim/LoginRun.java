@@ -84,9 +84,9 @@ final class LoginRun {
   }
 
   private void page() {
-    if (!program.answers() || program.life() != life) {
+    if (!program.answers() || program.life() != life || program.defect == Defect.CUT_FROM_IBKR) {
       then(chance.millis(100, 2_000), () -> finish(LoginResult.Kind.PAGE_NOT_LOADED));
-    } else if (cluster.pageChanged) {
+    } else if (cluster.pageChanged || program.defect == Defect.ODD_PAGE) {
       finish(LoginResult.Kind.PAGE_UNRECOGNISED);
     } else if (!entitled()) {
       finish(LoginResult.Kind.ABANDONED);

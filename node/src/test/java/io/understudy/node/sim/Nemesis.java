@@ -503,6 +503,7 @@ final class Nemesis {
     for (GatewayProgram program : machine.programs().values()) {
       program.unconfirmed = false;
       program.hung = false;
+      program.defect = Defect.NONE;
       program.startsSlowly = false;
     }
     if (machine.daemon().isEmpty()) {

@@ -58,6 +58,11 @@ final class Passwords {
     world.after(CHECK_AGAIN, this::followStatus);
   }
 
+  /** Whether a change may still come, which happens only in runs with few minutes of faults. */
+  boolean mayChange() {
+    return !stored.isEmpty() && world.now() < 520 * World.SECOND;
+  }
+
   private String right() {
     return "password " + version;
   }

@@ -32,6 +32,7 @@ final class Simulation {
   private final Nemesis nemesis;
   private final Operators operators;
   private final DrillOperators drills;
+  private final LastingFault lasting;
 
   Simulation(Plan plan, Coverage coverage) {
     this.plan = plan;
@@ -40,6 +41,7 @@ final class Simulation {
     operators = new Operators(world, cluster);
     nemesis = new Nemesis(world, cluster, operators::interfere);
     drills = new DrillOperators(world, cluster, operators::ask);
+    lasting = new LastingFault(world, cluster, nemesis, nanos -> until(world.now() + nanos));
   }
 
   /** What a run was. */
@@ -112,6 +114,11 @@ final class Simulation {
     search.accept(world, cluster);
   }
 
+  /** Makes the run end with that lasting fault, unless it ends otherwise. */
+  void endsWith(Defect defect) {
+    lasting.always(defect);
+  }
+
   /** Runs to the end, or fails with a {@link Failure}. */
   Run run() {
     try {
@@ -133,6 +140,7 @@ final class Simulation {
       new Outage(world, cluster, nemesis, operators).begin(troubled());
       Weekend weekend = new Weekend(world, cluster, operators, nanos -> until(world.now() + nanos));
       weekend.begin(troubled());
+      lasting.begin(troubled());
       until(troubled());
       nemesis.mendEverything();
       operators.goAway();
@@ -146,6 +154,8 @@ final class Simulation {
       }
       if (!cluster.drilling() && weekend.play()) {
         settle(true);
+      } else if (!cluster.drilling() && !plan.engines()) {
+        lasting.play();
       }
       return new Run(
           world.hash(),
@@ -239,7 +249,7 @@ final class Simulation {
   private boolean atRest(GatewayId gateway, boolean mustServe) {
     Directives directives = cluster.ensemble().directives(gateway);
     boolean wished = directives.paused() || directives.loggedOut();
-    if ((!mustServe && wished) || waitsForWallTime(gateway)) {
+    if (!mustServe && wished) {
       return true;
     }
     return cluster.machines().stream()
@@ -254,21 +264,10 @@ final class Simulation {
                   .map(engine ->
                       engine.healthy() || (!mustServe && (!open || Operators.awaited(engine))))
                   .orElse(true);
-          return (cell.refusesOrders() || cell.phase() == Phase.NEEDS_OPERATOR)
+          return (cell.refusesOrders() || LivenessJudge.waitsForPerson(cluster, cell))
               ? !mustServe
               : serves && trades;
         });
-  }
-
-  /** A clock that ran ahead has used up time steps of the future: only their passing helps. */
-  private boolean waitsForWallTime(GatewayId gateway) {
-    long step = TotpStep.at(world.wall()).number();
-    return cluster
-        .ensemble()
-        .ledger(gateway)
-        .lastStep()
-        .filter(last -> last.number() > step + 1)
-        .isPresent();
   }
 
   private String phases() {

@@ -389,7 +389,7 @@ groups:
         annotations:
           summary: Another login uses the username of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }}
           description: >-
-            IBKR ended the cluster's session. The node takes it back once, without a new login, or gives it up, as cluster.yaml says.
+            IBKR ended the cluster's session. The node takes it back once, or logs in when the other has left, as cluster.yaml says.
           now: *now
           runbook_url: runbooks/alerts/CompetingSession.md
 

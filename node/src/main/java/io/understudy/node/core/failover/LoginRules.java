@@ -147,7 +147,10 @@ final class LoginRules {
   }
 
   private static void finished(CellPass cell, LoggingIn.Submitting stage, LoginResult result) {
-    cell.loginOrderDone();
+    // An order that came during a login that yields is for the next one.
+    if (result.kind() != LoginResult.Kind.SESSION_LEFT) {
+      cell.loginOrderDone();
+    }
     if (result.reportsSuccess()) {
       cell.probeNow();
       cell.transition(

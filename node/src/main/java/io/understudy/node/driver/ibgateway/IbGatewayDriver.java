@@ -1,5 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
+import io.understudy.node.driver.twsapi.TwsClient;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -755,6 +756,8 @@ public final class IbGatewayDriver implements GatewayDriver {
     if (!mayGoOn.getAsBoolean()) {
       throw DriverException.transientError("Reading the account was cut short");
     }
+    // A gateway can report values and never its positions, and only a request for them shows that.
+    var _ = api.use(TwsClient::positions);
     Map<String, AccountValue> worth = new LinkedHashMap<>();
     Map<String, BigDecimal> gross = new LinkedHashMap<>();
     for (AccountValue value : accountSummary()) {

@@ -1,5 +1,7 @@
 package io.understudy.node.core.failover;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -80,14 +82,20 @@ class CompetingRulesTest {
     assertThat(node.cell().yielding()).isEmpty();
   }
 
-  @Test
-  void anOperatorsLoginTakesTheSessionAtOnce() throws DriverException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOperatorsLoginTakesTheSessionAtOnce(boolean duringARetry) throws DriverException {
     OneNode node = losesTheSessionTwice(SecondFactorKind.NONE);
     restartsItsProgram(node);
+    node.waits(Duration.ofSeconds(duringARetry ? 31 : 1));
 
     Command.Meta meta =
         new Command.Meta(OneNode.LIVE, "r", Epoch.NONE, "test", "anna", false, Optional.empty());
     node.sees(new Observation.CommandReceived(1, new Command.Login(meta)));
+    if (duringARetry) {
+ node.loginEnds(LoginResult.Kind.SESSION_LEFT);
+ restartsItsProgram(node);
+ }
     node.waits(SECOND);
 
     assertThat(node.asked(Effect.Login.class).permit().yields()).isFalse();

@@ -234,7 +234,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "Another login uses the username of gateway live of cluster main"
-              description: "IBKR ended the cluster's session. The node takes it back once, without a new login, or gives it up, as cluster.yaml says."
+              description: "IBKR ended the cluster's session. The node takes it back once, or logs in when the other has left, as cluster.yaml says."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/CompetingSession.md"
       - alertname: CompetingSession

@@ -157,6 +157,17 @@ final class Expectations {
                 view -> view.leader().filter(view::serves).isPresent());
   }
 
+  /** The status of that node has the text as its reason. */
+  void waitsFor(String host, String text) {
+    var _ =
+        world
+            .operator()
+            .waits(
+                Waiting.PATIENCE,
+                "That " + host + " waits for \"" + text + "\"",
+                view -> view.cell(host).filter(cell -> cell.why().contains(text)).isPresent());
+  }
+
   void needsOperator(String host) {
     var _ =
         world

@@ -170,7 +170,7 @@ final class RunbookScenes {
   private static void competeTwice(RunbookWorld world) {
     world.loseAndRetakeSession("a");
     world.ibkr().logInElsewhere(LabCluster.USER);
-    world.awaitPhase("a", "NEEDS_OPERATOR");
+    world.awaitPhase("a", "LOGGING_IN");
   }
 
   private static void sellByTelephone(RunbookWorld world) {
