@@ -1,5 +1,7 @@
 package io.understudy.node.sim;
 
+import com.google.common.collect.ImmutableList;
+
 /** What may be wrong with one gateway on one machine, while IBKR and the others are well. */
 enum Defect {
   NONE,
@@ -12,5 +14,7 @@ enum Defect {
   /** The relay cannot listen. */
   PORT_TAKEN,
   /** Its login page is not the page we know. */
-  ODD_PAGE
+  ODD_PAGE;
+
+  static final ImmutableList<Defect> ALL = ImmutableList.copyOf(values());
 }

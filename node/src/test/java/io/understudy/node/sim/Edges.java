@@ -375,9 +375,7 @@ final class Edges {
           if (daemon.machine().atItsLimit) {
             daemon.machine().shutOut(chance.millis(20_000, 120_000));
           }
-          boolean readable =
-              program.lists()
-                  && !daemon.machine().refusedByIbkr();
+          boolean readable = program.lists() && !daemon.machine().refusedByIbkr();
           cluster.judge().positions().comparing(cell(compare.gateway()));
           daemon.observe(readable ? compared(compare, forGate) : comparedInVain(compare));
           done.run();
@@ -411,7 +409,8 @@ final class Edges {
                   read.id(),
                   read.gateway(),
                   readable ? Optional.of(reading) : Optional.empty(),
-                  "the account is out of reach", program.silent()));
+                  "the account is out of reach",
+                  program.silent()));
           done.run();
         });
   }
@@ -438,7 +437,8 @@ final class Edges {
     daemon.later(
         chance.delay(Duration.ofMillis(1), RELAY_MAX),
         () -> {
-          boolean works = open.isEmpty() || (chance.of(0.98) && program(gateway).defect != Defect.PORT_TAKEN);
+          boolean works =
+              open.isEmpty() || (chance.of(0.98) && program(gateway).defect != Defect.PORT_TAKEN);
           if (works) {
             cell(gateway).relayOpen = open;
           }

@@ -1,9 +1,9 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;

@@ -72,7 +72,7 @@ final class LastingFault {
   }
 
   private Defect anyDefect() {
-    return Defect.values()[chance.below(Defect.values().length)];
+    return Defect.ALL.get(chance.below(Defect.ALL.size()));
   }
 
   private void afflict(GatewayProgram program, Defect defect) {
@@ -189,8 +189,9 @@ final class LastingFault {
 
   private boolean pausesForLong() {
     boolean unanswered =
- cluster.ensemble().ledger(gateway).sinceSuccess().stream().anyMatch(LoginAttempt::mayHaveFailed);
- return yields() || (unanswered && Weekend.waits(cluster, gateway));
+        cluster.ensemble().ledger(gateway).sinceSuccess().stream()
+            .anyMatch(LoginAttempt::mayHaveFailed);
+    return yields() || (unanswered && Weekend.waits(cluster, gateway));
   }
 
   private boolean runUntil(int seconds, BooleanSupplier done) {

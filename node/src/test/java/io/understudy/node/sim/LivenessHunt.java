@@ -14,7 +14,7 @@ public final class LivenessHunt {
     for (long seed = first; seed <= last; seed++) {
       Plan plan = Plan.of(seed).withNodes(2).withTroubled(TROUBLED);
       Simulation simulation = new Simulation(plan, new Coverage());
-      simulation.endsWith(Defect.values()[Math.floorMod(seed, Defect.values().length)]);
+      simulation.endsWith(Defect.ALL.get(Math.floorMod(seed, Defect.ALL.size())));
       try {
         var _ = simulation.run();
       } catch (Simulation.Failure failure) {

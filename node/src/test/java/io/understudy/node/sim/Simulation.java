@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Directives;
-import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.GatewayId;
 import java.time.Duration;
 import java.util.Objects;

@@ -37,6 +37,9 @@ class CellFacts {
   /** How many recorded prohibitions of each kind are distinguished. */
   private static final int IN_FORCE_MAX = 8;
 
+  /** A node that has failed to log in would do no better for this long. */
+  private static final Duration NO_BETTER_FOR = Duration.ofMinutes(15);
+
   final NodeSettings node;
   final CellSettings settings;
   final Observations seen;
@@ -119,6 +122,13 @@ class CellFacts {
 
   LoginLedger ledger() {
     return records().map(r -> r.ledger().value()).orElse(LoginLedger.EMPTY);
+  }
+
+  /** Whether a login from that node has failed so recently that it would do no better now. */
+  boolean failedLately(NodeId other) {
+    Instant lately = now.wall().minus(NO_BETTER_FOR);
+    return ledger().sinceSuccess().stream()
+        .anyMatch(failed -> failed.node().equals(other) && failed.at().isAfter(lately));
   }
 
   HeldSecrets secrets() {

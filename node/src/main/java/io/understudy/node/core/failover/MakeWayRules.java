@@ -111,7 +111,7 @@ final class MakeWayRules {
   private static boolean wouldWaitToo(CellPass cell, NodeId other) {
     return cell.stage() instanceof LoggingIn stage
         && OutageRules.needTime(cell, stage.tries()).isPresent()
-        && OutageRules.failedLately(cell, other);
+        && cell.failedLately(other);
   }
 
   /** The session that this node has may still recover, and no other would follow it. */

@@ -5,7 +5,6 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginPauses;
-import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import java.time.Duration;
@@ -18,9 +17,6 @@ import java.util.Optional;
  * it when IBKR is back.
  */
 final class OutageRules {
-  /** A node that has failed to log in would do no better for this long. */
-  private static final Duration NO_BETTER_FOR = Duration.ofMinutes(15);
-
   private static final String CAPPED =
       "another failed login could lock the user; next login with 'understudy unlock --force', or";
 
@@ -122,13 +118,6 @@ final class OutageRules {
   static boolean handOver(CellPass cell, String code, String sentence) {
     return cell.maintenance().isEmpty()
         && cell.status().reach() != Reach.AWAY
-        && CedingRules.cedeForHealth(cell, code, sentence, other -> !failedLately(cell, other));
-  }
-
-  /** Whether a login from that node has failed so recently that it would do no better now. */
-  static boolean failedLately(CellPass cell, NodeId node) {
-    Instant lately = cell.now.wall().minus(NO_BETTER_FOR);
-    return cell.ledger().sinceSuccess().stream()
-        .anyMatch(failed -> failed.node().equals(node) && failed.at().isAfter(lately));
+        && CedingRules.cedeForHealth(cell, code, sentence, other -> !cell.failedLately(other));
   }
 }

@@ -96,7 +96,7 @@ final class ReachRules {
         .filter(node ->
             cell.cellAt(node)
                 .flatMap(other -> other.access().reachesIbkr())
-                .orElseGet(() -> worthATry && !OutageRules.failedLately(cell, node)))
+                .orElseGet(() -> worthATry && !cell.failedLately(node)))
         .findFirst();
   }
 

@@ -1,6 +1,5 @@
 package io.understudy.node.driver.ibgateway;
 
-import io.understudy.node.driver.twsapi.TwsClient;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -27,6 +26,7 @@ import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.driver.twsapi.AccountValue;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.driver.twsapi.TextClient;
+import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Debouncer;

@@ -1,7 +1,5 @@
 package io.understudy.node.core.failover;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
@@ -19,6 +17,8 @@ import io.understudy.node.spi.FakeEnsemble;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody opens IBKR's app with the gateway's username, twice within ten minutes. */
 class CompetingRulesTest {
@@ -93,9 +93,9 @@ class CompetingRulesTest {
         new Command.Meta(OneNode.LIVE, "r", Epoch.NONE, "test", "anna", false, Optional.empty());
     node.sees(new Observation.CommandReceived(1, new Command.Login(meta)));
     if (duringARetry) {
- node.loginEnds(LoginResult.Kind.SESSION_LEFT);
- restartsItsProgram(node);
- }
+      node.loginEnds(LoginResult.Kind.SESSION_LEFT);
+      restartsItsProgram(node);
+    }
     node.waits(SECOND);
 
     assertThat(node.asked(Effect.Login.class).permit().yields()).isFalse();

@@ -28,6 +28,7 @@ import io.understudy.node.loop.PlayedHalt;
 import io.understudy.node.program.LocalPort;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.AccountSourceContract;
+import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.Secret;
@@ -171,6 +172,18 @@ class IbGatewayDriverTest {
           .isZero();
       played.close();
     }
+  }
+
+  @IndependentTest
+  void readingTheAccountShowsAGatewayThatTellsTheTimeAndNoPositions() throws Exception {
+    IbGatewayDriver driver = loggedIn();
+    ibkr().order("api no-lists");
+
+    assertThatThrownBy(() -> driver.account(() -> true))
+        .isInstanceOfSatisfying(
+            DriverException.class,
+            e -> assertThat(e.kind()).isEqualTo(DriverException.Kind.UNANSWERED));
+    assertThat(driver.probe().session()).isEqualTo(SessionState.ESTABLISHED);
   }
 
   @Test

@@ -27,49 +27,56 @@ final class LivenessMutantsTest {
                 MAKE_WAY,
                 " PATIENCE = Duration.ofMinutes(2)",
                 " PATIENCE = Duration.ofDays(2)"),
- 2L, "no orders pass"),
+            2L,
+            "no orders pass"),
         arguments(
             new Mutant(
                 "lists that fall silent are no trouble",
                 MAKE_WAY,
                 "if (cell.accountPoll().silent()) {",
                 "if (cell.accountPoll().silent() && !cell.gateOpen()) {"),
- 2L, "after NO_LISTS"),
+            2L,
+            "after NO_LISTS"),
         arguments(
             new Mutant(
                 "a node that alone is cut off waits as in an outage",
                 "core/failover/ReachRules.java",
                 "if (!own.failed()) {",
                 "if (own != Reach.AWAY) {"),
- 1L, "alone cannot reach IBKR"),
+            1L,
+            "alone cannot reach IBKR"),
         arguments(
             new Mutant(
                 "a leader makes way during a competing session",
                 MAKE_WAY,
                 "&& !CompetingRules.competes(cell)",
                 ""),
- 7L, "has displaced the person"),
+            7L,
+            "has displaced the person"),
         arguments(
             new Mutant(
                 "a retry takes the session from the other program",
                 "core/failover/LoginRules.java",
                 "CompetingRules.yields(cell)",
                 "false"),
- 7L, "has displaced the person"),
+            7L,
+            "has displaced the person"),
         arguments(
             new Mutant(
                 "a competing session waits for a person",
                 COMPETING,
                 "cell.settings.secondFactor().needsOperator()",
                 "!sentence.isEmpty()"),
- 7L, "without need"),
+            7L,
+            "without need"),
         arguments(
             new Mutant(
                 "an unknown page waits for a person",
                 "core/failover/FailedLoginRules.java",
                 "case PAGE_NOT_LOADED, PAGE_UNRECOGNISED -> {",
                 "case PAGE_UNRECOGNISED -> needOperator(cell, result); case PAGE_NOT_LOADED -> {"),
- 6L, "without need"));
+            6L,
+            "without need"));
   }
 
   @Test

@@ -180,7 +180,9 @@ final class ScenarioSteps {
         step(
             "expect the naive pair to have had two leaders",
             (lab, _) -> lab.expectations.naivePair()),
-        step("expect HOST to wait for: (.+)", (lab, m) -> lab.expectations.waitsFor(m.group(1), m.group(2))),
+        step(
+            "expect HOST to wait for: (.+)",
+            (lab, m) -> lab.expectations.waitsFor(m.group(1), m.group(2))),
         step(
             "expect HOST to need an operator",
             (lab, m) -> lab.expectations.needsOperator(m.group(1))));
