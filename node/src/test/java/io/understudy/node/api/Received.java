@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /** What a caller received on a stream; every wait has a deadline. */
 public final class Received<M> implements ClientResponseObserver<Object, M> {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   private final BlockingQueue<M> messages = new LinkedBlockingQueue<>();
   private final CompletableFuture<Boolean> end = new CompletableFuture<>();

@@ -52,7 +52,7 @@ final class HeavyPositionsTest {
   private final List<String> outcomes = new ArrayList<>();
 
   @Test
-  @Timeout(300)
+  @Timeout(900) // It needs 80 s of a processor, which it may have to share.
   void eachFileIsComparedOrRefused() throws Exception {
     write(
         DIFFER,

@@ -122,7 +122,7 @@ final class TestNode {
         Thread.ofPlatform()
             .name("control-loop-" + name)
             .start(() -> end.set(Optional.of(loop.run())));
-    coordination.start(loop.self(), loop.listener(), Duration.ofSeconds(10));
+    coordination.start(loop.self(), loop.listener(), LivePair.PATIENCE);
     all.put(id, this);
   }
 
