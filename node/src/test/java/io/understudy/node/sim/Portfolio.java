@@ -68,7 +68,7 @@ final class Portfolio {
     this.lots = lots;
     trading = chance.of(0.3);
     namesLastExecution = lots.of(0.5);
-    fill(10, Execution.Origin.API, world.wall().minusSeconds(3_600));
+    fill(10, Execution.Origin.API, world.wall().minusSeconds(1));
     books = written();
   }
 
@@ -116,7 +116,9 @@ final class Portfolio {
     if (!namesLastExecution || lots.of(0.2)) {
       return 1;
     }
-    long lot = (lots.of(0.5) ? 10L : -10L) * (1 + lots.below(3));
+    // The hardest case looks like the fill before, which the books may or may not have.
+    long before = executions.get(executions.size() - 2).quantity().longValueExact();
+    long lot = lots.of(0.5) ? before : -10L * (1 + lots.below(3));
     return held + lot == books.quantity() ? -lot : lot;
   }
 
