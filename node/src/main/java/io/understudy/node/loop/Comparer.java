@@ -149,12 +149,12 @@ final class Comparer {
     }
   }
 
-  /** A list that is known to be incomplete can contradict the books, but not confirm them. */
+  /** A list in doubt can show too many orders, but never too few. A cut one confirms nothing. */
   private static OptionalInt toCompare(KnownBooks.Newest books, Orders orders) {
     OptionalInt expected = books.expected().openOrders();
-    return orders.defect().isEmpty() || !expected.equals(OptionalInt.of(orders.open().size()))
-        ? expected
-        : OptionalInt.empty();
+    int missing = expected.orElse(0) - orders.open().size();
+    String doubt = missing == 0 ? orders.defect() : orders.doubt();
+    return missing < 0 || doubt.isEmpty() ? expected : OptionalInt.empty();
   }
 
   /** A list that may be incomplete is not shown as the number of open orders. */

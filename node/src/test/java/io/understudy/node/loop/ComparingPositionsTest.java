@@ -18,6 +18,7 @@ import io.understudy.node.core.positions.Instrument;
 import io.understudy.node.core.positions.InstrumentName;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.OrderListing;
+import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.positions.Tolerances;
@@ -234,7 +235,7 @@ final class ComparingPositionsTest {
   }
 
   @Test
-  void aListThatIsCutNeverConfirmsTheNumberOfOpenOrders() throws Exception {
+  void aListInDoubtNeitherConfirmsTheOpenOrdersNorShowsThatOneIsMissing() throws Exception {
     gateway.lists(Optional.of(ImmutableList.of()));
     gateway.doubts("it is cut");
     PositionSource none = () -> new PositionSource.Expected(shares(1200), OptionalInt.of(0));
@@ -245,8 +246,12 @@ final class ComparingPositionsTest {
 
     assertThat(report.expectedOpenOrders()).as("not compared").isNegative();
     assertThat(report.orders()).contains(OrderListing.failed("it is cut"));
-    assertThat(outcome(Optional.of(one), /* strict= */ true).report().orElseThrow().clean())
-        .isFalse();
+    for (String doubt : ImmutableList.of("it is cut", Orders.BLANK, "")) {
+      gateway.doubts(doubt);
+      assertThat(outcome(Optional.of(one), /* strict= */ true).report().orElseThrow().clean())
+          .as("an order is missing, and the doubt is '%s'", doubt)
+          .isEqualTo(!doubt.isEmpty());
+    }
   }
 
   @Test
