@@ -69,6 +69,7 @@ final class Canceller {
 
   private String doubt = "";
   private boolean hopeless;
+  private boolean allAccepted;
 
   /**
    * @param obstacle why nothing more may be sent; asked immediately before each request
@@ -96,17 +97,30 @@ final class Canceller {
         ask(due);
         giveUp = clock.get().plus(WAIT_MAX);
       } else if (hopeless || isDone() || clock.get().isAfter(giveUp)) {
-        // A list in doubt may hide an order that came after the first request.
-        return result(doubt.isEmpty() ? "" : doubt + "; " + askForAll());
+        return result(lastDoubt());
       }
       pause.accept(PAUSE);
     }
+  }
+
+  /** Asks for all orders once more if one may be left; returns why that is still not certain. */
+  private String lastDoubt() {
+    if (!doubt.isEmpty()) {
+      // The list may hide an order that came after the first request.
+      return doubt + "; " + askForAll();
+    }
+    if (allAccepted || inactive.stream().filter(this::isListed).allMatch(accepted::contains)) {
+      return "";
+    }
+    String answer = askForAll();
+    return allAccepted ? "" : "an inactive order can still fill; " + answer;
   }
 
   /** Returns what came of the request. */
   private String askForAll() {
     try {
       var _ = asking.cancel(ImmutableList.of(), this::mayGoOn);
+      allAccepted = true;
       return "IBKR took the request to cancel all orders";
     } catch (DriverException e) {
       return "the request to cancel all orders failed: " + e.getMessage();

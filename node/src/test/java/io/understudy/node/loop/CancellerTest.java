@@ -30,6 +30,7 @@ final class CancellerTest {
   private final List<List<String>> asked = new ArrayList<>();
   private final List<Duration> askedAt = new ArrayList<>();
   private boolean cancelsAll;
+  private int requestsLost;
   private Duration listTakes = Duration.ZERO;
   private Duration passed = Duration.ZERO;
   private String doubt = "";
@@ -73,7 +74,11 @@ final class CancellerTest {
         .collect(ImmutableList.toImmutableList());
   }
 
-  private ImmutableMap<String, String> ask(ImmutableList<WorkingOrder> orders) {
+  private ImmutableMap<String, String> ask(ImmutableList<WorkingOrder> orders)
+      throws DriverException {
+    if (requestsLost-- > 0) {
+      throw DriverException.transientError("no answer");
+    }
     List<String> ids = orders.stream().map(WorkingOrder::id).toList();
     asked.add(ids);
     askedAt.add(passed);
@@ -150,6 +155,16 @@ final class CancellerTest {
     assertThat(asked).containsExactly(List.of(), List.of("plain", "inactive"));
     assertThat(result.sentence()).isEqualTo("1 cancelled, 1 inactive");
     assertThat(result.outcome()).isEqualTo(Outcome.CANCELLED);
+  }
+
+  @Test
+  void anInactiveOrderIsNoSuccessUntilIbkrHasTakenARequestForIt() {
+    requestsLost = 3;
+    assertThat(cancel("inactive").outcome()).isEqualTo(Outcome.UNKNOWN);
+
+    requestsLost = 2;
+    assertThat(cancel("inactive").outcome()).isEqualTo(Outcome.CANCELLED);
+    assertThat(asked).containsExactly(List.of());
   }
 
   @Test
