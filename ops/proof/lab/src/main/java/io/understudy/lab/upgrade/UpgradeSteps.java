@@ -336,14 +336,14 @@ final class UpgradeSteps implements AutoCloseable {
     return UpgradeView.parse(
         present
             .operator()
-            .types(0, READ_LIMIT, "--context", "node-" + node.id(), "status", "-o", "json")
+            .types(0, LIMIT, "--context", "node-" + node.id(), "status", "-o", "json")
             .output());
   }
 
   private static String clientVersion(Build build) {
     return build
         .operator()
-        .types(0, READ_LIMIT, "version", "--client")
+        .types(0, LIMIT, "version", "--client")
         .output()
         .strip()
         .replaceFirst("^understudy ", "");
