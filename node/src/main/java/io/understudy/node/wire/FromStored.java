@@ -310,7 +310,8 @@ final class FromStored {
         message.getUnproven(),
         message.getIbkrFault(),
         message.getSecondCode(),
-        message.getOverruled());
+        message.getOverruled(),
+        message.getYields());
   }
 
   static Directives directives(StoredDirectives message) {

@@ -133,6 +133,7 @@ final class ToStored {
         .setIbkrFault(attempt.ibkrFault())
         .setSecondCode(attempt.secondCode())
         .setOverruled(attempt.overruled())
+        .setYields(attempt.yields())
         .build();
   }
 

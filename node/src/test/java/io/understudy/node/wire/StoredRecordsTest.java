@@ -315,7 +315,8 @@ final class StoredRecordsTest {
     for (int i = 0; i < 8; i++) {
       ledger =
           ledger.withAttempt(
-              new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN));
+              new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN)
+                  .withYields(i == 7));
     }
     ledger = LoginPauses.overruled(ledger.withIbkrFault("7").withSecondCode("7"), AT);
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);

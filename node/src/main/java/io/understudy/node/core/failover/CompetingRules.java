@@ -2,6 +2,7 @@ package io.understudy.node.core.failover;
 
 import com.google.common.collect.Comparators;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.ReasonCode;
 import java.time.Duration;
@@ -83,7 +84,24 @@ final class CompetingRules {
 
   /** Ends with the next session. An operator's login takes the session from the other program. */
   static boolean yields(CellPass cell) {
-    return cell.yielding().isPresent() && !cell.loginOrdered();
+    return (cell.yielding().isPresent() || lastLoginYielded(cell)) && !cell.loginOrdered();
+  }
+
+  /** The attempt as the ledger keeps it, so that a restart or a handover displaces nobody. */
+  static LoginAttempt noted(CellPass cell, LoginAttempt attempt) {
+    return attempt.withYields(yields(cell));
+  }
+
+  /** A former leader's login that was cut short may have left a session of our own. */
+  private static boolean lastLoginYielded(CellPass cell) {
+    return cell.ledger().attempts().reverse().stream()
+        .findFirst()
+        .filter(LoginAttempt::yields)
+        .filter(last ->
+            last.verdict() == LoginAttempt.Verdict.OPEN
+                ? last.epoch().equals(cell.epoch())
+                : last.verdict() == LoginAttempt.Verdict.NOT_SUBMITTED || last.ibkrFault())
+        .isPresent();
   }
 
   /** The pause that the next login waits for. Either clock ends it, since the wall's may be set. */

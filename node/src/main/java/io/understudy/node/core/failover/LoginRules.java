@@ -117,7 +117,8 @@ final class LoginRules {
             cell.stillEntitled(records),
             ImmutableList.of(
                 new GuardedWrite.LedgerUpdate(
-                    ledger.withAttempt(attempt), records.ledger().version())),
+                    ledger.withAttempt(CompetingRules.noted(cell, attempt)),
+                    records.ledger().version())),
             Optional.empty());
     cell.stay(stage.writing(write));
   }

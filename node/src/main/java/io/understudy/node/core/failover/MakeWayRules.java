@@ -97,7 +97,7 @@ final class MakeWayRules {
         };
     return leads
         && !cell.directives().paused()
-        && !cell.loginOrdered()
+        && !(cell.loginOrdered() && cell.phase() == Phase.LOGGING_IN)
         && !CompetingRules.competes(cell)
         && !nextLoginNeedsOperator(cell);
   }

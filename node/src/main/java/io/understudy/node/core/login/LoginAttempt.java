@@ -13,6 +13,7 @@ import java.time.Instant;
  *     short by this node
  * @param secondCode it was granted a second one-time code, so IBKR may count it twice
  * @param overruled a forced unlock has allowed one login after this one, beyond the cap for a day
+ * @param yields it was to leave the session to another program that has it
  */
 @Immutable
 public record LoginAttempt(
@@ -24,10 +25,11 @@ public record LoginAttempt(
     boolean unproven,
     boolean ibkrFault,
     boolean secondCode,
-    boolean overruled) {
+    boolean overruled,
+    boolean yields) {
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true, false, false, false);
+    this(id, node, epoch, at, verdict, true, false, false, false, false);
   }
 
   /** The result of the attempt. */
@@ -56,23 +58,33 @@ public record LoginAttempt(
   }
 
   public LoginAttempt withVerdict(Verdict value) {
-    return new LoginAttempt(id, node, epoch, at, value, unproven, ibkrFault, secondCode, overruled);
+    return new LoginAttempt(
+        id, node, epoch, at, value, unproven, ibkrFault, secondCode, overruled, yields);
   }
 
   LoginAttempt withIbkrFault() {
-    return new LoginAttempt(id, node, epoch, at, verdict, unproven, true, secondCode, overruled);
+    return new LoginAttempt(
+        id, node, epoch, at, verdict, unproven, true, secondCode, overruled, yields);
   }
 
   LoginAttempt withSecondCode() {
-    return new LoginAttempt(id, node, epoch, at, verdict, unproven, ibkrFault, true, overruled);
+    return new LoginAttempt(
+        id, node, epoch, at, verdict, unproven, ibkrFault, true, overruled, yields);
   }
 
   LoginAttempt withOverruled() {
-    return new LoginAttempt(id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, true);
+    return new LoginAttempt(
+        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, true, yields);
+  }
+
+  public LoginAttempt withYields(boolean value) {
+    return new LoginAttempt(
+        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, overruled, value);
   }
 
   /** It has led to a stable service, or its end was intended. */
   public LoginAttempt proven() {
-    return new LoginAttempt(id, node, epoch, at, verdict, false, ibkrFault, secondCode, overruled);
+    return new LoginAttempt(
+        id, node, epoch, at, verdict, false, ibkrFault, secondCode, overruled, yields);
   }
 }

@@ -15,9 +15,12 @@ import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody opens IBKR's app with the gateway's username, twice within ten minutes. */
@@ -99,6 +102,26 @@ class CompetingRulesTest {
     node.waits(SECOND);
 
     assertThat(node.asked(Effect.Login.class).permit().yields()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SESSION_LEFT, true", "SERVER_FAULT, true", "PAGE_NOT_LOADED, true", ", false"})
+  void theNextLeaderYieldsTooUnlessTheSessionMayBeOurs(
+      LoginResult.@Nullable Kind end, boolean yields) throws DriverException {
+    OneNode node = losesTheSessionTwice(SecondFactorKind.NONE);
+    restartsItsProgram(node);
+    node.waits(Duration.ofSeconds(31));
+    if (end != null) {
+      node.loginEnds(end);
+    }
+    Instant later = node.now().wall().plus(Duration.ofMinutes(2));
+    node.dies();
+
+    OneNode next = OneNode.begun(ensemble, SecondFactorKind.NONE);
+    next.clockIs(later);
+    next.runsPrograms(Duration.ofSeconds(10));
+
+    assertThat(next.asked(Effect.Login.class).permit().yields()).isEqualTo(yields);
   }
 
   @Test

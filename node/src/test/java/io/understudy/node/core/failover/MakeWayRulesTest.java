@@ -9,6 +9,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
@@ -169,6 +170,20 @@ class MakeWayRulesTest {
 
     assertThat(staysFor(200, this::comparisonsFail)).isBetween(110, 121);
     assertHandsOver("could not trade for 2 minutes: no positions");
+  }
+
+  @Test
+  void anOperatorsLoginThatFindsASessionDoesNotKeepItThere() throws DriverException {
+    node.reconciles();
+    var _ = standby(true);
+    Command.Meta meta =
+        new Command.Meta(OneNode.LIVE, "r", Epoch.NONE, "test", "anna", false, Optional.empty());
+    node.sees(new Observation.CommandReceived(1, new Command.Login(meta)));
+    node.waits(SECOND);
+    assertThat(node.cell().loginOrdered()).isTrue();
+
+    var _ = staysFor(200, this::comparisonsFail);
+    assertHandsOver("could not trade for 2 minutes");
   }
 
   @Test
