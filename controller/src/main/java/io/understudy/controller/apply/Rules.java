@@ -127,7 +127,11 @@ final class Rules {
               "%s is paused, so no node would log in after a restart of %s; run `understudy resume` or `understudy logout`, or add --skip %2$s"
                   .formatted(gateway.getId(), host));
     }
-    if (nodes == 1 || is(host, Phase.PHASE_NEEDS_OPERATOR, gateway)) {
+    // No order passes anyway, and the next leader would find the same difference.
+    boolean refuses =
+        gateway.getCellsList().stream()
+            .anyMatch(cell -> cell.getNode().equals(host) && cell.getRefusesOrders());
+    if (nodes == 1 || refuses || is(host, Phase.PHASE_NEEDS_OPERATOR, gateway)) {
       return new Go();
     }
     if (afterSwitchover(gateway) instanceof Wait wait) {

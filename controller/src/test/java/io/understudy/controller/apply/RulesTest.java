@@ -36,6 +36,7 @@ final class RulesTest {
         case "logged out" -> directives.setLoggedOut(true);
         case "switching" -> directives.setSwitchoverTo("b");
         case "stuck" -> a.setPhase(Phase.PHASE_NEEDS_OPERATOR);
+        case "refusing" -> a.setRefusesOrders(true);
         case "paused without a login" -> a.setPhase(Phase.PHASE_STANDBY);
         case "engine" -> a.setEngine(Engine.getDefaultInstance());
         case "alone" -> gateway.clearLeader();
@@ -64,6 +65,7 @@ final class RulesTest {
           b | 2 | switching              | Wait
           a | 2 | alone                  | Wait
           a | 2 | stuck                  | Go
+          a | 2 | refusing               | Go
           a | 2 | engine                 | Switch
           a | 2 | halted                 | Switch
           a | 2 | logged out             | Go
