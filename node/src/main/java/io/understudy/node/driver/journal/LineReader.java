@@ -1,7 +1,7 @@
 package io.understudy.node.driver.journal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -41,8 +41,7 @@ final class LineReader {
       return readRecord(node, type);
     }
     if (raw == ImmutableList.class) {
-      // The version that wrote the line may not have known this list.
-      return node.isNull() ? ImmutableList.of() : ImmutableList.copyOf(elements(node, type));
+      return ImmutableList.copyOf(elements(node, type));
     }
     if (raw == ImmutableSet.class) {
       return ImmutableSet.copyOf(elements(node, type));
@@ -52,10 +51,6 @@ final class LineReader {
     }
     if (raw == ImmutableSortedMap.class) {
       return sorted(entries(node, type));
-    }
-    if (raw == Boolean.class && node.isNull()) {
-      // The version that wrote the line did not know this flag.
-      return false;
     }
     return readScalar(node, raw);
   }
@@ -84,14 +79,13 @@ final class LineReader {
     if (!node.isObject()) {
       throw new MalformedLineException("no object for " + type);
     }
-    refuseUnknown(node, shape);
+    JsonNode fields = OlderLines.withoutFormerFields((ObjectNode) node, type.getRawType());
+    refuseUnknown(fields, shape);
     for (int i = 0; i < components.length; i++) {
       Shape.Part part = shape.parts().get(i);
-      JsonNode value = node.path(part.name());
-      components[i] =
-          read(
-              value.isMissingNode() ? NullNode.getInstance() : value,
-              type.resolveType(part.type()));
+      JsonNode value = fields.path(part.name());
+      TypeToken<?> declared = type.resolveType(part.type());
+      components[i] = read(value.isMissingNode() ? OlderLines.empty(declared) : value, declared);
     }
     return make(shape, components);
   }

@@ -1,0 +1,45 @@
+package io.understudy.node.driver.journal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.reflect.TypeToken;
+import java.util.Collection;
+import java.util.Map;
+
+/** Bridges the differences between the records of released versions and today's. */
+final class OlderLines {
+  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+  private OlderLines() {}
+
+  /**
+   * What stands for a field that the writer did not know: nothing, false, zero, an enum's first
+   * value, or a record of these. Other types get null, which only an optional accepts.
+   */
+  static JsonNode empty(TypeToken<?> type) {
+    Class<?> raw = type.getRawType();
+    if (raw.isRecord() && Shape.of(raw).transparent()) {
+      return empty(type.resolveType(Shape.of(raw).parts().getFirst().type()));
+    } else if (raw.isRecord() || Map.class.isAssignableFrom(raw)) {
+      return JSON.objectNode();
+    } else if (Collection.class.isAssignableFrom(raw)) {
+      return JSON.arrayNode();
+    } else if (raw.isEnum()) {
+      return JSON.textNode(((Enum<?>) raw.getEnumConstants()[0]).name());
+    } else if (raw == boolean.class) {
+      return JSON.booleanNode(false);
+    }
+    return raw == int.class || raw == long.class ? JSON.numberNode(0) : JSON.nullNode();
+  }
+
+  /** Changes the given fields. Goes by the record's name, since not every record is public. */
+  static ObjectNode withoutFormerFields(ObjectNode fields, Class<?> record) {
+    if (record.getSimpleName().equals("Outage")) {
+      fields.remove("dropped");
+    } else if (record.getSimpleName().equals("LoginLedger") && fields.has("lastStep")) {
+      fields.putArray("steps").add(fields.remove("lastStep"));
+    }
+    return fields;
+  }
+}
