@@ -3,6 +3,7 @@ package io.understudy.node.loop;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.testing.ServerSpecs;
@@ -68,6 +69,11 @@ abstract class LivePair {
         nodes,
         secondFactor,
         new SilentJournal(),
-        sessionTimeout);
+        sessionTimeout,
+        comparisons());
+  }
+
+  ComparisonSettings comparisons() {
+    return ComparisonSettings.DEFAULT;
   }
 }

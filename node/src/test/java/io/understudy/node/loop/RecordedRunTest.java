@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
+import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
@@ -69,7 +70,8 @@ class RecordedRunTest {
         nodes,
         SecondFactorKind.TOTP,
         new FileJournal(journals.resolve(name)),
-        TestNode.SESSION_TIMEOUT);
+        TestNode.SESSION_TIMEOUT,
+        ComparisonSettings.DEFAULT);
   }
 
   private void assertReplays(String name) throws Exception {

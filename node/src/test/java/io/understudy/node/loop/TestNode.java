@@ -8,6 +8,7 @@ import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.failover.CommandAnswer;
+import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.NodeSettings;
 import io.understudy.node.core.failover.Phase;
@@ -68,7 +69,15 @@ final class TestNode {
       Map<NodeId, TestNode> all,
       SecondFactorKind factor)
       throws DriverException {
-    this(name, connect, broker, all, factor, new SilentJournal(), SESSION_TIMEOUT);
+    this(
+        name,
+        connect,
+        broker,
+        all,
+        factor,
+        new SilentJournal(),
+        SESSION_TIMEOUT,
+        ComparisonSettings.DEFAULT);
   }
 
   TestNode(
@@ -78,7 +87,8 @@ final class TestNode {
       Map<NodeId, TestNode> all,
       SecondFactorKind factor,
       Journal journal,
-      Duration sessionTimeout)
+      Duration sessionTimeout,
+      ComparisonSettings comparisons)
       throws DriverException {
     id = new NodeId(name);
     gateway = new FakeGateway(id, broker);
@@ -98,6 +108,7 @@ final class TestNode {
                 3,
                 ImmutableList.of(),
                 DrillSettings.DEFAULT)
+            .withComparisons(comparisons)
             .withRelay(Optional.of(name + ":4001"));
     NodeSettings settings =
         new NodeSettings(
