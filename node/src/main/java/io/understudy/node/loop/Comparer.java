@@ -215,7 +215,7 @@ final class Comparer {
     Instant readAt = wall.instant();
     Assessment found = assessed(compare, books, first.held(), listed);
     if (found.awaited() != Awaited.FILLS) {
-      return trusted(found, books);
+      return trusted(compare, found, books);
     }
     waitOut(Awaited.FILLS, policy);
     Listed later = executions(since, policy.forFills());
@@ -223,14 +223,17 @@ final class Comparer {
       throw DriverException.transientError(later.failure());
     }
     Executions all = listed.executions().completedBy(later.executions(), readAt);
-    return trusted(assessed(compare, books, first.held(), new Listed(all, "")), books);
+    return trusted(compare, assessed(compare, books, first.held(), new Listed(all, "")), books);
   }
 
-  /** The last known books say nothing about a difference that fills do not explain. */
-  private static Assessment trusted(Assessment found, KnownBooks.Newest books)
+  /** A difference from the last known books may be none: another node may have a better source. */
+  private static Assessment trusted(
+      Effect.ComparePositions compare, Assessment found, KnownBooks.Newest books)
       throws DriverException {
     ReconciliationReport report = found.report();
-    if (books.failure().isPresent() && report.differing() > report.explanation().held()) {
+    if (books.failure().isPresent()
+        && !compare.lastKnownMayDiffer()
+        && report.differing() > report.explanation().held()) {
       throw books.failure().get();
     }
     return found;
@@ -290,12 +293,18 @@ final class Comparer {
     ImmutableList<WorkingOrder> open = held.orders().map(Orders::open).orElse(ImmutableList.of());
     Scope scope = cell.scope();
     ImmutableList<Position> all = books.expected().positions();
-    Symbols.Resolved resolved = byConid(scope.ofBooks(all, held.positions()), held, listed);
+    ImmutableList<Position> written = scope.ofBooks(all, held.positions());
+    Symbols.Resolved resolved = byConid(written, held, listed);
     ImmutableList<Position> rows = scope.ofBooks(resolved.positions(), held.positions());
     Learned learned = cell.books().learned();
     Expiries expiries =
         new Expiries(
-            learned.lastDays(), rows, held.positions(), listed.executions().all(), held.at());
+            learned.lastDays(),
+            written,
+            resolved.positions(),
+            held.positions(),
+            listed.executions().all(),
+            held.at());
     cell.books().learn(known -> known.with(expiries));
     Comparison comparison =
         Reconciliation.compare(

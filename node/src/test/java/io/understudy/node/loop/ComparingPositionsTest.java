@@ -98,6 +98,7 @@ final class ComparingPositionsTest {
         new Epoch(1),
         strict,
         givesWay,
+        false,
         leniency,
         ImmutableList.of(),
         ImmutableList.of());

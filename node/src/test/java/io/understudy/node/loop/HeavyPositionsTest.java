@@ -189,6 +189,7 @@ final class HeavyPositionsTest {
               Epoch.NONE,
               false,
               false,
+              false,
               Leniency.EXPLAINED,
               ImmutableList.of(),
               ImmutableList.of());

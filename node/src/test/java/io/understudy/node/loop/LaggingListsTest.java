@@ -79,6 +79,7 @@ final class LaggingListsTest {
             new Epoch(1),
             false,
             false,
+            false,
             Leniency.EXPLAINED,
             ImmutableList.of(),
             ImmutableList.of());

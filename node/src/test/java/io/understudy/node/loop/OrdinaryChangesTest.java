@@ -54,6 +54,7 @@ final class OrdinaryChangesTest {
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
   private Instant now = Instant.parse("2026-12-18T23:00:00Z");
   private Scope scope = Scope.ALL;
+  private boolean lastKnownMayDiffer;
   private Epoch epoch = Epoch.NONE;
   private Optional<BooksStore.Copy> stored = Optional.empty();
 
@@ -105,6 +106,7 @@ final class OrdinaryChangesTest {
                   own,
                   false,
                   false,
+                  lastKnownMayDiffer,
                   leniency,
                   ImmutableList.copyOf(accepted),
                   ImmutableList.of()),
@@ -181,6 +183,19 @@ final class OrdinaryChangesTest {
     overnight();
     holds("U1,4,SPY (STK USD),100");
     assertThat(differing()).containsExactly("4");
+  }
+
+  @Test
+  void theNextLeaderKnowsTheLastDayOfAContractMonth() throws Exception {
+    books("U1,,ES,FUT,202612,2", "U1,,NQ,FUT,202612,1");
+    holds("U1,6,ES (FUT 20261218 USD),2", "U1,7,NQ (FUT 20261221 USD),1");
+    assertThat(differing()).isEmpty();
+    holds();
+    assertThat(differing()).hasSize(2);
+
+    overnight();
+    assertThat(takeover().notes()).singleElement().asString().contains("expired (20261218)");
+    assertThat(differing()).singleElement().asString().startsWith("NQ");
   }
 
   @Test
@@ -274,5 +289,7 @@ final class OrdinaryChangesTest {
 
     holds("U1,1,AAPL (STK USD),120");
     assertThatThrownBy(() -> new Leader().compares(leniency)).hasMessageContaining("line 2");
+    lastKnownMayDiffer = true;
+    assertThat(new Leader().compares(leniency).report().differing()).isEqualTo(1);
   }
 }

@@ -63,6 +63,8 @@ final class ComparisonRules {
             cell.epoch(),
             strict,
             givesWay,
+            // An engine that may read can repair its source.
+            cell.settings.comparisons().onDifference() != OnDifference.SHUT,
             leniency,
             accepted,
             cell.watch().allowances()));

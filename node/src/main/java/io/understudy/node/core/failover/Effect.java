@@ -136,6 +136,8 @@ public sealed interface Effect {
    * Observation.PositionsCompared}, which has no report if it failed.
    *
    * @param givesWay whether it ends early for any other call, such as an operator's cancellation
+   * @param lastKnownMayDiffer whether an unexplained difference from the last known books is a
+   *     result. Otherwise the comparison fails as their source did
    * @param accepted ids of discrepancies
    * @param allowances as the last comparison of this epoch left them
    */
@@ -146,6 +148,7 @@ public sealed interface Effect {
       Epoch epoch,
       boolean strict,
       boolean givesWay,
+      boolean lastKnownMayDiffer,
       Leniency leniency,
       ImmutableList<String> accepted,
       ImmutableList<Allowance> allowances)

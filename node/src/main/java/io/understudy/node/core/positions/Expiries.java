@@ -21,10 +21,11 @@ import java.util.stream.Stream;
  */
 public final class Expiries {
   private static final int DAY_LENGTH = "yyyyMMdd".length();
+  private static final int MONTH_LENGTH = "yyyyMM".length();
   private static final int DAYS_AHEAD = 14;
   private static final int REMEMBERED_MAX = 1_000;
 
-  private final Map<String, String> byConid = new TreeMap<>();
+  private final Map<String, String> lastDays = new TreeMap<>();
   private final String today;
   private final String horizon;
 
@@ -32,9 +33,12 @@ public final class Expiries {
    * What IBKR says counts before what the books say.
    *
    * @param remembered from earlier comparisons: IBKR does not describe what it has dropped
+   * @param written the rows as the books have them
+   * @param rows the same ones, by conid where that was found
    */
   public Expiries(
       ImmutableMap<String, String> remembered,
+      ImmutableList<Position> written,
       ImmutableList<Position> rows,
       ImmutableList<Position> held,
       ImmutableList<Execution> fills,
@@ -47,17 +51,31 @@ public final class Expiries {
     }
     fills.forEach(fill -> note(fill.instrument(), fill.description().expiry()));
     held.forEach(holding -> note(holding.instrument(), holding.description().expiry()));
-  }
-
-  private void note(String conid, String day) {
-    if (day.length() == DAY_LENGTH) {
-      byConid.compute(conid, (_, _) -> day.compareTo(horizon) <= 0 ? day : null);
+    // Once IBKR has dropped the contract, only the row's name is left to find its day by.
+    for (int i = 0; i < rows.size(); i++) {
+      String name = written.get(i).instrument();
+      String last = lastDays.get(rows.get(i).instrument());
+      if (last != null && namesMonth(name)) {
+        lastDays.put(name, last);
+      }
     }
   }
 
-  /** The earliest, by conid. */
+  private static boolean namesMonth(String name) {
+    return InstrumentName.read(name)
+        .filter(one -> one.expiry().length() == MONTH_LENGTH)
+        .isPresent();
+  }
+
+  private void note(String instrument, String day) {
+    if (day.length() == DAY_LENGTH) {
+      lastDays.compute(instrument, (_, _) -> day.compareTo(horizon) <= 0 ? day : null);
+    }
+  }
+
+  /** The earliest, by conid or by the name in the books. */
   public ImmutableMap<String, String> toRemember() {
-    return byConid.entrySet().stream()
+    return lastDays.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
         .limit(REMEMBERED_MAX)
         .collect(toImmutableMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -89,12 +107,12 @@ public final class Expiries {
             found.expected().toPlainString());
   }
 
-  /** A name may have only the month, which must then be over. */
+  /** A name may have only the month, which must be over unless the day is known. */
   private Optional<String> ended(Discrepancy found) {
     return InstrumentName.read(found.instrument())
         .filter(name -> !name.instrumentClass().equals("STK"))
-        .map(Instrument::expiry)
-        .or(() -> Optional.ofNullable(byConid.get(found.instrument())))
+        .map(name -> lastDays.getOrDefault(found.instrument(), name.expiry()))
+        .or(() -> Optional.ofNullable(lastDays.get(found.instrument())))
         .filter(day -> !day.isEmpty() && day.compareTo(today.substring(0, day.length())) < 0);
   }
 }

@@ -106,15 +106,20 @@ public final class Fills {
               : "IBKR's list of fills may be incomplete");
     }
     Instant since = since(moments.booksAsOf(), moments.heldAt(), leniency);
-    Stream<Execution> fills = listed.all().stream().filter(fill -> !fill.time().isBefore(since));
+    Predicate<Execution> recent = fill -> !fill.time().isBefore(since);
     OptionalInt last = moments.lastExecution().map(listed::place).orElse(OptionalInt.empty());
     if (last.isEmpty()) {
-      return new Fills(fills, Optional.empty(), moments, leniency, "");
+      return new Fills(
+          listed.all().stream().filter(recent), Optional.empty(), moments, leniency, "");
     }
     Function<Execution, Booked> booked = booked(listed.all(), last.getAsInt());
     Instant recently = moments.heldAt().minus(BLUR);
+    // The books' time does not limit how far the engine lags. But an old fill that cannot explain
+    // anything is no obstacle: its owner may have booked it by hand, or accepted it.
+    Instant earliest = since(Instant.EPOCH, moments.heldAt(), leniency);
     return new Fills(
-        fills
+        listed.all().stream()
+            .filter(recent.or(fill -> counts(fill, leniency) && !fill.time().isBefore(earliest)))
             .filter(fill -> booked.apply(fill) != Booked.YES || !fill.time().isBefore(recently))
             .sorted(Comparator.comparing(booked)),
         Optional.of(booked),
@@ -142,7 +147,7 @@ public final class Fills {
     };
   }
 
-  /** The time of the earliest fill that can explain anything. */
+  /** The time of the earliest fill that can explain anything, if the books name no execution. */
   public static Instant since(Instant booksAsOf, Instant heldAt, Leniency leniency) {
     Instant from =
         leniency == Leniency.IN_FLIGHT
@@ -155,7 +160,7 @@ public final class Fills {
   /** The fills that add up to {@code difference} in that holding. */
   Optional<ImmutableList<Execution>> explaining(Discrepancy holding, BigDecimal difference) {
     ImmutableList<Execution> fills = in(holding);
-    if (!fills.stream().allMatch(this::counts)) {
+    if (!fills.stream().allMatch(fill -> counts(fill, leniency))) {
       return Optional.empty();
     }
     BigDecimal[] sums = new BigDecimal[fills.size() + 1];
@@ -266,7 +271,7 @@ public final class Fills {
   /** Why they do not explain this difference, where there is more to say than that. */
   String obstacle(Discrepancy holding) {
     return in(holding).stream()
-        .filter(fill -> !counts(fill))
+        .filter(fill -> !counts(fill, leniency))
         .findFirst()
         .map(fill ->
             (fill.origin() == Execution.Origin.OTHER
@@ -277,7 +282,7 @@ public final class Fills {
   }
 
   /** Any program's fill may be in flight. Only one that is known as such may open a gate. */
-  private boolean counts(Execution fill) {
+  private static boolean counts(Execution fill, Leniency leniency) {
     return fill.origin() == Execution.Origin.API
         || (fill.origin() == Execution.Origin.UNKNOWN && leniency == Leniency.IN_FLIGHT);
   }

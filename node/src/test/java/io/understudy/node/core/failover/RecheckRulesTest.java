@@ -120,6 +120,7 @@ final class RecheckRulesTest {
     assertThat(node.record().reason().sentence()).contains("(d5): orders are refused until");
     assertThat(secondsUntilItCompares()).isEqualTo(6);
     assertThat(node.asked(Effect.ComparePositions.class).leniency()).isEqualTo(Leniency.NONE);
+    assertThat(node.asked(Effect.ComparePositions.class).lastKnownMayDiffer()).isTrue();
     node.cannotCompare();
     assertThat(node.record().refusesOrders()).isTrue();
     Instant since = node.record().phaseSince();

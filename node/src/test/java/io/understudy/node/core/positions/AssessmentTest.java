@@ -117,6 +117,27 @@ final class AssessmentTest {
     assertThat(compared(100, 100 + more).clean()).as(what).isEqualTo(passes);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a slow engine,                           EXPLAINED,   0, API,   108, true",
+    "its old fill cannot be left out,         EXPLAINED,   0, API,   103, false",
+    "an old manual trade is no obstacle,      EXPLAINED,   0, OTHER, 103, true",
+    "nor does it explain anything,            EXPLAINED,   0, OTHER, 108, false",
+    "a connected engine lags by a minute,     IN_FLIGHT, 530, API,   108, true",
+    "a connected engine has lost a fill,      IN_FLIGHT, 400, API,   108, false",
+  })
+  void fillsAfterTheLastExecutionButLongBeforeTheBooks(
+      String what, Leniency reach, int second, Origin origin, int held, boolean passes) {
+    leniency = reach;
+    booksAsOf = BOOKS.plusSeconds(570);
+    fill(-10, 1);
+    fill("U1", second, 5, origin);
+    fill(575, 3);
+    lastExecution = Optional.of("e0");
+
+    assertThat(compared(100, held).clean()).as(what).isEqualTo(passes);
+  }
+
   @Test
   void anEarlierExplanationIsNotAddedToTheFillsAfterTheLastExecution() {
     fill(-5, 1);
