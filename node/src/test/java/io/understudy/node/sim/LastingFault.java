@@ -137,17 +137,25 @@ final class LastingFault {
     }
     Daemon leader = yielding().orElseThrow();
     for (int day = 0; day < DAYS; day++) {
-      if (runUntil(PERSON_STAYS_SECONDS / (day + 1), () -> !username.heldByHuman())) {
+      if (runUntil(
+          PERSON_STAYS_SECONDS / (day + 1), () -> !username.heldByHuman() || madeWay(leader))) {
         if (!leader.alive()) {
           // An earlier fault has struck late. A takeover is no retry.
           return;
         }
-        throw broken("a retry has displaced the person who has the session");
+        throw broken(
+            username.heldByHuman()
+                ? "the leader has made way during a competing session"
+                : "a retry has displaced the person who has the session");
       }
       world.skip(Duration.ofDays(1));
     }
     username.humanLeaves();
     var _ = tradesWithin(LOGIN_SECONDS_MAX, "a competing session");
+  }
+
+  private boolean madeWay(Daemon leader) {
+    return leader.cell(gateway).reason().code().equals("HandedOver");
   }
 
   private boolean yields() {

@@ -52,7 +52,7 @@ final class LivenessMutantsTest {
                 "&& !CompetingRules.competes(cell)",
                 ""),
             7L,
-            "has displaced the person"),
+            "has made way"),
         arguments(
             new Mutant(
                 "a retry takes the session from the other program",
