@@ -3,6 +3,7 @@ package io.understudy.node.sim;
 import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import java.time.Duration;
@@ -89,7 +90,8 @@ final class Weekend {
         operators.insist(username.gateway, step % 2 == 1);
       }
       runWithoutLock(STEP);
-      if (twist != Twist.OPERATOR_INSISTS && username.failuresWithin(Duration.ofMinutes(1)) > 2) {
+      if (twist != Twist.OPERATOR_INSISTS
+          && username.failuresWithin(Duration.ofMinutes(1)) > 2 + forgiven()) {
         throw new PromiseBroken(Promise.LOGIN_BUDGET, "passwords follow server faults at once");
       }
       if (step >= FIRST_STEPS) {
@@ -118,6 +120,13 @@ final class Weekend {
       case PROBE_ALWAYS_FAILS -> Optional.of(Reach.AWAY);
       case PROBE_COMES_AND_GOES -> Optional.of(Reach.THERE).filter(_ -> step % 2 == 1);
     };
+  }
+
+  /** An unlock that was meant for an earlier lock may arrive now, and ends the pause. */
+  private long forgiven() {
+    return cluster.ensemble().ledger(username.gateway).sinceSuccess().stream()
+        .filter(login -> login.verdict() == LoginAttempt.Verdict.FORGIVEN)
+        .count();
   }
 
   /** A probe that works ends the wait at once; without one it ends within a day. */
