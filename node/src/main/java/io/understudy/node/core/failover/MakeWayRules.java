@@ -20,6 +20,9 @@ final class MakeWayRules {
   /** Long enough for both nodes to probe again, when an outage has just begun or ended. */
   private static final Duration CUT_OFF_PATIENCE = Duration.ofSeconds(20);
 
+  /** The first lists of a session often fail, and the wait for its login does not count here. */
+  private static final Duration NEW_SESSION_PATIENCE = Duration.ofSeconds(30);
+
   private static final String CODE = "CannotTrade";
 
   /** Why no order can pass. */
@@ -133,7 +136,8 @@ final class MakeWayRules {
 
   /** Each call of a comparison has a time limit, so one that has not ended is getting answers. */
   private static boolean makesProgress(CellPass cell) {
-    return cell.stage() instanceof Stage.Reconciling stage && stage.comparison().isPresent();
+    return cell.stage() instanceof Stage.Reconciling stage
+        && (stage.comparison().isPresent() || !cell.due(cell.since().plus(NEW_SESSION_PATIENCE)));
   }
 
   // ---- the trouble

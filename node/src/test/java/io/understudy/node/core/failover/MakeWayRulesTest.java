@@ -262,6 +262,20 @@ class MakeWayRulesTest {
   }
 
   @Test
+  void aSessionThatCameLateIsNotGivenUpAtItsFirstFailedComparison() throws DriverException {
+    node.logsIn();
+    var _ = standby(true);
+    assertThat(staysFor(130)).isEqualTo(130);
+    node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+    node.loginEnds(LoginResult.Kind.SUBMITTED);
+    node.waits(SECOND);
+    assertThat(node.phase()).isEqualTo(Phase.RECONCILING);
+
+    assertThat(staysFor(200, this::comparisonsFail)).isBetween(25, 31);
+    assertHandsOver("could not trade");
+  }
+
+  @Test
   void aHaltIsNoTrouble() throws DriverException {
     node.serves();
     var _ = standby(true);
