@@ -23,8 +23,11 @@ final class OrderBook {
   /** IBKR allows an id again after this. */
   private static final Duration ID_LIFETIME = Duration.ofHours(24);
 
-  /** The last order of the former session may take a moment to appear in the lists. */
-  static final Duration SETTLING = Duration.ofSeconds(2);
+  /**
+   * The last order of the former session may take a while to appear in the lists. IBKR gives each
+   * list once in this time, and the first is not loaded, so waiting for it delays no order.
+   */
+  static final Duration SETTLING = Duration.ofSeconds(5);
 
   /** An empty list that IBKR does not mark as loaded counts this long after the first one. */
   private static final Duration LOADING = Duration.ofSeconds(20);

@@ -268,6 +268,16 @@ final class RepeatedOrdersTest {
   }
 
   @Test
+  void aListThatMayStillLackTheFormerSessionsLastOrderClearsNothing() {
+    orders.beginSession(true);
+    orders.warmUp(program);
+    pass(Duration.ofSeconds(4));
+
+    assertThat(impatiently(order("one")).status()).isEqualTo(503);
+    assertThat(ibkr.bodies(PLACE)).isEmpty();
+  }
+
+  @Test
   void withoutListsTradingGoesOnWithAWarningButAKnownRepetitionIsRefused() {
     ibkr.answers(PLACE, () -> LOST);
     var _ = send(order("one"));
