@@ -86,8 +86,8 @@ final class Damage implements AutoCloseable {
         harms.remove(harm);
         lastTouched = Instant.now();
         if (harm.kind() != Blow.Kind.KILL) {
-          String where = harm.host().equals(EVERYBODY) ? "" : " of " + harm.host();
-          timeline.event("the " + harm.kind() + where + " is over");
+          String where = harm.host().equals(EVERYBODY) ? "" : ": " + harm.host();
+          timeline.event("over: " + harm.kind() + where);
         }
       }
     }

@@ -6,10 +6,13 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.fault.SupervisedHosts;
+import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
-import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -239,11 +242,7 @@ final class Storm {
             .sorted()
             .findFirst()
             .orElseThrow();
-    Path file =
-        PrivateFiles.write(
-            cluster.directory().resolve("timeline.log"),
-            String.join("\n", timeline.since(Instant.EPOCH)) + "\n");
-    narrator.chapter("Before the failure; all of it is in " + file);
+    narrator.chapter("Before the failure");
     timeline.since(lastTrade.minus(SHOWN)).forEach(narrator::say);
     programs
         .logs()
@@ -265,6 +264,20 @@ final class Storm {
     ImmutableList<String> critical = alerts.critical();
     narrator.say("Critical alerts: " + (critical.isEmpty() ? "none" : String.join(", ", critical)));
     narrator.say(Trading.summary(programs.log(), broker));
+    narrator.say("What nodes and programs said is in " + writeTimeline());
+  }
+
+  private Path writeTimeline() {
+    Path file =
+        Installation.find()
+            .root()
+            .resolve("target/lab/storm-" + cluster.settings().drivers().getFirst() + ".txt");
+    try {
+      Files.createDirectories(file.getParent());
+      return Files.write(file, timeline.since(Instant.EPOCH));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write " + file, e);
+    }
   }
 
   private String words(Gaps.Gap gap) {
