@@ -56,6 +56,9 @@ final class MarketControl {
     holdings.contracts().learn(body);
     ObjectNode contract = holdings.contracts().of(body.path("conid").asInt());
     Fills.move(holdings, account, contract, change, number(contract, "mktPrice"));
+    if (body.path("delist").asBoolean(false)) {
+      holdings.positions(account).removeIf(row -> row.path("conid").equals(body.path("conid")));
+    }
   }
 
   /** All positions, orders and executions, in one form for every API. */

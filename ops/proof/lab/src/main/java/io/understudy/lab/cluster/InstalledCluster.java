@@ -101,10 +101,8 @@ final class InstalledCluster {
         gateway.remove("maintenance-region");
       }
       gateway.set(driver.program().brokerKey(), broker.toString());
-      if (settings.books() != LabSettings.Books.NONE) {
-        gateway.set("positions.source", "json-file");
-        gateway.set("positions.path", positions);
-      }
+      gateway.set("positions.source", "json-file");
+      gateway.set("positions.path", positions);
     }
     return file;
   }

@@ -84,8 +84,8 @@ public record LabSettings(
     SHARED,
     /** Each in a file of its own. At first, only that of the first node is current. */
     ON_EACH_NODE,
-    /** Nowhere. */
-    NONE
+    /** The same, and compared every 30 s. */
+    COMPARED_OFTEN
   }
 
   /** Whether the gateways know IBKR's maintenance windows. */

@@ -69,7 +69,7 @@ public final class LabWorld {
     for (Host node : settings.nodes()) {
       if (node.equals(settings.nodes().getFirst())) {
         PrivateFiles.write(expectedPositions(node.name()), LabPositions.expected());
-      } else if (settings.books() == LabSettings.Books.ON_EACH_NODE) {
+      } else if (settings.books() != LabSettings.Books.SHARED) {
         LabPositions.writeOutdated(expectedPositions(node.name()));
       }
     }
@@ -221,8 +221,8 @@ public final class LabWorld {
   /** The file in which that node reads them. */
   Path expectedPositions(String node) {
     return switch (settings.books()) {
-      case SHARED, NONE -> expectedPositions();
-      case ON_EACH_NODE -> home(node).resolve(expectedPositions().getFileName());
+      case SHARED -> expectedPositions();
+      case ON_EACH_NODE, COMPARED_OFTEN -> home(node).resolve(expectedPositions().getFileName());
     };
   }
 

@@ -69,7 +69,7 @@ final class NodeConfigFile {
     gateway.set("username-file", secrets.usernameFile(index));
     gateway.replace("password-file", secrets.passwordFile());
     gateway.replace("second-factor.secret-file", secrets.totpFile());
-    gateway.replace("positions.path", world.expectedPositions(endpoints.id()));
+    gateway.set("positions.path", world.expectedPositions(endpoints.id()));
     gateway.set("relay.listen", endpoints.at(ports.relay()));
 
     Driver driver = world.settings().drivers().get(index);

@@ -53,6 +53,9 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
         gateway.set("second-factor.kind", "none");
         gateway.remove("second-factor.secret-file");
       }
+      if (settings.books() == LabSettings.Books.COMPARED_OFTEN) {
+        gateway.set("positions.interval", "30s");
+      }
       if (pace.isSlow()) {
         stretch(gateway, driver);
       }

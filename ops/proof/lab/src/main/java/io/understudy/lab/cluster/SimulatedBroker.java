@@ -129,6 +129,11 @@ public final class SimulatedBroker {
             "{\"conid\": %d, \"quantity\": %d}".formatted(conid, -quantity));
   }
 
+  /** Changes a position without an execution; the body is JSON, as the simulator describes it. */
+  public void adjust(String user, String change) {
+    var _ = call("POST", "adjustments/" + user, change);
+  }
+
   /** The user's logins to the Web API end, and IB Gateway's next restart needs a whole login. */
   public void endWeek(String user) {
     var _ = call("POST", "end-of-week/" + user, "{}");

@@ -70,11 +70,12 @@ record Audit(EngineLog engine, JsonNode broker) {
   }
 
   /**
-   * What was first sent after a halt was done, and has passed.
+   * What was first sent after orders had to stop, and has passed.
    *
-   * @param end a moment before the halt's end, and after the broker's book was read
+   * @param end a moment before they may pass again, which is after the broker's book was read
+   * @param when completes the finding
    */
-  ImmutableList<String> ofHalt(Instant done, Instant end) {
+  ImmutableList<String> ofStop(Instant done, Instant end, String when) {
     Map<String, Instant> firstSent = new HashMap<>();
     sent()
         .forEach(
@@ -87,7 +88,7 @@ record Audit(EngineLog engine, JsonNode broker) {
                 .filter(line -> EngineLog.at(line).isBefore(end))
                 .map(line -> line.path("reference").asText()))
         .distinct()
-        .map(ref -> "the order " + ref + " reached IBKR during a halt")
+        .map(ref -> "the order " + ref + " reached IBKR " + when)
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -161,12 +162,19 @@ record Audit(EngineLog engine, JsonNode broker) {
 
   /** What is still to come while a fill is on its way. */
   ImmutableList<String> ofBooks() {
+    return ofBooks(Map.of());
+  }
+
+  /**
+   * @param others what the account has gained besides the programs' books, by conid
+   */
+  ImmutableList<String> ofBooks(Map<String, Long> others) {
     ImmutableList<JsonNode> booked = engine.of("booked");
     Map<String, Long> held = new TreeMap<>();
     broker
         .path("positions")
         .forEach(row -> held.put(row.path("conid").asText(), row.path("quantity").asLong()));
-    Map<String, Long> books = new TreeMap<>();
+    Map<String, Long> books = new TreeMap<>(others);
     for (JsonNode line : lastOfEach("books")) {
       line.path("positions")
           .forEachEntry((conid, quantity) -> books.merge(conid, quantity.asLong(), Long::sum));

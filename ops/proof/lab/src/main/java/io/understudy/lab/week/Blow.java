@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One fault or halt of a storm.
+ * One fault, halt or change of positions in a storm.
  *
  * @param at counted from the storm's beginning
  * @param lasts empty if it is never mended
@@ -29,7 +29,21 @@ record Blow(Duration at, Kind kind, Victim victim, Optional<Duration> lasts) {
     OUTAGE,
     /** One that the probe does not see. */
     UNSEEN_OUTAGE,
-    HALT;
+    HALT,
+    /** An option leaves the account. */
+    EXPIRY,
+    /** The same, and shares come in its place. */
+    ASSIGNMENT,
+    SPLIT,
+    CURRENCY_CONVERSION,
+    /** A stock that the programs trade changes by whole lots, without a fill. */
+    PLANTED_LOTS,
+    /** The same, and the books do not adopt it before the cluster has reported it. */
+    UNADOPTED_LOTS;
+
+    boolean changesPositions() {
+      return compareTo(EXPIRY) >= 0;
+    }
 
     boolean takesVote() {
       return this == LOST_HOST || this == CUT_LINE;

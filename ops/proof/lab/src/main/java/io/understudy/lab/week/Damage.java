@@ -176,7 +176,8 @@ final class Damage implements AutoCloseable {
             add(fault("outage", Optional.empty()).put("unseen", blow.kind() != Blow.Kind.OUTAGE));
             yield () -> broker.removeFaults("outage");
           }
-          case HALT -> throw new IllegalArgumentException("A halt is no fault");
+          case HALT, EXPIRY, ASSIGNMENT, SPLIT, CURRENCY_CONVERSION, PLANTED_LOTS, UNADOPTED_LOTS ->
+              throw new IllegalArgumentException(blow.kind() + " is no fault");
         };
     return new Harm(blow.kind(), host, due, mend);
   }

@@ -62,7 +62,7 @@ final class Engine {
       ObjectNode relay = settings.withArrayProperty("nodes").addObject();
       relay.put("name", node.id()).put("host", node.host().address());
       relay.put("port", node.endpoints().relay());
-      if (cluster.settings().books() != LabSettings.Books.NONE) {
+      if (cluster.settings().books() == LabSettings.Books.ON_EACH_NODE) {
         relay.put("leader", "http://" + node.endpoints().httpAddress() + "/leader");
         relay.put("books", cluster.expectedPositions(node).toString());
       }

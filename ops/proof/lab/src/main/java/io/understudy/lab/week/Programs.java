@@ -16,7 +16,7 @@ final class Programs implements AutoCloseable {
   /** Enough for the market to go on in a gap. */
   private static final int RESTING = 8;
 
-  private static final ImmutableMap<String, Integer> STOCKS =
+  static final ImmutableMap<String, Integer> STOCKS =
       ImmutableMap.of(
           "AAPL", LabPositions.AAPL, "MSFT", 272093, "IBM", 8314, "AMZN", 3691937, "SPY", 756733);
 
@@ -59,7 +59,9 @@ final class Programs implements AutoCloseable {
     engines.forEach(Engine::stop);
   }
 
-  /** The books of all programs add up to the account. What it holds at first is the first one's. */
+  /**
+   * Each books only its own fills. The first one also reads the positions, for the {@link Books}.
+   */
   private static ObjectNode settings(int number) {
     ObjectNode settings = JsonNodeFactory.instance.objectNode();
     settings.put("program", number).put("lot", Market.Flow.BUSY.lot()).put("resting", RESTING);
@@ -69,28 +71,9 @@ final class Programs implements AutoCloseable {
           .addObject()
           .put("conid", conid)
           .put("symbol", symbol);
-      addRow(settings, conid, "STK", 0);
+      settings.withArrayProperty("books").addObject().put("instrument", conid).put("quantity", 0);
     });
-    if (number == 1) {
-      LabPositions.atBroker(LabPositions.expectedShares())
-          .forEach(held ->
-              addRow(
-                  settings,
-                  held.path("conid").asInt(),
-                  held.path("assetClass").asText(),
-                  held.path("position").asInt()));
-    }
+    settings.put("adopts", number == 1);
     return settings;
-  }
-
-  /** A later row of an instrument replaces an earlier one. */
-  private static void addRow(ObjectNode settings, int conid, String type, int quantity) {
-    settings
-        .withArrayProperty("books")
-        .addObject()
-        .put("account", LabCluster.ACCOUNT)
-        .put("instrument", Integer.toString(conid))
-        .put("class", type)
-        .put("quantity", quantity);
   }
 }

@@ -24,6 +24,8 @@ final class StatusWatch implements AutoCloseable {
   private static final Duration POLL_PAUSE = Duration.ofMillis(700);
   private static final JsonMapper JSON = new JsonMapper();
 
+  private static final String DRIFT = "differ from what is expected";
+
   /** Reading the metrics costs more than reading the status. */
   private static final int METRICS_EVERY = 5;
 
@@ -34,8 +36,17 @@ final class StatusWatch implements AutoCloseable {
 
   /**
    * @param reason the code of {@code why}
+   * @param differs whether it reports that positions differ
+   * @param lastLogin of any node
    */
-  record Status(String node, String phase, long epoch, String reason, String why) {
+  record Status(
+      String node,
+      String phase,
+      long epoch,
+      String reason,
+      String why,
+      boolean differs,
+      Instant lastLogin) {
     private static final Pattern PAUSE =
         Pattern.compile("(?:next login[^;]* by|waiting to log in until) (\\d{4}-\\S+Z)");
 
@@ -52,7 +63,7 @@ final class StatusWatch implements AutoCloseable {
 
     @Override
     public String toString() {
-      return "%s, %s: %s".formatted(phase, reason, why);
+      return "%s, %s: %s".formatted(phase, reason, why) + (differs ? " (positions differ)" : "");
     }
   }
 
@@ -118,7 +129,11 @@ final class StatusWatch implements AutoCloseable {
                   cell.path("phase").asText(),
                   cell.path("epoch").asLong(),
                   cell.path("reason").asText(),
-                  cell.path("why").asText()));
+                  cell.path("why").asText(),
+                  cell.path("refuses_orders").asBoolean()
+                      || cell.path("verdict").toString().contains(DRIFT),
+                  Instant.parse(
+                      cell.path("last_successful_login").asText(Instant.EPOCH.toString()))));
     } catch (JsonProcessingException _) {
       return Optional.empty();
     }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 final class Storm {
   private static final String LAG = "{\"kind\": \"lagging-lists\", \"delay\": \"5s\"}";
   private static final Duration POLL_PAUSE = Duration.ofMillis(250);
+  private static final Duration BOOKED_EVERY = Duration.ofSeconds(1);
   private static final Duration JUDGED_EVERY = Duration.ofSeconds(3);
   private static final int LOST_ANSWER_SECONDS_MAX = 60;
 
@@ -46,6 +47,8 @@ final class Storm {
   private final Timeline timeline;
   private final StatusWatch watch;
   private final Damage damage;
+  private final Books books;
+  private final PositionChanges changes;
   private final Market market;
   private final Random random;
   private final Instant end;
@@ -53,6 +56,7 @@ final class Storm {
   private final List<Gaps.Span> spans = new ArrayList<>();
   private Optional<Halt> halt = Optional.empty();
   private Instant nextLostAnswer;
+  private Instant nextBooking = Instant.EPOCH;
   private Instant nextJudgement = Instant.EPOCH;
 
   private Storm(
@@ -61,7 +65,10 @@ final class Storm {
       Programs programs,
       Timeline timeline,
       StatusWatch watch,
-      Damage damage) {
+      Damage damage,
+      Books books) {
+    this.books = books;
+    this.changes = new PositionChanges(cluster, books, timeline, plan.seed());
     this.cluster = cluster;
     this.broker = cluster.broker();
     this.programs = programs;
@@ -81,6 +88,7 @@ final class Storm {
     narrator.say(
         "The limits for a gap, %d s and %d s, are never stretched."
             .formatted(Gaps.GAP_MAX.toSeconds(), Gaps.GAP_MAX_MAKING_WAY.toSeconds()));
+    Books books = PositionChanges.openAccount(cluster);
     cluster.broker().addFault(Trading.FORGETFUL);
     cluster.broker().addFault(LAG);
     Alerts alerts = new Alerts(cluster);
@@ -92,7 +100,8 @@ final class Storm {
       narrator.chapter("The storm, from " + timeline.begin());
       try (StatusWatch watch = new StatusWatch(cluster, timeline);
           Damage damage = new Damage(cluster, hosts, watch, timeline)) {
-        new Storm(plan, cluster, programs, timeline, watch, damage).runAndReport(alerts, narrator);
+        new Storm(plan, cluster, programs, timeline, watch, damage, books)
+            .runAndReport(alerts, narrator);
       }
     }
   }
@@ -116,7 +125,7 @@ final class Storm {
     }
     Instant over = Instant.now();
     timeline.event("no more faults");
-    while (halt.isPresent() || !allTrade(programs, over)) {
+    while (halt.isPresent() || !changes.areSettled() || !allTrade(programs, over)) {
       if (Instant.now().isAfter(over.plus(AFTERMATH_MAX))) {
         throw new LabException(
             "Trading has not resumed %d minutes after the storm"
@@ -134,6 +143,10 @@ final class Storm {
     halt = halt.filter(running -> !running.goOn(damage::isCalmSince, this::checkHalt));
     market.move();
     Instant now = Instant.now();
+    if (now.isAfter(nextBooking)) {
+      keepBooks();
+      nextBooking = now.plus(BOOKED_EVERY);
+    }
     if (now.isAfter(nextLostAnswer) && now.isBefore(end)) {
       nextLostAnswer = now.plusSeconds(random.nextInt(10, LOST_ANSWER_SECONDS_MAX));
       damage.loseAnswer(random.nextBoolean());
@@ -146,6 +159,19 @@ final class Storm {
     note(struck);
   }
 
+  /** The broker is read first: the programs have noted whatever it had by then. */
+  private void keepBooks() {
+    JsonNode book = broker.book(LabCluster.USER);
+    Audit audit = new Audit(programs.log(), book);
+    Optional<StatusWatch.Status> leader = watch.leader();
+    changes.goOn(audit, leader);
+    books.follow(audit);
+    leader
+        .filter(status -> status.phase().equals("SERVING"))
+        .ifPresent(
+            status -> books.deliverTo(cluster.expectedPositions(cluster.node(status.node()))));
+  }
+
   /** A halt waits for the end of the one before it, and holds nothing else up. */
   private boolean dealDueBlows() {
     boolean struck = false;
@@ -153,7 +179,10 @@ final class Storm {
       if (Instant.now().isBefore(timeline.begin().plus(blow.at()))) {
         break;
       }
-      if (blow.kind() != Blow.Kind.HALT) {
+      if (blow.kind().changesPositions()) {
+        changes.deal(blow.kind());
+        blows.remove(blow);
+      } else if (blow.kind() != Blow.Kind.HALT) {
         struck |= damage.deal(blow);
         blows.remove(blow);
       } else if (halt.isEmpty()) {
@@ -211,7 +240,7 @@ final class Storm {
   /** The broker is read first: the programs have noted whatever it had by then. */
   private void checkHalt(Instant done, Instant until) {
     JsonNode book = broker.book(LabCluster.USER);
-    Trading.expectNone(new Audit(programs.log(), book).ofHalt(done, until));
+    Trading.expectNone(new Audit(programs.log(), book).ofStop(done, until, "during a halt"));
   }
 
   /** Market and programs rest until all fills are booked. Then everything must agree. */
@@ -230,7 +259,7 @@ final class Storm {
 
   private List<String> differences() {
     Audit audit = audit();
-    return Stream.of(audit.ofOrders(), audit.ofResting(), audit.ofBooks())
+    return Stream.of(audit.ofOrders(), audit.ofResting(), audit.ofBooks(changes.besidesFills()))
         .flatMap(List::stream)
         .toList();
   }
@@ -261,6 +290,7 @@ final class Storm {
         "Outside halts and outages, orders passed for %d of %d s"
             .formatted(open.minus(gaps.lost(until)).toSeconds(), open.toSeconds()));
     gaps.worst().ifPresent(gap -> narrator.say("The worst gap: " + words(gap)));
+    narrator.say(changes.summary());
     ImmutableList<String> critical = alerts.critical();
     narrator.say("Critical alerts: " + (critical.isEmpty() ? "none" : String.join(", ", critical)));
     narrator.say(Trading.summary(programs.log(), broker));

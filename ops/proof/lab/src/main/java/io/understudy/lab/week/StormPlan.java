@@ -1,8 +1,11 @@
 package io.understudy.lab.week;
 
+import static io.understudy.lab.week.Blow.Kind.ASSIGNMENT;
 import static io.understudy.lab.week.Blow.Kind.COMPETING_SESSION;
+import static io.understudy.lab.week.Blow.Kind.CURRENCY_CONVERSION;
 import static io.understudy.lab.week.Blow.Kind.CUT_FROM_IBKR;
 import static io.understudy.lab.week.Blow.Kind.CUT_LINE;
+import static io.understudy.lab.week.Blow.Kind.EXPIRY;
 import static io.understudy.lab.week.Blow.Kind.FREEZE;
 import static io.understudy.lab.week.Blow.Kind.HALT;
 import static io.understudy.lab.week.Blow.Kind.KILL;
@@ -10,6 +13,9 @@ import static io.understudy.lab.week.Blow.Kind.LOST_HOST;
 import static io.understudy.lab.week.Blow.Kind.NO_LISTS;
 import static io.understudy.lab.week.Blow.Kind.ODD_LOGIN_PAGE;
 import static io.understudy.lab.week.Blow.Kind.OUTAGE;
+import static io.understudy.lab.week.Blow.Kind.PLANTED_LOTS;
+import static io.understudy.lab.week.Blow.Kind.SPLIT;
+import static io.understudy.lab.week.Blow.Kind.UNADOPTED_LOTS;
 import static io.understudy.lab.week.Blow.Kind.UNSEEN_OUTAGE;
 import static io.understudy.lab.week.Blow.Victim.ALL;
 import static io.understudy.lab.week.Blow.Victim.LEADER;
@@ -36,7 +42,7 @@ import java.util.SplittableRandom;
  * that hit the recovery. Each has a cost, the time that a cluster which keeps its rules needs for
  * it. The next squall comes after twice that time, so that such a cluster can trade for half of the
  * run. Between them fall halts, and faults of the standby and the witness. The last squall is never
- * mended.
+ * mended. Positions change at any time.
  */
 record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
   static StormPlan of(int seed, Duration length) {
@@ -124,6 +130,7 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
         blows.add(timed(length - 1, KILL, LEADER, 0));
       }
       fillCalms();
+      changePositions(lastAt);
       return ImmutableList.sortedCopyOf(Comparator.comparing(Blow::at), blows);
     }
 
@@ -203,6 +210,15 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
       if (waits) {
         blows.add(timed(at + 2, KILL, LEADER, 0));
       }
+    }
+
+    /** One difference comes early, for a periodic comparison, and one just before a login. */
+    private void changePositions(int lastAt) {
+      for (Blow.Kind kind : List.of(EXPIRY, ASSIGNMENT, SPLIT, CURRENCY_CONVERSION, PLANTED_LOTS)) {
+        blows.add(timed(between(1, lastAt - 20), kind, ALL, 0));
+      }
+      blows.add(timed(between(20, Math.max(20, lastAt / 2)), UNADOPTED_LOTS, ALL, 0));
+      blows.add(timed(lastAt - between(8, 15), UNADOPTED_LOTS, ALL, 0));
     }
 
     /** Leaves no minute without a new blow. */

@@ -176,7 +176,7 @@ public final class Week implements Callable<Integer> {
         ImmutableList.of(driver),
         LabSettings.DrillMeans.OWN,
         LabSettings.Shortcuts.NONE,
-        storm ? LabSettings.Books.NONE : LabSettings.Books.ON_EACH_NODE,
+        storm ? LabSettings.Books.COMPARED_OFTEN : LabSettings.Books.ON_EACH_NODE,
         storm ? LabSettings.Windows.AS_INSTALLED : LabSettings.Windows.NONE,
         storm ? LabSettings.Desktop.QUICK : LabSettings.Desktop.DEMANDING,
         ImmutableList.of("orders-once"),

@@ -8,9 +8,10 @@
 // the rest from IBKR.
 //
 // With `lot`, its orders are multiples of that, and some are brackets. Several programs of one account differ in `program`.
+// With `adopts`, it prints IBKR's positions when it connects, and while its orders are refused because they differ.
 //
-// A connection (rest.cjs, tws.cjs) has the methods open, openOrders, executions, place, change, cancel and close. They throw when
-// the connection is lost, and an error with `refused` when only that request failed.
+// A connection (rest.cjs, tws.cjs) has the methods open, positions, openOrders, executions, place, change, cancel and close. They
+// throw when the connection is lost, an error with `refused` when only that request failed, and one with `readOnly` while positions differ.
 const fs = require('node:fs');
 const { setTimeout: sleep } = require('node:timers/promises');
 
@@ -131,8 +132,26 @@ function confirm(order) {
   [order, ...order.children].forEach(each => { each.confirmedAt = Date.now(); });
 }
 
+async function readPositions() {
+  const asked = Date.now();
+  if (settings.adopts) say('held', { asked, positions: await connection.positions() });
+}
+
 /** Sends what is wanted of the order. Without an answer, it stays wanted. */
 async function send(order) {
+  for (;;) {
+    try {
+      return await sendOnce(order);
+    } catch (problem) {
+      if (!problem.readOnly) throw problem;
+    }
+    await sleep(1000);
+    await readPositions();
+    if (!orders.has(order.reference)) return undefined;
+  }
+}
+
+async function sendOnce(order) {
   const { reference, wanted } = order;
   const sent = Date.now();
   say('sent', { reference, request: wanted.price ? 'change' : wanted });
@@ -211,6 +230,7 @@ async function trade() {
     connection = new Connection(node, settings, { book, say, LIST_LAG });
     try {
       await connection.open();
+      await readPositions();
       await catchUp();
       say('connected', { node: node.name });
       for (moving = false; !moving; await sleep(300 + random(400))) await step();

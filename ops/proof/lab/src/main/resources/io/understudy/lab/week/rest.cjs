@@ -51,6 +51,11 @@ module.exports = class {
     }
   }
 
+  async positions() {
+    const rows = await this.ask('GET', `/portfolio2/${this.account}/positions`);
+    return Object.fromEntries(rows.map(row => [row.conid, row.position]));
+  }
+
   async executions() {
     return (await this.ask('GET', '/iserver/account/trades')).map(row => ({
       id: row.execution_id, time: row.trade_time_r, reference: name(row), conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
@@ -92,7 +97,7 @@ module.exports = class {
         try {
           const text = Buffer.concat(await answer.toArray()).toString();
           if (answer.statusCode === 200) resolve(JSON.parse(text));
-          else reject(new Error(`${page}: ${answer.statusCode} ${text}`));
+          else reject(Object.assign(new Error(`${page}: ${answer.statusCode} ${text}`), { readOnly: answer.statusCode === 403 }));
         } catch (problem) {
           reject(problem);
         }

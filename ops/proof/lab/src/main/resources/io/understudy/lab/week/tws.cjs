@@ -32,7 +32,8 @@ module.exports = class {
     this.ib.on(EventName.error, (error, code, id) => {
       if (code >= 500 && code < 600) this.lose(`${code} ${error.message}`);
       else if (id === this.awaited?.id && code !== CANCELLED) {
-        this.awaited?.end(Object.assign(new Error(`${code} ${error.message}`), { refused: code !== REJECTED && code !== READ_ONLY }));
+        const readOnly = code === READ_ONLY;
+        this.awaited?.end(Object.assign(new Error(`${code} ${error.message}`), { refused: code !== REJECTED && !readOnly, readOnly }));
       }
     });
     // Like most engines, it takes the gateway's word for the next id.
@@ -49,6 +50,16 @@ module.exports = class {
     this.ib.reqMktData(REQUEST + 1, contract({ conid: 265598, symbol: 'AAPL' }), '', false, false);
     // A list that is late lacks the last fills before the connection, and no event reports them.
     this.lateFills = setTimeout(() => this.lost || this.ib.reqExecutions(REQUEST + 2, {}), this.engine.LIST_LAG);
+  }
+
+  async positions() {
+    const held = {};
+    const note = (_, { conId }, quantity) => { held[conId] = quantity; };
+    this.ib.on(EventName.position, note);
+    await this.ask(() => this.ib.reqPositions(), EventName.positionEnd);
+    this.ib.off(EventName.position, note);
+    this.ib.cancelPositions();
+    return held;
   }
 
   async openOrders() {

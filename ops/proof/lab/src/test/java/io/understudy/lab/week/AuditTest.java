@@ -85,10 +85,11 @@ final class AuditTest {
         """;
     Audit audit = audit(engine, BROKER);
 
-    assertThat(audit.ofHalt(Instant.ofEpochMilli(9), Instant.ofEpochMilli(25)))
+    assertThat(audit.ofStop(Instant.ofEpochMilli(9), Instant.ofEpochMilli(25), "during a halt"))
         .containsExactly("the order week-1 reached IBKR during a halt");
-    assertThat(audit.ofHalt(Instant.ofEpochMilli(15), Instant.ofEpochMilli(25))).isEmpty();
-    assertThat(audit.ofHalt(Instant.ofEpochMilli(25), Instant.ofEpochMilli(35)))
+    assertThat(audit.ofStop(Instant.ofEpochMilli(15), Instant.ofEpochMilli(25), "during a halt"))
+        .isEmpty();
+    assertThat(audit.ofStop(Instant.ofEpochMilli(25), Instant.ofEpochMilli(35), "during a halt"))
         .containsExactly("the order week-0 reached IBKR during a halt");
   }
 

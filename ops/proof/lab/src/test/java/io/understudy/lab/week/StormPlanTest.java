@@ -21,7 +21,7 @@ final class StormPlanTest {
     assertThat(plansOfAnyLength())
         .allSatisfy(plan -> {
           Duration last = Duration.ZERO;
-          for (Blow blow : plan.blows()) {
+          for (Blow blow : faultsAndHalts(plan).toList()) {
             assertThat(blow.at().minus(last)).isBetween(Duration.ZERO, Duration.ofSeconds(59));
             last = blow.at();
           }
@@ -47,7 +47,7 @@ final class StormPlanTest {
   void tenMinutesHaveMostKinds() {
     assertThat(plans(10))
         .allSatisfy(plan ->
-            assertThat(plan.blows().stream().map(Blow::kind).distinct())
+            assertThat(faultsAndHalts(plan).map(Blow::kind).distinct())
                 .as("seed %d", plan.seed())
                 .hasSizeGreaterThanOrEqualTo(7));
   }
@@ -58,6 +58,10 @@ final class StormPlanTest {
         .allSatisfy(plan ->
             assertThat(plan.blows().stream().map(Blow::kind).filter(Blow.Kind::isOutage))
                 .containsExactlyInAnyOrder(Blow.Kind.OUTAGE, Blow.Kind.UNSEEN_OUTAGE));
+  }
+
+  private static Stream<Blow> faultsAndHalts(StormPlan plan) {
+    return plan.blows().stream().filter(blow -> !blow.kind().changesPositions());
   }
 
   private static Stream<StormPlan> plansOfAnyLength() {
