@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Assessment;
@@ -33,6 +34,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Reads what the engine expects and what the broker has, and compares both. On the action lane. */
@@ -306,14 +308,15 @@ final class Comparer {
             listed.executions().all(),
             held.at());
     cell.books().learn(known -> known.with(expiries));
-    Comparison comparison =
-        Reconciliation.compare(
-            rows,
-            held.orders().map(orders -> toCompare(books, orders)).orElse(OptionalInt.empty()),
-            scope.ofBroker(held.positions(), rows),
-            open.size(),
-            cell.tolerances(),
-            compare.accepted());
+    Function<ImmutableList<Position>, Comparison> comparing =
+        expected ->
+            Reconciliation.compare(
+                expected,
+                held.orders().map(orders -> toCompare(books, orders)).orElse(OptionalInt.empty()),
+                scope.ofBroker(held.positions(), rows),
+                open.size(),
+                cell.tolerances(),
+                compare.accepted());
     Fills.Moments moments =
         new Fills.Moments(
             books.version().asOf(), books.expected().lastExecution(), held.at(), held.until());
@@ -321,13 +324,22 @@ final class Comparer {
         listed.failure().isEmpty()
             ? Fills.of(listed.executions(), moments, reach(compare, books))
             : Fills.unknown(listed.failure());
+    Comparison comparison = comparing.apply(rows);
+    Fills.Coincidences chance = fills.coincidences(rows, comparison);
+    if (!chance.missing().isEmpty()) {
+      comparison = comparing.apply(ImmutableList.copyOf(Iterables.concat(rows, chance.missing())));
+    }
     Assessment found =
         Assessor.assess(
-            expiries.leftOutOf(comparison),
-            learned.besides(compare.allowances()),
-            compare.leniency(),
-            fills,
-            open);
+                expiries.leftOutOf(comparison),
+                learned.besides(compare.allowances()),
+                compare.leniency(),
+                fills,
+                open)
+            .awaiting(
+                chance.mayLag() && compare.leniency() == Leniency.EXPLAINED
+                    ? Awaited.POSITIONS
+                    : Awaited.NOTHING);
     if (found.booksAreCurrent()) {
       cell.books().agreed(books.version().digest(), held.at());
     }

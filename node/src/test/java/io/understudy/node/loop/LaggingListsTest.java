@@ -47,12 +47,32 @@ final class LaggingListsTest {
     assertThat(opens(107, () -> lists(bought("e1", 10), bought("e2", 7)))).isTrue();
   }
 
+  /** Another holding differs for a good reason, so the fills are read. */
+  @IndependentTest
+  void sharesThatVanishAsUnbookedOnesArriveAreFound() throws DriverException {
+    Instant earlier = start.minusSeconds(30);
+    lists(
+        bought("e1", earlier.minusSeconds(2), "265598", 10),
+        bought("e2", earlier.minusSeconds(1), "265598", 20),
+        bought("e3", earlier, "8314", 5));
+    Position other = new Position("U1", "8314", "STK", BigDecimal.valueOf(5));
+
+    gateway.holds(ImmutableList.of(shares(120).getFirst(), other));
+    assertThat(opens(() -> {})).isTrue();
+    gateway.holds(ImmutableList.of(shares(100).getFirst(), other));
+    assertThat(opens(() -> {})).isFalse();
+  }
+
   /**
    * @param catchUp runs once IBKR has listed the fills for the first time
    */
   private boolean opens(int held, Runnable catchUp) throws DriverException {
     gateway.holds(shares(held));
     lists(bought("e1", 10));
+    return opens(catchUp);
+  }
+
+  private boolean opens(Runnable catchUp) throws DriverException {
     PositionSource source =
         () -> {
           if (gateway.executionsAsked() > 0) {
@@ -95,11 +115,15 @@ final class LaggingListsTest {
   }
 
   private Execution bought(String id, int quantity) {
+    return bought(id, start, "265598", quantity);
+  }
+
+  private static Execution bought(String id, Instant at, String instrument, int quantity) {
     return new Execution(
         id,
-        start,
+        at,
         "U1",
-        "265598",
+        instrument,
         "STK",
         BigDecimal.valueOf(quantity),
         BigDecimal.TEN,

@@ -1,5 +1,6 @@
 package io.understudy.node.core.positions;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import java.time.Duration;
@@ -42,6 +43,11 @@ public record Assessment(
 
   public Assessment with(ReconciliationReport value) {
     return new Assessment(value, discrepancies, allowances, awaited, notes);
+  }
+
+  public Assessment awaiting(Awaited least) {
+    return new Assessment(
+        report, discrepancies, allowances, Comparators.max(awaited, least), notes);
   }
 
   public Assessment noting(ImmutableList<String> value) {

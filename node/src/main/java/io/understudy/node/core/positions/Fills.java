@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -159,7 +161,11 @@ public final class Fills {
 
   /** The fills that add up to {@code difference} in that holding. */
   Optional<ImmutableList<Execution>> explaining(Discrepancy holding, BigDecimal difference) {
-    ImmutableList<Execution> fills = in(holding);
+    return explaining(in(holding), difference, holding.tolerance());
+  }
+
+  private Optional<ImmutableList<Execution>> explaining(
+      ImmutableList<Execution> fills, BigDecimal difference, BigDecimal tolerance) {
     if (!fills.stream().allMatch(fill -> counts(fill, leniency))) {
       return Optional.empty();
     }
@@ -176,7 +182,7 @@ public final class Fills {
       for (int from = books.max(); from >= books.min(); from--) {
         int lag = Math.abs(to - position.likely()) + Math.abs(from - books.likely());
         BigDecimal rest = difference.subtract(sums[to].subtract(sums[from]));
-        if (lag < least && Reconciliation.agrees(rest, holding.tolerance())) {
+        if (lag < least && Reconciliation.agrees(rest, tolerance)) {
           least = lag;
           best = Optional.of(fills.subList(Math.min(from, to), Math.max(from, to)));
         }
@@ -187,7 +193,10 @@ public final class Fills {
 
   /** What is left of {@code difference} if neither side lags. */
   BigDecimal rest(Discrepancy holding, BigDecimal difference) {
-    ImmutableList<Execution> fills = in(holding);
+    return rest(in(holding), difference);
+  }
+
+  private BigDecimal rest(ImmutableList<Execution> fills, BigDecimal difference) {
     return difference
         .subtract(sum(fills.subList(0, ofPosition(fills).likely())))
         .add(sum(fills.subList(0, ofBooks(fills).likely())));
@@ -207,6 +216,44 @@ public final class Fills {
     int run = explaining.size() * sum(explaining).signum() * difference.signum();
     int likely = ofPosition(fills).likely() - ofBooks(fills).likely();
     return Optional.of(Doubt.first(rest, run - likely));
+  }
+
+  /**
+   * Holdings that agree with IBKR although fills have changed them since the books' last execution.
+   * A change without a fill has then cancelled those fills out, unless IBKR's position lags.
+   *
+   * @param missing rows to add to the books, so that such a change shows as a difference
+   * @param mayLag whether another one agrees only if its position lags
+   */
+  public record Coincidences(ImmutableList<Position> missing, boolean mayLag) {}
+
+  /** None at a periodic comparison: the next one finds them, when the engine has caught up. */
+  public Coincidences coincidences(ImmutableList<Position> rows, Comparison found) {
+    if (!pinned() || leniency == Leniency.IN_FLIGHT) {
+      return new Coincidences(ImmutableList.of(), false);
+    }
+    Set<Holding> seen = new HashSet<>();
+    Stream.concat(found.discrepancies().stream(), found.accepted().stream())
+        .forEach(one -> seen.add(new Holding(one.account(), one.instrument())));
+    ImmutableList.Builder<Position> missing = ImmutableList.builder();
+    boolean mayLag = false;
+    for (Position row : rows) {
+      Holding holding = new Holding(row.account(), row.instrument());
+      ImmutableList<Execution> fills = byHolding.get(holding);
+      if (fills.isEmpty()
+          || !seen.add(holding)
+          || !fills.stream().allMatch(fill -> counts(fill, leniency))) {
+        continue;
+      }
+      BigDecimal rest = rest(fills, BigDecimal.ZERO);
+      if (explaining(fills, BigDecimal.ZERO, BigDecimal.ZERO).isEmpty()) {
+        missing.add(
+            new Position(row.account(), row.instrument(), row.instrumentClass(), rest.negate()));
+      } else {
+        mayLag |= rest.signum() != 0;
+      }
+    }
+    return new Coincidences(missing.build(), mayLag);
   }
 
   /** Whether IBKR lists the execution that the books name. */
