@@ -10,7 +10,7 @@
 // With `lot`, its orders are multiples of that, and some are brackets. Several programs of one account differ in `program`.
 // With `adopts`, it prints IBKR's positions when it connects, and while its orders are refused because they differ.
 //
-// A connection (rest.cjs, tws.cjs) has the methods open, positions, openOrders, executions, place, change, cancel and close. They
+// A connection (rest.cjs, tws.cjs) has the methods open, positions, lists, place, change, cancel and close. They
 // throw when the connection is lost, an error with `refused` when only that request failed, and one with `readOnly` while positions differ.
 const fs = require('node:fs');
 const { setTimeout: sleep } = require('node:timers/promises');
@@ -190,8 +190,8 @@ function step() {
 }
 
 async function readLists() {
-  const open = await connection.openOrders();
-  (await connection.executions()).forEach(book);
+  const { open, executions } = await connection.lists();
+  executions.forEach(book);
   return open;
 }
 

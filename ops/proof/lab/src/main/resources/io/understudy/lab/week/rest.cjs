@@ -51,6 +51,12 @@ module.exports = class {
     }
   }
 
+  /** Each may have to wait five seconds for its turn, so they wait together. */
+  async lists() {
+    const [open, executions] = await Promise.all([this.openOrders(), this.executions()]);
+    return { open, executions };
+  }
+
   async positions() {
     const rows = await this.ask('GET', `/portfolio2/${this.account}/positions`);
     return Object.fromEntries(rows.map(row => [row.conid, row.position]));

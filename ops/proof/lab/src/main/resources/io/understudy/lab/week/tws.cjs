@@ -62,6 +62,10 @@ module.exports = class {
     return held;
   }
 
+  async lists() {
+    return { open: await this.openOrders(), executions: await this.executions() };
+  }
+
   async openOrders() {
     const open = new Map();
     const note = (id, _, order) => open.set(order.orderRef, id);
