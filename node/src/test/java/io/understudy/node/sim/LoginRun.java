@@ -96,7 +96,10 @@ final class LoginRun {
       finish(LoginResult.Kind.ADDRESS_REFUSED);
     } else {
       cluster.judge().submission(daemon, login.gateway(), login.permit().epoch());
-      cluster.judge().attempted(login.gateway());
+      if (daemon.leaseRunsInTrueTime()) {
+        // The judge has excused the other case: its machine slept, and no ledger knows of it.
+        cluster.judge().attempted(login.gateway());
+      }
       submitted = true;
       rightPassword = cluster.passwords().submits(daemon.id(), login.gateway());
       atBroker(chance.millis(50, 900), this::credentials);

@@ -431,7 +431,14 @@ final class Nemesis {
   private void human(Chance chance) {
     Username username = username(chance);
     username.takenByHuman();
-    world.after(chance.millis(1_000, 60_000), username::humanLeaves);
+    world.after(
+        chance.millis(1_000, 60_000),
+        () -> {
+          // After the end of all faults, a person who has the session is another one.
+          if (!stopped) {
+            username.humanLeaves();
+          }
+        });
   }
 
   private void lock(Chance chance) {

@@ -92,8 +92,11 @@ final class PositionJudge {
       notes.reconciled = Optional.of(compare.epoch());
       notes.dirtySince = null;
     } else {
-      notes.differed = Optional.of(compare.epoch());
       dirty(cell);
+    }
+    // Fills may explain a difference, but need not: beside the books' time they are ambiguous.
+    if (forbidden || username.portfolio.differs()) {
+      notes.differed = Optional.of(compare.epoch());
     }
   }
 
