@@ -60,6 +60,8 @@ final class OrderHandler {
       client.error(id, 104, "Cannot modify a filled order.");
     } else if (existing.map(order -> !order.works()).orElseGet(() -> isSpent(key))) {
       client.error(id, 103, "Duplicate order id");
+    } else if (lacksParent(request)) {
+      client.error(id, 135, "Can't find order with id = " + request.parentId());
     } else if (listed.size() != 1 && request.contract().conId() == 0) {
       client.error(id, 200, Notices.UNKNOWN_CONTRACT);
     } else {
@@ -118,6 +120,13 @@ final class OrderHandler {
     for (Queued each : due) {
       send(each.client(), each.order(), server.read(""));
     }
+  }
+
+  private boolean lacksParent(OrderRequest order) {
+    Key parent = new Key(order.clientId(), order.parentId());
+    return order.parentId() != 0
+        && !untransmitted.containsKey(parent)
+        && !known.containsKey(parent);
   }
 
   private boolean isSpent(Key key) {

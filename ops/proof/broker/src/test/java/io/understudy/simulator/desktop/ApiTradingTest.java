@@ -155,6 +155,16 @@ final class ApiTradingTest {
   }
 
   @Test
+  void aChildWithoutItsParentIsRefused() throws IOException {
+    try (ApiTalk client = connect(server, 7)) {
+      assertThat(ask(client, buy(2, 10, "child") + "1|"))
+          .singleElement()
+          .asString()
+          .startsWith("4|2|2|135|");
+    }
+  }
+
+  @Test
   void aGatewayWithoutListsStillTakesOrders() throws IOException {
     server.setFault(ApiFault.NO_LISTS);
     try (ApiTalk client = connect(server, 7)) {
