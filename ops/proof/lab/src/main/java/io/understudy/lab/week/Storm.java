@@ -140,7 +140,8 @@ final class Storm {
   private void step() {
     boolean struck = dealDueBlows();
     damage.goOn();
-    halt = halt.filter(running -> !running.goOn(damage::isCalmSince, this::checkHalt));
+    halt =
+        halt.filter(running -> !running.goOn(watch.leader(), damage::isCalmSince, this::checkHalt));
     market.move();
     Instant now = Instant.now();
     if (now.isAfter(nextBooking)) {
