@@ -93,14 +93,17 @@ final class Damage implements AutoCloseable {
     }
   }
 
-  /** The next order, change or cancellation is carried out, and its answer is lost. */
+  /**
+   * The next order, change or cancellation is carried out, and its answer is lost. A gap saves up
+   * no more than one such loss.
+   */
   void loseAnswer(boolean silently) {
     if (driver == Driver.IB_GATEWAY) {
       watch
           .leader()
           .filter(leader -> leader.phase().equals("SERVING") && isHealthy(leader.node()))
           .ifPresent(leader -> tell(leader.node(), "lose-answer"));
-    } else {
+    } else if (!broker.hasFault("answer-withheld") && !broker.hasFault("answer-dropped")) {
       ObjectNode fault = fault(silently ? "answer-withheld" : "answer-dropped", Optional.empty());
       add(fault.put("path", "/iserver/account/" + LabCluster.ACCOUNT + "/order").put("count", 1));
     }

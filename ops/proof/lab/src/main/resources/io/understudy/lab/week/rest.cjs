@@ -44,7 +44,7 @@ module.exports = class {
   /** IBKR's first list of a session is empty, whatever was ordered. This engine always has resting orders, or has had them. */
   async openOrders() {
     for (;;) {
-      const { orders, snapshot } = await this.ask('GET', '/iserver/account/orders');
+      const { orders, snapshot } = await this.list('orders');
       if (snapshot || orders.length > 0) {
         return new Map(orders.filter(row => !ENDED.includes(row.status)).map(row => [name(row), row.orderId]));
       }
@@ -63,9 +63,20 @@ module.exports = class {
   }
 
   async executions() {
-    return (await this.ask('GET', '/iserver/account/trades')).map(row => ({
+    return (await this.list('trades')).map(row => ({
       id: row.execution_id, time: row.trade_time_r, reference: name(row), conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
     }));
+  }
+
+  /** A list that gets no turn soon is no reason to leave the connection. */
+  async list(name) {
+    for (;; await sleep(1000)) {
+      try {
+        return await this.ask('GET', `/iserver/account/${name}`);
+      } catch (problem) {
+        if (this.closed || !problem.message.includes("IBKR's limits")) throw problem;
+      }
+    }
   }
 
   async place(order) {
