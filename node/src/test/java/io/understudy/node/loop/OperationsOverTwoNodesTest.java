@@ -109,7 +109,9 @@ class OperationsOverTwoNodesTest extends LivePair {
     assertThat(b.serves()).isTrue();
     assertThat(b.cell().recorded().switchover()).isNotEmpty();
 
+    // The last known books count only while the broker agrees with them.
     b.cannotReadPositions();
+    b.gateway.holds(ImmutableList.of(new Position("U1", "265598", "STK", new BigDecimal("100"))));
     Result compared = reconcile(apiOfB);
     assertThat(compared.getOutcome()).isEqualTo(Outcome.OUTCOME_FAILED);
     assertThat(compared.getSentence()).contains("p.csv: no such file");

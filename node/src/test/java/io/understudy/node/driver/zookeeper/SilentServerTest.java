@@ -121,6 +121,8 @@ final class SilentServerTest {
       throws InterruptedException {
     if (before.isPresent()) {
       sleepUntil(before.get().lastSent().plus(TIMINGS.renewInterval()));
+      // As in the core: a renewal right after a slow one would not count.
+      sleepUntil(before.get().spacedAt());
     }
     return await("the lease is renewed")
         .pollInterval(AGAIN)
