@@ -284,7 +284,7 @@ final class Mutants {
           new Mutant(
               "fills that nearly add up explain a difference",
               "core/positions/Fills.java",
-              "least && Reconciliation.agrees(rest, holding.tolerance())",
+              "least && Reconciliation.agrees(rest, tolerance)",
               "least && Reconciliation.agrees(rest, BigDecimal.ONE)"),
           new Mutant(
               "the last execution of the books is ignored",
