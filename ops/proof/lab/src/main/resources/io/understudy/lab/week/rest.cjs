@@ -69,10 +69,10 @@ module.exports = class {
   }
 
   /** A list that gets no turn soon is no reason to leave the connection. */
-  async list(name) {
+  async list(kind) {
     for (;; await sleep(1000)) {
       try {
-        return await this.ask('GET', `/iserver/account/${name}`);
+        return await this.ask('GET', `/iserver/account/${kind}`);
       } catch (problem) {
         if (this.closed || !problem.message.includes("IBKR's limits")) throw problem;
       }
