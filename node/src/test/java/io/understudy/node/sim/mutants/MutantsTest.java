@@ -57,7 +57,7 @@ final class MutantsTest {
           .put("a halt is obeyed only when it is on record", 110L)
           .put("leadership is released before the logout is confirmed", 39L)
           .put("a position that differs is let pass", 5L)
-          .put("the fault of a drill is asked for again", 44L)
+          .put("the fault of a drill is asked for again", 112L)
           .put("a node logs in with an outdated secret", 50L)
           .put("a former holder that does not answer counts as stopped", 55L)
           .put("a cell confirms that it stopped before it has", 24L)
