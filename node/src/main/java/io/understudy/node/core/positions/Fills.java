@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -232,7 +232,7 @@ public final class Fills {
     if (!pinned() || leniency == Leniency.IN_FLIGHT) {
       return new Coincidences(ImmutableList.of(), false);
     }
-    Set<Holding> seen = new HashSet<>();
+    Set<Holding> seen = new LinkedHashSet<>();
     Stream.concat(found.discrepancies().stream(), found.accepted().stream())
         .forEach(one -> seen.add(new Holding(one.account(), one.instrument())));
     ImmutableList.Builder<Position> missing = ImmutableList.builder();
