@@ -22,7 +22,7 @@ ROOT_PACKAGES+=,prometheus,prometheus-alertmanager,prometheus-node-exporter
 # For IB Gateway. They are large, so only a lab that may run the story halt-holds has them.
 WINDOW_PACKAGES=xvfb,x11-utils,x11vnc
 # For an engine and its state, likewise only for the stories of an engine.
-ENGINE_PACKAGES=docker.io,docker-cli,docker-compose,rsync,sqlite3,curl,nodejs,jq
+ENGINE_PACKAGES=docker.io,docker-cli,docker-compose,rsync,sqlite3,curl,nodejs,jq,postgresql
 # For the first day: what a user has, and Chromium and the tools for packages, which take long to install on each node.
 FIRST_DAY_PACKAGES=sudo,git,chromium,chromium-driver,dpkg-dev
 # Not installed, but offered by a mirror in the root, so that a program that needs one must install it.
@@ -76,7 +76,7 @@ make_root() {
   [ -e "$(root_archive)" ] || echo "Making the root of the hosts, Debian $SUITE (once; half a minute) ..." >&2
   make_debian "$(root_archive)" "$ROOT_PACKAGES" "${mirror[@]}" \
     --customize-hook='systemctl --quiet --root="$1" mask prometheus.service prometheus-alertmanager.service prometheus-node-exporter.service' \
-    --customize-hook='rm -f "$1"/etc/systemd/system/*.wants/docker.* "$1"/etc/systemd/system/*.wants/containerd.service'
+    --customize-hook='rm -f "$1"/etc/systemd/system/*.wants/docker.* "$1"/etc/systemd/system/*.wants/containerd.service "$1"/etc/systemd/system/*.wants/postgresql.service'
 }
 
 # Prints the pid of the world's first process; fails when there is no world.

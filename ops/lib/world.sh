@@ -83,6 +83,11 @@ boot() { # HOST
     options+=(--system-call-filter=@keyring --bind="$WORLD/$1/docker:/var/lib/docker")
     settings+=(SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1)
   fi
+  # For a benchmark, the copies of an engine's state lie on a real disk.
+  if [ -n "${STORES:-}" ]; then
+    mkdir -p "$STORES/$1"
+    options+=(--bind="$STORES/$1:/var/lib/understudy-state")
+  fi
   for hierarchy in $HIERARCHIES; do mkdir -p "$hierarchy/$GROUP/$1"; done
   # The bpf system call and its capabilities: so that IPAddressDeny= in units is enforced inside. The variable lets a host set its own network's
   # parameters. nspawn joins the host's network only after it has mounted /sys, which would show another one: so it begins there.

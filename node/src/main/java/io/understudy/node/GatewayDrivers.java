@@ -26,6 +26,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.OrderIdStore;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.RelayedOrderStore;
@@ -109,7 +110,7 @@ final class GatewayDrivers implements AutoCloseable {
   }
 
   /** What follows the clients of the gateway's relay. */
-  RelayTap tap(GatewayConfig gateway, OrderIdStore store, LeaseGuard guard) {
+  RelayTap tap(GatewayConfig gateway, OrderIdStore store, LeaseGuard guard, OrderHold hold) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL, WEB_API -> RelayTap.NONE;
       case IB_GATEWAY ->
@@ -117,7 +118,8 @@ final class GatewayDrivers implements AutoCloseable {
               orders(gateway),
               orderIds.computeIfAbsent(
                   gateway.id(), id -> new OrderIdKeeper(id, store, () -> guard.alone(id))),
-              () -> guard.refusesOrders(gateway.id()));
+              () -> guard.refusesOrders(gateway.id()),
+              hold);
     };
   }
 

@@ -8,6 +8,7 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.TradingRelay;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,7 +22,8 @@ import java.util.function.Supplier;
 record RelayGate(
     GatewayId gateway,
     Supplier<Optional<TradingRelay>> relay,
-    Supplier<Optional<NodeStatus>> status)
+    Supplier<Optional<NodeStatus>> status,
+    OrderHold orders)
     implements Endpoint.Gate {
   private static final String NO_LEADER = "no node leads this gateway now";
 

@@ -22,7 +22,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.driver.engine.AgentEngine;
-import io.understudy.node.driver.engine.RsyncEngineState;
+import io.understudy.node.driver.engine.CopierState;
 import io.understudy.node.driver.fault.LocalFaultInjector;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.peer.GrpcPeerClient;
@@ -49,8 +49,10 @@ import io.understudy.node.page.PageServer;
 import io.understudy.node.spi.CodeSource;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.EngineState;
 import io.understudy.node.spi.FaultInjector;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.SecretSource;
 import io.understudy.node.spi.SessionRecord;
@@ -103,6 +105,7 @@ final class Wiring {
   private final GatewayDrivers gatewayDrivers;
   private volatile ImmutableMap<GatewayId, TradingRelay> relayOf = ImmutableMap.of();
   private final Map<GatewayId, KnownBooks> booksOf = new ConcurrentHashMap<>();
+  private final Map<GatewayId, EngineState> stateOf = new ConcurrentHashMap<>();
 
   /** The loop, for endpoints, which are opened before it is made. */
   private volatile Optional<ControlLoop> madeLoop = Optional.empty();
@@ -137,6 +140,7 @@ final class Wiring {
     relayTls = relayTls(config, clock);
     coordination = new ZooKeeperCoordination(zooKeeper(config), lifeRecord(config, state));
     for (GatewayConfig gateway : config.gateways().values()) {
+      CopierState.of(gateway).ifPresent(folders -> stateOf.put(gateway.id(), folders));
       SecretSource username =
           () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE));
       gatewayDrivers.openEndpoint(
@@ -168,7 +172,13 @@ final class Wiring {
     return new RelayGate(
         gateway,
         () -> Optional.ofNullable(relayOf.get(gateway)),
-        () -> madeLoop.map(ControlLoop::status));
+        () -> madeLoop.map(ControlLoop::status),
+        hold(gateway));
+  }
+
+  private OrderHold hold(GatewayId gateway) {
+    OrderHold state = stateOf.get(gateway);
+    return state == null ? OrderHold.NONE : state;
   }
 
   private static ImmutableMap<GatewayId, Reloaded<TlsMaterial>> relayTls(
@@ -446,7 +456,8 @@ final class Wiring {
           made.relay(
               gateway,
               gatewayDrivers.relayTarget(gateway),
-              gatewayDrivers.tap(gateway, coordination.orderIds(gateway.id()), guard));
+              gatewayDrivers.tap(
+                  gateway, coordination.orderIds(gateway.id()), guard, hold(gateway.id())));
       byGateway.put(gateway.id(), relay);
       cells.add(cell(gateway, relay, guard));
     }
@@ -483,6 +494,7 @@ final class Wiring {
         new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()),
         books,
         AgentEngine.of(gateway, relay)
-            .map(engine -> new EngineDrivers(engine, RsyncEngineState.of(gateway))));
+            .map(engine ->
+                new EngineDrivers(engine, Optional.ofNullable(stateOf.get(gateway.id())))));
   }
 }

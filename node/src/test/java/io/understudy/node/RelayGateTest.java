@@ -14,7 +14,11 @@ import org.junit.jupiter.api.Test;
 final class RelayGateTest {
   private final ClusterScript cluster = new ClusterScript();
   private final RelayGate gate =
-      new RelayGate(ClusterScript.LIVE, Optional::empty, () -> Optional.of(cluster.status()));
+      new RelayGate(
+          ClusterScript.LIVE,
+          Optional::empty,
+          () -> Optional.of(cluster.status()),
+          Optional::empty);
 
   @Test
   void aStandbySaysWhatTheLeaderDoesUnlessItCannotKnow() {

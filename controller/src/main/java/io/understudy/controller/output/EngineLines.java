@@ -24,7 +24,10 @@ final class EngineLines {
   static List<String> state(Gateway gateway, Timestamp now, Canvas canvas) {
     return gateway.getCellsList().stream()
         .filter(cell -> cell.getEngine().hasFolders())
-        .map(cell -> cell.getNode() + ": " + folders(cell.getEngine().getFolders(), now, canvas))
+        .map(cell ->
+            cell.getNode()
+                + ": "
+                + folders(cell.getNode(), cell.getEngine().getFolders(), now, canvas))
         .toList();
   }
 
@@ -54,14 +57,24 @@ final class EngineLines {
         + (restarts == 0 ? "" : ", " + restarts + (restarts == 1 ? " restart" : " restarts"));
   }
 
-  private static String folders(EngineFolders folders, Timestamp now, Canvas canvas) {
+  private static String folders(String node, EngineFolders folders, Timestamp now, Canvas canvas) {
     String failure =
         folders.getFailure().isEmpty() ? "" : "; " + canvas.paint(Style.BAD, "copying fails");
     if (!folders.getObserved()) {
       return "not known" + failure;
     }
     if (folders.getHolder()) {
-      return "the original" + failure;
+      String paused =
+          ", paused for %d.%d %% of the time, at most %d ms at once"
+              .formatted(
+                  folders.getPausedPerMille() / 10,
+                  folders.getPausedPerMille() % 10,
+                  folders.getLongestPauseMillis());
+      return "the original" + (folders.getLongestPauseMillis() == 0 ? "" : paused) + failure;
+    }
+    if (folders.getLinkedCount() > 0) {
+      return (folders.getInStepList().contains(node) ? "a copy, in step" : "a copy that follows")
+          + failure;
     }
     return Stream.of(folders.getLive(), folders.getCopy())
             .filter(EngineSnapshot::hasBegunAt)

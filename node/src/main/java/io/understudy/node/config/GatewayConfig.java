@@ -13,7 +13,6 @@ import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.settings.gateway.CrashPolicy;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.ExplainedPolicy;
@@ -23,7 +22,6 @@ import io.understudy.settings.gateway.Key;
 import io.understudy.settings.gateway.SecondFactor;
 import io.understudy.settings.gateway.Window;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -149,15 +147,14 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
                 find(GatewayKeys.ENGINE_STATE_SOCKET).map(_ -> engineState())));
   }
 
-  /** A copy is too old when two attempts in a row could have renewed it. */
   private EngineSettings.State engineState() {
-    Duration interval = get(GatewayKeys.ENGINE_COPY_INTERVAL);
-    Duration timeout = get(GatewayKeys.ENGINE_COPY_TIMEOUT);
     return new EngineSettings.State(
-        interval,
-        interval.plus(timeout).multipliedBy(2),
-        timeout,
-        get(GatewayKeys.ENGINE_START_AFTER_CRASH) == CrashPolicy.ALWAYS,
+        get(GatewayKeys.ENGINE_COPY_TIMEOUT),
+        switch (get(GatewayKeys.ENGINE_START_AFTER_CRASH)) {
+          case IF_CURRENT -> EngineSettings.AfterCrash.IF_CURRENT;
+          case ALWAYS -> EngineSettings.AfterCrash.ALWAYS;
+          case NEVER -> EngineSettings.AfterCrash.NEVER;
+        },
         get(GatewayKeys.RELAY_PEERS).keySet().stream()
             .map(NodeId::new)
             .collect(ImmutableSet.toImmutableSet()));

@@ -138,9 +138,7 @@ final class CellLanes implements AutoCloseable {
     peer = new Lane("peer-" + cell.id(), mailbox);
     drill = new Lane("drill-" + cell.id(), mailbox);
     desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks);
-    engine =
-        cell.engine()
-            .map(drivers -> new EngineLanes(cell, drivers, action, guard, clocks, mailbox));
+    engine = cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox));
   }
 
   /** What the lines of the effects that come from now on are about. */

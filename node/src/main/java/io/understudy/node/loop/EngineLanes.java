@@ -1,9 +1,10 @@
 package io.understudy.node.loop;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
-import io.understudy.node.core.engine.Trades;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.model.EffectId;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,33 +27,22 @@ import org.slf4j.LoggerFactory;
 final class EngineLanes implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(EngineLanes.class);
 
-  /** The Web API may take half a minute for each list. */
-  private static final Duration LISTING_MAX = Duration.ofSeconds(90);
+  private static final Duration JOB_POLL = Duration.ofMillis(250);
 
   private final CellDrivers cell;
   private final EngineDrivers drivers;
   private final LeaseGuard guard;
   private final Clocks clocks;
   private final Mailbox mailbox;
-  private final Lane gateway;
   private final Lane run;
   private final Lane probe;
   private final Lane state;
   private final Map<String, String> told = new ConcurrentHashMap<>();
 
-  /**
-   * @param gateway the cell's lane for calls to IBKR
-   */
   EngineLanes(
-      CellDrivers cell,
-      EngineDrivers drivers,
-      Lane gateway,
-      LeaseGuard guard,
-      Clocks clocks,
-      Mailbox mailbox) {
+      CellDrivers cell, EngineDrivers drivers, LeaseGuard guard, Clocks clocks, Mailbox mailbox) {
     this.cell = cell;
     this.drivers = drivers;
-    this.gateway = gateway;
     this.guard = guard;
     this.clocks = clocks;
     this.mailbox = mailbox;
@@ -70,7 +59,7 @@ final class EngineLanes implements AutoCloseable {
     switch (effect) {
       case Effect.ProbeEngine _ -> probe.run(() -> mailbox.post(probed(effect.id())));
       case Effect.StartEngine start -> finish(run, start, "start the engine", () -> start(start));
-      case Effect.StopEngine stop -> finish(run, stop, "stop the engine", this::stop);
+      case Effect.StopEngine stop -> finish(run, stop, "stop the engine", () -> stop(stop));
       case Effect.TakeSnapshot take -> state.run(() -> mailbox.post(snapshot(take)));
       case Effect.PullState pull ->
           finish(
@@ -84,7 +73,16 @@ final class EngineLanes implements AutoCloseable {
               place,
               "put the engine's state in place",
               () -> folders().putInPlace(place.copy()));
-      case Effect.ListTrades list -> gateway.run(() -> mailbox.post(listed(list)));
+      case Effect.AcceptEmptyState accept ->
+          finish(state, accept, "accept the empty state", () -> folders().acceptEmpty());
+      case Effect.HoldOrders hold ->
+          folders()
+              .holdFor(
+                  hold.nodes(),
+                  late ->
+                      mailbox.post(
+                          new Observation.EffectFinished(
+                              hold.id(), late.isEmpty(), late.orElse(""))));
     }
   }
 
@@ -104,7 +102,12 @@ final class EngineLanes implements AutoCloseable {
       failure = "could not check the engine's state: " + e.getMessage();
     }
     return new Observation.EngineProbed(
-        id, status, folders, failure, cell.relay().servingOpening());
+        id,
+        status,
+        folders,
+        failure,
+        cell.relay().servingOpening(),
+        drivers.engine().skippedJobs());
   }
 
   private void start(Effect.StartEngine start) throws DriverException {
@@ -115,7 +118,13 @@ final class EngineLanes implements AutoCloseable {
     log.info("Started the engine gateway={} clean={}", cell.id(), start.clean());
   }
 
-  private void stop() throws DriverException {
+  private void stop(Effect.StopEngine stop) throws DriverException {
+    MonotonicTime end = clocks.monotonic().plus(EngineSettings.JOB_WAIT);
+    while (stop.patientUnder().filter(epoch -> guard.permits(cell.id(), epoch)).isPresent()
+        && clocks.monotonic().isBefore(end)
+        && drivers.engine().finishJobs()) {
+      Uninterruptibles.sleepUninterruptibly(JOB_POLL);
+    }
     drivers.engine().stop();
     log.info("Stopped the engine gateway={}", cell.id());
   }
@@ -130,22 +139,6 @@ final class EngineLanes implements AutoCloseable {
       tellOnce(what, e.getMessage());
       return new Observation.EffectFinished(take.id(), false, e.getMessage());
     }
-  }
-
-  /** Gives way to any other call of the gateway. */
-  private Observation listed(Effect.ListTrades list) {
-    MonotonicTime end = clocks.monotonic().plus(LISTING_MAX);
-    BooleanSupplier wanted = () -> !gateway.hasWaiting() && guard.permits(cell.id(), list.epoch());
-    Optional<Trades> trades =
-        Optional.of(list)
-            .filter(_ -> wanted.getAsBoolean())
-            .map(_ ->
-                TradesReader.read(
-                    cell.account(),
-                    list,
-                    () -> wanted.getAsBoolean() && clocks.monotonic().isBefore(end)))
-            .filter(read -> read.doubt().isEmpty() || wanted.getAsBoolean());
-    return new Observation.TradesListed(list.id(), trades);
   }
 
   private void finish(Lane lane, Effect effect, String what, EffectRunner.Action action) {
@@ -175,5 +168,6 @@ final class EngineLanes implements AutoCloseable {
   public void close() {
     List.of(run, probe, state).forEach(Lane::close);
     drivers.engine().close();
+    drivers.state().ifPresent(EngineState::close);
   }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 
 /** The engines of this node, read at each scrape. A gateway without one has no series. */
 final class EngineMeters {
@@ -40,11 +41,27 @@ final class EngineMeters {
         MeterName.ENGINE_COPY_AGE,
         engines.each((view, points) ->
             view.copiedAt()
-                .map(at -> Math.max(0, Duration.between(at, clock.instant()).toMillis()) / 1e3)
+                .map(at ->
+                    view.follows()
+                        ? 0
+                        : Math.max(0, Duration.between(at, clock.instant()).toMillis()) / 1e3)
                 .ifPresent(age -> points.add(age, gateway(view)))));
     meters.gauges(
         MeterName.ENGINE_COPY_BEHIND,
         engines.each((view, points) -> points.add(view.copyBehind() ? 1 : 0, gateway(view))));
+    meters.gauges(MeterName.ENGINE_IN_STEP, engines.ofState(state -> state.inStep().size()));
+    meters.gauges(
+        MeterName.ENGINE_LONGEST_PAUSE,
+        engines.ofState(state -> state.copier().longestPauseMillis() / 1e3));
+    meters.gauges(
+        MeterName.ENGINE_PAUSED, engines.ofState(state -> state.copier().pausedPerMille() / 1e3));
+  }
+
+  private Consumer<Meters.Points> ofState(ToDoubleFunction<EngineRecord.State> value) {
+    return each((view, points) ->
+        view.engine()
+            .state()
+            .ifPresent(state -> points.add(value.applyAsDouble(state), gateway(view))));
   }
 
   private Consumer<Meters.Points> each(BiConsumer<EngineView, Meters.Points> add) {

@@ -487,13 +487,31 @@ public enum MeterName {
       Kind.GAUGE,
       "seconds",
       by("gateway"),
-      "Age of this node's copy; absent where the engine ran last"),
+      "Age of this node's copy, 0 while it follows; absent where the engine ran last"),
   ENGINE_COPY_BEHIND(
       "understudy.engine.copy.behind",
       Kind.GAUGE,
       "",
       by("gateway"),
-      "1 while copying fails, or the copy is too old"),
+      "1 while copying fails, the copy is behind, or no standby is in step"),
+  ENGINE_IN_STEP(
+      "understudy.engine.standbys.in.step",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "Standbys for whose copy of the state each order waits"),
+  ENGINE_LONGEST_PAUSE(
+      "understudy.engine.longest.pause",
+      Kind.GAUGE,
+      "seconds",
+      by("gateway"),
+      "Longest pause of the engine for a copy, in the last one to two minutes"),
+  ENGINE_PAUSED(
+      "understudy.engine.paused.ratio",
+      Kind.GAUGE,
+      "",
+      by("gateway"),
+      "Share of that time in which the engine was paused"),
   BUILD_INFO("understudy.build.info", Kind.GAUGE, "", by("version"), "Always 1");
 
   /** The kind of a meter. */

@@ -107,6 +107,7 @@ final class ClusterJson {
     if (view.engine().state().isPresent()) {
       json.put("holder", view.engine().state().orElseThrow().holder());
       json.put("copyBehind", view.copyBehind());
+      json.put("follows", view.follows());
       view.copiedAt().ifPresent(at -> json.put("copiedAt", at.toString()));
     }
     return json;

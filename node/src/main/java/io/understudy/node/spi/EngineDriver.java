@@ -2,6 +2,7 @@ package io.understudy.node.spi;
 
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.model.Epoch;
+import java.util.Optional;
 
 /**
  * Runs the trading engine of one gateway on this node. The core decides when; an implementation
@@ -28,6 +29,12 @@ public interface EngineDriver extends AutoCloseable {
    * @throws DriverException if it could not be stopped in time; the caller tries again
    */
   void stop() throws DriverException;
+
+  /** Lets no further job begin, and says whether one still runs. A {@link #stop} must follow. */
+  boolean finishJobs();
+
+  /** Once after a start, by the thread that observes: the jobs that were due while it was away. */
+  Optional<String> skippedJobs();
 
   /**
    * Called about once a second, and at once after a start or stop; returns within a second or two.

@@ -1,10 +1,13 @@
 package io.understudy.node.spi;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The folders in which an engine keeps its state, and their copies. The core decides which state is
@@ -12,13 +15,13 @@ import java.util.function.BooleanSupplier;
  * coordination loses its data. Each change happens whole or not at all, and survives a loss of
  * power together with its stamp.
  *
- * <p>Threads: {@link #observe} is called by one thread at any moment, everything else by a second
- * one, one call at a time. Every method returns within its timeout.
+ * <p>Threads: {@link #observe} is called by one thread at any moment, {@link #holdFor} by another,
+ * and everything else by a third, one call at a time. Every method returns within its timeout.
  */
-public interface EngineState {
+public interface EngineState extends OrderHold, AutoCloseable {
   /**
-   * Takes a snapshot of the live folders, which other nodes can then pull, also while this node
-   * does not lead. Its stamp becomes that of the live folders.
+   * Gives the live folders a new stamp. From then on other nodes can follow them, also while this
+   * node does not lead.
    *
    * @param last the engine has ended
    * @throws DriverException also if the folders are too large
@@ -26,7 +29,8 @@ public interface EngineState {
   StateStamp snapshot(Epoch epoch, boolean last) throws DriverException;
 
   /**
-   * Fetches the newest snapshot of that node. Once it is whole, it replaces this node's copy.
+   * Follows that node until the connection ends, or a snapshot or switch. Returns when this node's
+   * copy is whole.
    *
    * @param mayGoOn asked by the calling thread several times a second; ends the call with an error,
    *     because a takeover must not wait for a node that is dead
@@ -37,9 +41,23 @@ public interface EngineState {
    * Sets the live folders aside, and puts the copy in their place, with its stamp. Called only
    * while the engine is stopped.
    *
-   * @throws DriverException also if the copy is no longer that one
+   * @throws DriverException also if the copy is older than that one, or of another epoch
    */
   void putInPlace(StateStamp copy) throws DriverException;
+
+  /** Folders that have lost their files are meant to be empty. */
+  void acceptEmpty() throws DriverException;
+
+  /**
+   * From now on orders wait for these nodes; with none, those that wait pass. Never blocks.
+   *
+   * @param told gets nothing once they have the present state, and a sentence, once, when they are
+   *     late with that or with an order. Nothing follows a sentence
+   */
+  void holdFor(ImmutableSet<NodeId> nodes, Consumer<Optional<String>> told);
+
+  @Override
+  void close();
 
   /**
    * Called about once a second, and at once after each other call; returns within a second, also

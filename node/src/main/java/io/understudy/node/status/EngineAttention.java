@@ -18,7 +18,7 @@ final class EngineAttention {
                 .flatMap(engine ->
                     Stream.concat(
                         trouble(located, engine).or(() -> service(located, engine)).stream(),
-                        copy(view, located, engine).stream())));
+                        copy(view, located, engine).or(() -> lag(located, engine)).stream())));
   }
 
   /** Why the engine of the leader does not trade. */
@@ -60,6 +60,17 @@ final class EngineAttention {
                     "a service of the engine on %s is failing: %s"
                         .formatted(located.node(), failing))
                 .named("EngineServiceFailing"));
+  }
+
+  private static Optional<Attention> lag(LocatedCell located, EngineView view) {
+    return view.lag()
+        .map(why ->
+            Attention.ofGateway(
+                    Level.WARNING,
+                    located.cell().gateway().value(),
+                    "no standby is in step, so after a loss of %s the engine would wait for an operator: %s"
+                        .formatted(located.node(), why))
+                .named("EngineCopyBehind"));
   }
 
   /** A standby that is not ready because of it has that warning already. */

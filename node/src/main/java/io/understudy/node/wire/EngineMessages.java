@@ -1,10 +1,9 @@
 package io.understudy.node.wire;
 
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineStatus;
-import io.understudy.node.core.engine.KnownTrades;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.Epoch;
@@ -13,8 +12,8 @@ import io.understudy.v1.Engine;
 import io.understudy.v1.EngineFolders;
 import io.understudy.v1.EngineSnapshot;
 import io.understudy.v1.StoredEngine;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,7 +48,19 @@ final class EngineMessages {
 
   private static EngineFolders message(EngineRecord.State state) {
     EngineFolders.Builder message =
-        EngineFolders.newBuilder().setHolder(state.holder()).setFailure(state.failure());
+        EngineFolders.newBuilder()
+            .setHolder(state.holder())
+            .setFailure(state.failure())
+            .setLag(state.lag().orElse(""));
+    state.inStep().forEach(node -> message.addInStep(node.value()));
+    StateStatus.Copier copier = state.copier();
+    copier.linked().forEach(node -> message.addLinked(node.value()));
+    message
+        .setOffers(copier.offers())
+        .setEmptied(copier.emptied().orElse(""))
+        .setRebooted(copier.rebooted())
+        .setLongestPauseMillis(copier.longestPauseMillis())
+        .setPausedPerMille(copier.pausedPerMille());
     state
         .held()
         .ifPresent(held -> {
@@ -95,13 +106,29 @@ final class EngineMessages {
 
   private static EngineRecord.State state(EngineFolders message) {
     StateStatus held =
-        new StateStatus(stamp(message.getLive()), message.getLiveEmpty(), stamp(message.getCopy()));
+        new StateStatus(
+            stamp(message.getLive()),
+            message.getLiveEmpty(),
+            stamp(message.getCopy()),
+            new StateStatus.Copier(
+                message.getOffers(),
+                nodes(message.getLinkedList()),
+                Optional.of(message.getEmptied()).filter(folder -> !folder.isEmpty()),
+                message.getRebooted(),
+                message.getLongestPauseMillis(),
+                message.getPausedPerMille()));
     return new EngineRecord.State(
         Optional.of(held).filter(_ -> message.getObserved()),
         message.getHolder(),
         stamp(message.getOffer()),
         message.getFailure(),
-        stamp(message.getFailedPull()));
+        stamp(message.getFailedPull()),
+        nodes(message.getInStepList()),
+        Optional.of(message.getLag()));
+  }
+
+  private static ImmutableSet<NodeId> nodes(List<String> names) {
+    return names.stream().map(NodeId::new).collect(ImmutableSet.toImmutableSet());
   }
 
   static StoredEngine stored(EngineHolder holder) {
@@ -112,17 +139,7 @@ final class EngineMessages {
             .setStamped(holder.stamped())
             .setEndedCleanly(holder.endedCleanly());
     holder.last().map(EngineMessages::message).ifPresent(message::setLast);
-    holder
-        .trades()
-        .orders()
-        .forEach((id, at) -> message.putOpenOrders(id, WireTimes.timestamp(at)));
-    holder
-        .trades()
-        .positions()
-        .ifPresent(known ->
-            message
-                .setPositionsDigest(known.digest())
-                .setPositionsSince(WireTimes.timestamp(known.since())));
+    holder.inStep().forEach(node -> message.addInStep(node.value()));
     return message.build();
   }
 
@@ -131,18 +148,6 @@ final class EngineMessages {
     if (message.getNode().isEmpty()) {
       return Optional.empty();
     }
-    KnownTrades trades =
-        new KnownTrades(
-            message.getOpenOrdersMap().entrySet().stream()
-                .collect(
-                    ImmutableMap.toImmutableMap(
-                        Map.Entry::getKey, order -> WireTimes.instant(order.getValue()))),
-            message.hasPositionsSince()
-                ? Optional.of(
-                    new KnownTrades.Positions(
-                        message.getPositionsDigest(),
-                        WireTimes.instant(message.getPositionsSince())))
-                : Optional.empty());
     return Optional.of(
         new EngineHolder(
             new NodeId(message.getNode()),
@@ -150,7 +155,7 @@ final class EngineMessages {
             message.getStamped(),
             message.getEndedCleanly(),
             stamp(message.getLast()),
-            trades));
+            nodes(message.getInStepList())));
   }
 
   private static Optional<StateStamp> stamp(EngineSnapshot message) {

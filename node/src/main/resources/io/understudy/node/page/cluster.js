@@ -100,8 +100,9 @@ function engine({node, condition, health, wrong, startedAt}) {
     running && startedAt ? since(startedAt, " for ") : "", running && HEALTH[health] || "");
 }
 
-function engineState({node, holder, copiedAt, copyBehind}) {
-  const words = holder ? [`original on ${node}`] : copiedAt ? [`copy on ${node}, `, since(copiedAt, ""), " old"] : [`no copy on ${node}`];
+function engineState({node, holder, follows, copiedAt, copyBehind}) {
+  const words = holder ? [`original on ${node}`] : follows ? [`current copy on ${node}`]
+    : copiedAt ? [`copy on ${node}, `, since(copiedAt, ""), " old"] : [`no copy on ${node}`];
   return make("span", {class: copyBehind ? "wrong" : null}, ...words);
 }
 

@@ -30,6 +30,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may use whom. A new package needs a row here, and a new library a home. */
 class LayeringTest {
@@ -69,6 +71,7 @@ class LayeringTest {
           .put("metrics", ImmutableList.of("core..", "loop", "spi"))
           .put("log", ImmutableList.of("config"))
           .put("undertaker", ImmutableList.of())
+          .put("copier", ImmutableList.of())
           .put(
               "input",
               ImmutableList.of(
@@ -117,7 +120,7 @@ class LayeringTest {
           .put("org.postgresql..", ImmutableList.of("driver.postgresql"))
           .put("com.zaxxer..", ImmutableList.of("driver.postgresql"))
           .put("org.apache.commons.csv..", ImmutableList.of("driver.file"))
-          .put("java.lang.foreign..", ImmutableList.of("driver.systemd"))
+          .put("java.lang.foreign..", ImmutableList.of("driver.systemd", "copier"))
           .put(
               "io.netty..",
               ImmutableList.of("api", "driver.peer", "driver.relay", "driver.endpoint", "page"))
@@ -246,11 +249,12 @@ class LayeringTest {
             .check(CLASSES));
   }
 
-  @Test
-  void theUndertakerStartsWithNothingButTheJdk() {
+  @ParameterizedTest
+  @ValueSource(strings = {".undertaker", ".copier"})
+  void aProgramOfItsOwnStartsWithNothingButTheJdk(String program) {
     classes()
         .that()
-        .resideInAPackage(ROOT + ".undertaker")
+        .resideInAPackage(ROOT + program)
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage(
@@ -258,8 +262,8 @@ class LayeringTest {
                 "javax.net.ssl",
                 "org.jspecify.annotations",
                 "com.google.errorprone.annotations",
-                ROOT + ".undertaker"))
-        .because("it starts anew at each crash, from a jar that holds nothing else")
+                ROOT + program))
+        .because("its class path holds no library")
         .check(CLASSES);
   }
 

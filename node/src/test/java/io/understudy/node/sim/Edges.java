@@ -146,11 +146,7 @@ final class Edges {
       }
       case Effect.ReadAccount read ->
           cell(read.gateway()).action.run(done -> readAccount(read, done));
-      case Effect.ForEngine engine ->
-          engines
-              .computeIfAbsent(
-                  engine.gateway(), id -> new EngineEdges(world, cluster, daemon, cell(id)))
-              .carryOut(engine);
+      case Effect.ForEngine engine -> engine(engine.gateway()).carryOut(engine);
       case Effect.InjectFault fault -> faults.inject(fault);
       case Effect.OpenRelay open ->
           cell(open.gateway())
@@ -444,5 +440,10 @@ final class Edges {
           }
           finish(id, works, done);
         });
+  }
+
+  EngineEdges engine(GatewayId gateway) {
+    return engines.computeIfAbsent(
+        gateway, id -> new EngineEdges(world, cluster, daemon, cell(id)));
   }
 }

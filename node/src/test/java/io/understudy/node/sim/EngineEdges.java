@@ -1,15 +1,18 @@
 package io.understudy.node.sim;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
-import io.understudy.node.core.engine.Trades;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.sim.Engines.Host;
 import io.understudy.node.sim.Engines.Snapshot;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -25,6 +28,9 @@ final class EngineEdges {
   private final Chance chance;
   private final Lane run = new Lane();
   private final Lane state = new Lane();
+  private final List<Runnable> held = new ArrayList<>();
+  private ImmutableSet<NodeId> awaited = ImmutableSet.of();
+  private Optional<EffectId> hold = Optional.empty();
 
   EngineEdges(World world, Cluster cluster, Daemon daemon, Edges.Cell cell) {
     this.world = world;
@@ -47,7 +53,8 @@ final class EngineEdges {
       case Effect.TakeSnapshot take -> afterPull(done -> snapshot(take, done));
       case Effect.PlaceState place -> afterPull(done -> place(place, done));
       case Effect.PullState pull -> state.run(done -> pull(pull, done));
-      case Effect.ListTrades list -> cell.action.run(done -> list(list, done));
+      case Effect.AcceptEmptyState _ -> host().emptied = false;
+      case Effect.HoldOrders hold -> holdFor(hold);
     }
   }
 
@@ -79,7 +86,17 @@ final class EngineEdges {
             ? EngineStatus.Activity.UNKNOWN
             : engines.runs(host) ? EngineStatus.Activity.RUNNING : EngineStatus.Activity.STOPPED;
     StateStatus folders =
-        new StateStatus(host.liveStamp, host.live.write() == 0, host.copy.map(Snapshot::stamp));
+        new StateStatus(
+            host.liveStamp,
+            host.live.write() == 0,
+            host.copy.map(Snapshot::stamp),
+            new StateStatus.Copier(
+                host.offers,
+                engines.linked(host),
+                Optional.of("state").filter(_ -> host.emptied),
+                host.rebooted,
+                0,
+                0));
     boolean stateful = cluster.cell(cell.gateway).engine().orElseThrow().state().isPresent();
     finish(
         chance.delay(Duration.ofMillis(20), Duration.ofSeconds(2)),
@@ -88,7 +105,8 @@ final class EngineEdges {
             new EngineStatus(activity, EngineStatus.Health.UNCHECKED, ""),
             Optional.of(folders).filter(_ -> stateful && !blind),
             stateful && blind ? "simulated failure" : "",
-            daemon.edges().forwards(cell) ? 1 : 0),
+            daemon.edges().forwards(cell) ? 1 : 0,
+            Optional.empty()),
         () -> {});
   }
 
@@ -120,29 +138,27 @@ final class EngineEdges {
 
   private void snapshot(Effect.TakeSnapshot take, Runnable done) {
     Host host = host();
-    engines.noteClock(daemon.machine());
-    Snapshot taken =
-        new Snapshot(
-            new StateStamp(
-                take.epoch(), world.events(), daemon.machine().now().wall(), take.last()),
-            host.live);
+    host.follows = Optional.empty();
     daemon.later(
-        chance.delay(Duration.ofMillis(300), Duration.ofSeconds(20)),
+        chance.delay(Duration.ofMillis(20), Duration.ofSeconds(20)),
         () -> {
-          if (engines.fails()) {
+          if (engines.fails() || host.emptied) {
             finish(0, take.id(), false, done);
             return;
           }
-          host.offered = Optional.of(taken);
-          host.liveStamp = Optional.of(taken.stamp());
-          finish(0, new Observation.SnapshotTaken(take.id(), taken.stamp()), done);
+          StateStamp stamp = engines.stamp(host, take);
+          host.offers = true;
+          host.rebooted = false;
+          host.liveStamp = Optional.of(stamp);
+          finish(0, new Observation.SnapshotTaken(take.id(), stamp), done);
         });
   }
 
   private void pull(Effect.PullState pull, Runnable done) {
     Machine from = cluster.machine(pull.from());
     boolean reaches = cluster.reaches(daemon.machine(), from) && !engines.fails();
-    Optional<Snapshot> offered = engines.host(from).offered.filter(_ -> reaches);
+    host().offers = false;
+    host().follows = Optional.of(engines.host(from)).filter(_ -> reaches);
     boolean[] over = {false};
     state.onCut(() -> {
       over[0] = true;
@@ -154,8 +170,7 @@ final class EngineEdges {
             : chance.millis(10, 30_000),
         () -> {
           if (!over[0]) {
-            host().copy = offered.or(() -> host().copy);
-            daemon.finish(pull.id(), offered.isPresent());
+            daemon.finish(pull.id(), engines.copy(host(), engines.host(from)));
             done.run();
           }
         });
@@ -168,20 +183,66 @@ final class EngineEdges {
       throw new PromiseBroken(
           Promise.NEWEST_STATE, daemon.id() + " switches the state of a running engine");
     }
-    Optional<Snapshot> copy = host.copy.filter(own -> own.stamp().equals(place.copy()));
+    host.offers = false;
+    host.follows = Optional.empty();
+    Optional<Snapshot> copy =
+        host.copy.filter(own ->
+            own.stamp().epoch().equals(place.copy().epoch())
+                && own.stamp().sequence() >= place.copy().sequence());
     boolean works = copy.isPresent() && !engines.fails();
     if (copy.isPresent()) {
       host.live = works ? copy.orElseThrow().content() : new Engines.Content(-1, -1);
-      host.liveStamp = Optional.of(place.copy()).filter(_ -> works);
+      host.liveStamp = copy.map(Snapshot::stamp).filter(_ -> works);
+      host.emptied = false;
+      host.rebooted = false;
     }
     finish(chance.millis(5, 500), place.id(), works, done);
   }
 
-  private void list(Effect.ListTrades list, Runnable done) {
-    Optional<Trades> trades =
-        Optional.of(list)
-            .filter(_ -> daemon.permits(cell.gateway, list.epoch()))
-            .map(_ -> engines.listed(daemon.machine(), list.executionsSince().isPresent()));
-    finish(chance.millis(20, 200), new Observation.TradesListed(list.id(), trades), done);
+  private void holdFor(Effect.HoldOrders effect) {
+    awaited = effect.nodes();
+    hold = Optional.of(effect.id()).filter(_ -> !awaited.isEmpty());
+    if (awaited.isEmpty()) {
+      List<Runnable> released = List.copyOf(held);
+      held.clear();
+      released.forEach(order -> daemon.later(World.MILLI, order));
+    } else {
+      hold(() -> hold.filter(effect.id()::equals).ifPresent(id -> daemon.finish(id, true)));
+    }
+  }
+
+  /** Runs the order when it may pass. */
+  void hold(Runnable order) {
+    if (awaited.isEmpty()) {
+      order.run();
+      return;
+    }
+    held.add(order);
+    flush(order);
+    daemon.later(
+        World.SECOND,
+        () -> {
+          if (held.contains(order)) {
+            hold.ifPresent(id -> daemon.finish(id, false));
+            hold = Optional.empty();
+          }
+        });
+  }
+
+  private void flush(Runnable order) {
+    daemon.later(
+        chance.millis(5, 300),
+        () -> {
+          if (!held.contains(order)) {
+            return;
+          }
+          if (awaited.stream()
+              .allMatch(node -> engines.copy(engines.host(cluster.machine(node)), host()))) {
+            held.remove(order);
+            order.run();
+          } else {
+            flush(order);
+          }
+        });
   }
 }

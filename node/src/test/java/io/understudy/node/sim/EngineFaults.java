@@ -47,8 +47,18 @@ final class EngineFaults {
   }
 
   private void strike(Machine leader, long number, Chance chance) {
-    if (chance.of(0.6)) {
+    if (chance.of(0.3)) {
+      cluster.engines(gateway).orElseThrow().stallCopies();
+    }
+    for (int acts = chance.below(5); acts > 0; acts--) {
       cluster.engines(gateway).orElseThrow().actNow();
+    }
+    world.after(chance.of(0.4) ? 0 : chance.millis(0, 3_000), () -> hit(leader, number, chance));
+  }
+
+  private void hit(Machine leader, long number, Chance chance) {
+    if (nemesis.stopped()) {
+      return;
     }
     Command.Meta meta =
         new Command.Meta(gateway, "move-" + number, Epoch.NONE, "simulated", "ops", false);

@@ -3,8 +3,8 @@ package io.understudy.node.sim;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineSettings.AfterCrash;
 import io.understudy.node.core.engine.StateStamp;
-import io.understudy.node.core.engine.Trades;
 import io.understudy.node.core.failover.CellSettings;
 import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.model.Epoch;
@@ -12,11 +12,9 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,14 +24,11 @@ import java.util.TreeMap;
 final class Engines {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Within the margin of the check, also between two machines. */
-  private static final Duration CLOCK_ERROR_MAX = Duration.ofSeconds(2);
-
   /**
    * The content of the folders.
    *
    * @param write names the last write; 0 for empty folders
-   * @param orders how many orders the engine knows it has placed
+   * @param orders the number of the last order, which the engine records before it sends it
    */
   record Content(long write, int orders) {
     static final Content EMPTY = new Content(0, 0);
@@ -47,7 +42,12 @@ final class Engines {
     Optional<Instance> instance = Optional.empty();
     Content live = Content.EMPTY;
     Optional<StateStamp> liveStamp = Optional.empty();
-    Optional<Snapshot> offered = Optional.empty();
+    Content stamped = Content.EMPTY;
+    Instant stampedAt = Instant.EPOCH;
+    boolean offers;
+    boolean emptied;
+    boolean rebooted;
+    Optional<Host> follows = Optional.empty();
     Optional<Snapshot> copy = Optional.empty();
 
     Host(Machine machine) {
@@ -60,6 +60,7 @@ final class Engines {
     final Daemon starter;
     final Epoch epoch;
     long endsAt = Long.MAX_VALUE;
+    boolean awaitsOrder;
 
     Instance(Daemon starter, Epoch epoch) {
       this.starter = starter;
@@ -71,17 +72,14 @@ final class Engines {
   private final Cluster cluster;
   private final GatewayId gateway;
   private final Chance chance;
-  private final Chance doubt;
   private final double trouble;
   private final Map<NodeId, Host> hosts = new TreeMap<>();
-  private final Set<String> openOrders = new LinkedHashSet<>();
   private Optional<Instance> newest = Optional.empty();
+  private long sequence;
+  private long stalledUntil;
   private long writes;
   private long newestWrite;
   private int orders;
-  private long fills;
-  private Optional<Instant> lastFill = Optional.empty();
-  private boolean clockWasWrong;
   private boolean diskWasLost;
   private boolean mended;
   private boolean stubborn;
@@ -93,7 +91,6 @@ final class Engines {
     this.cluster = cluster;
     this.gateway = gateway;
     chance = world.chance("engine " + gateway, 0);
-    doubt = world.chance("engine doubt " + gateway, 0);
     trouble = chance.of(0.2) ? 0 : 0.002 * chance.below(100);
     cluster.hosts().forEach(machine -> hosts.put(machine.id(), new Host(machine)));
     if (chance.of(0.3)) {
@@ -108,10 +105,10 @@ final class Engines {
     Chance chance = world.chance("engine settings " + cell.gateway(), 0);
     EngineSettings.State state =
         new EngineSettings.State(
-            Duration.ofSeconds(5 + chance.below(10)),
-            Duration.ofMinutes(1),
             Duration.ofSeconds(15),
-            chance.of(0.15),
+            chance.of(0.75)
+                ? AfterCrash.IF_CURRENT
+                : chance.of(0.5) ? AfterCrash.ALWAYS : AfterCrash.NEVER,
             nodes);
     boolean stateful = chance.of(0.85);
     return cell.withRelay(Optional.of("relay:1"))
@@ -184,10 +181,23 @@ final class Engines {
             .engine(gateway)
             .filter(one -> one.stamped() && one.node().equals(machine.id()))
             .isPresent();
-    if (holder && fails()) {
+    if (holder && host.live.write() > 0 && chance.of(0.1) && !mended) {
+      world.note(() -> machine.id() + " finds the engine's folders empty");
+      diskWasLost = true;
+      host.instance = Optional.empty();
+      host.live = Content.EMPTY;
+      host.emptied = true;
+    } else if (holder && fails()) {
       world.note(() -> machine.id() + " loses the engine's disk");
       diskWasLost = true;
+      host.offers = false;
       hosts.put(machine.id(), new Host(machine));
+    }
+    // Now and then the whole host was down, or its copier.
+    if (chance.of(0.3)) {
+      host(machine).offers = false;
+      host(machine).follows = Optional.empty();
+      host(machine).rebooted |= !runs(host(machine)) && chance.of(0.5);
     }
   }
 
@@ -210,32 +220,89 @@ final class Engines {
       instance.endsAt = world.now();
       return;
     }
-    boolean places = reaches(host).isPresent() && chance.of(0.5);
-    if (places) {
-      order();
-    }
+    boolean places = reaches(host).isPresent() && !instance.awaitsOrder && chance.of(0.5);
     write(host, host.live.orders() + (places ? 1 : 0));
+    if (places) {
+      instance.awaitsOrder = true;
+      int number = host.live.orders();
+      Daemon through = reaches(host).orElseThrow();
+      through
+          .edges()
+          .engine(gateway)
+          .hold(() -> {
+            instance.awaitsOrder = false;
+            if (reaches(host).equals(Optional.of(through))
+                && through.edges().relayOpen(gateway).equals(Optional.of(instance.epoch))) {
+              world.note(() -> gateway + " order " + number);
+              orders = number;
+            }
+          });
+    }
   }
 
   /** An engine also writes what no order shows, above all when it is told to stop. */
   void write(Host host, int placed) {
     host.live = new Content(++writes, placed);
+    host.emptied = false;
+    world.after(chance.millis(20, 3_000), () -> hosts.values().forEach(other -> copy(other, host)));
     if (host.instance.equals(newest)) {
       newestWrite = writes;
     }
   }
 
-  private void order() {
-    String id = "order-" + ++orders;
-    world.note(() -> gateway + " " + id);
-    openOrders.add(id);
-    world.after(
-        chance.of(0.5) ? 0 : chance.millis(1_000, 400_000),
-        () -> {
-          openOrders.remove(id);
-          fills++;
-          lastFill = Optional.of(world.wall());
-        });
+  // ---- the copiers
+
+  /** The nodes that follow this one, or the one that it follows. */
+  ImmutableSet<NodeId> linked(Host host) {
+    return hosts.values().stream()
+        .filter(other -> follows(other, host) || follows(host, other))
+        .map(other -> other.machine.id())
+        .collect(ImmutableSet.toImmutableSet());
+  }
+
+  boolean follows(Host follower, Host source) {
+    return follower.follows.equals(Optional.of(source))
+        && source.offers
+        && !source.emptied
+        && world.now() >= stalledUntil
+        && cluster.reaches(follower.machine, source.machine);
+  }
+
+  /** Whether the follower has the source's present state afterwards. */
+  boolean copy(Host follower, Host source) {
+    if (!follows(follower, source)) {
+      return false;
+    }
+    StateStamp offer = source.liveStamp.orElseThrow();
+    boolean current =
+        follower
+            .copy
+            .filter(has ->
+                has.content().equals(source.live) && has.stamp().epoch().equals(offer.epoch()))
+            .filter(has -> has.stamp().sequence() >= offer.sequence())
+            .isPresent();
+    if (!current) {
+      StateStamp next = new StateStamp(offer.epoch(), ++sequence, stampTime(source), false);
+      boolean last = offer.last() && source.live.equals(source.stamped);
+      follower.copy = Optional.of(new Snapshot(last ? offer : next, source.live));
+    }
+    return true;
+  }
+
+  StateStamp stamp(Host host, Effect.TakeSnapshot take) {
+    host.stamped = host.live;
+    return new StateStamp(take.epoch(), ++sequence, stampTime(host), take.last());
+  }
+
+  /** A copier lets no time go back. */
+  private static Instant stampTime(Host host) {
+    host.stampedAt = Comparators.max(host.stampedAt.plusMillis(1), host.machine.now().wall());
+    return host.stampedAt;
+  }
+
+  /** For some time, no copy arrives. */
+  void stallCopies() {
+    stalledUntil = world.now() + chance.millis(500, 30_000);
   }
 
   /** The daemon whose gateway an order from that host would reach now. */
@@ -248,28 +315,6 @@ final class Engines {
                 .orElse(Optional.of(own)))
         .filter(daemon -> daemon.edges().forwards(gateway) && !daemon.machine().frozen())
         .filter(daemon -> daemon.leaseRunsInTrueTime() || daemon.alone(gateway));
-  }
-
-  /** IBKR may leave out everything, and then the driver says so. */
-  Trades listed(Machine machine, boolean forCheck) {
-    noteClock(machine);
-    if (fails()
-        || (forCheck && !mended && doubt.of(0.5))
-        || !machine.program(gateway).established()) {
-      return Trades.unknown("IBKR did not answer");
-    }
-    boolean blank = chance.of(0.3);
-    return new Trades(
-        ImmutableSet.copyOf(openOrders),
-        openOrders.isEmpty() && chance.of(0.5),
-        lastFill.filter(_ -> !blank),
-        blank,
-        Optional.of(fills),
-        "");
-  }
-
-  void noteClock(Machine machine) {
-    clockWasWrong |= machine.wallOffset.abs().compareTo(CLOCK_ERROR_MAX) > 0;
   }
 
   // ---- the judge
@@ -313,7 +358,7 @@ final class Engines {
     state().ifPresent(state -> mustBeCurrent(daemon, host.live, start, state));
     host.instance = Optional.of(new Instance(daemon, start.epoch()));
     newest = host.instance;
-    write(host, orders);
+    write(host, Math.max(orders, host.live.orders()));
   }
 
   private void mustBeCurrent(
@@ -326,7 +371,7 @@ final class Engines {
     if (live.write() == 0
         && filesElsewhere
         && !forcedUnder.isAfter(last)
-        && !state.alwaysStarts()) {
+        && state.afterCrash() != AfterCrash.ALWAYS) {
       throw new PromiseBroken(
           Promise.NEWEST_STATE,
           daemon.id() + " starts the engine on nothing, although another node has files");
@@ -336,9 +381,19 @@ final class Engines {
           Promise.NEWEST_STATE,
           daemon.id() + " calls " + live + " clean, but the newest write is " + newestWrite);
     }
-    if (live.orders() != orders && !overruled && !state.alwaysStarts() && !clockWasWrong) {
+    if (state.afterCrash() == AfterCrash.NEVER
+        && !start.clean()
+        && !overruled
+        && last.isAfter(Epoch.NONE)
+        && start.epoch().isAfter(last)
+        && !overruledUnder.equals(start.epoch())) {
       throw new PromiseBroken(
-          Promise.NEWEST_STATE,
+          Promise.NEWEST_STATE, daemon.id() + " starts it although it never should");
+    }
+    cluster.judge().checks(Promise.NO_WORSE_THAN_REBOOT);
+    if (live.orders() < orders && !overruled && state.afterCrash() != AfterCrash.ALWAYS) {
+      throw new PromiseBroken(
+          Promise.NO_WORSE_THAN_REBOOT,
           daemon.id() + " starts the engine on " + live + ", but it has placed " + orders);
     }
   }

@@ -21,7 +21,9 @@ enum Promise {
   ALONE_ON_RECORD,
   /** Orders of at most one instance of the engine reach IBKR: the one of the open gate's epoch. */
   SINGLE_ENGINE,
-  /** No engine starts by itself on state that lacks an order, and a switchover loses nothing. */
+  /** No engine starts by itself on state that lacks an order that has passed. */
+  NO_WORSE_THAN_REBOOT,
+  /** A switchover loses nothing, and no engine starts on nothing while a node has its state. */
   NEWEST_STATE,
   LIVENESS,
   /**

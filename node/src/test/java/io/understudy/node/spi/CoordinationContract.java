@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.Drill;
@@ -16,7 +16,6 @@ import io.understudy.node.core.drill.DrillSight;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.LastDrill;
 import io.understudy.node.core.engine.EngineHolder;
-import io.understudy.node.core.engine.KnownTrades;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.failover.CoordinationSnapshot;
 import io.understudy.node.core.failover.GatewayRecords;
@@ -276,10 +275,9 @@ public abstract class CoordinationContract {
         new HighWaterMarks(
             ImmutableList.of(new HighWaterMarks.Mark("U1", "USD", new BigDecimal("100.50"), AT)));
     HistoryEntry entry = entry("Claimed", 1);
-    KnownTrades trades =
-        new KnownTrades(ImmutableMap.of("17", AT), Optional.of(new KnownTrades.Positions(-3, AT)));
     EngineHolder holder =
-        EngineHolder.running(claim.node(), claim.epoch(), true, trades)
+        EngineHolder.running(
+                claim.node(), claim.epoch(), true, ImmutableSet.of(new NodeId("other")))
             .ended(true, Optional.of(new StateStamp(claim.epoch(), 9, AT, true)));
 
     Result result =

@@ -1,5 +1,6 @@
 package io.understudy.node.testing;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineStatus;
@@ -32,6 +33,8 @@ public final class SampleEngine {
             false,
             Optional.empty(),
             failure,
+            Optional.empty(),
+            ImmutableSet.of(),
             Optional.empty());
     return of(condition, "it has a copy", Health.UNKNOWN, Optional.of(state), Optional.empty());
   }

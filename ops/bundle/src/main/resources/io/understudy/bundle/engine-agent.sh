@@ -7,6 +7,8 @@
 #                                     that have ended; the detail then begins with "failing: ", and for a minute afterwards with "recovering: "
 #       images                        ok, and SERVICE=DIGEST of each image, as of the last minute
 #       start EPOCH clean|unclean     ok, once the start has begun
+#       skipped                       ok, and the jobs that were due between its last end and this start, and will not run
+#       finish                        stops its timers; busy while a job runs, and then ok
 #       stop                          ok, once the end was observed
 #   engine-agent.sh GATEWAY release   after that connection, however it ended: stops the engine if the connection had started it
 #   engine-agent.sh GATEWAY check     for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, separated by tabs
@@ -20,6 +22,8 @@
 #   wanted        exists while the engine may run, and names the connection that started it
 #   started.conf  the configuration at that start, kept until the end: a new bundle must not orphan what runs
 #   starting      exists during a start; failure then says why it failed
+#   finishing     exists from "finish" until the stop
+#   skipped       the answer to that request
 #   environment   what the engine is told
 #   failing/NAME  the pause of a service that has ended; beside it the lock and the output of its restart
 set -uo pipefail
@@ -44,12 +48,12 @@ STEADY_SECONDS=60
 # After a run of this length, its pauses begin again.
 RAN_SECONDS=20
 STARTER=''
-run='' placing='' compose='' relay_host='' relay_port='' stop_seconds=0 units=()
+run='' placing='' slice='' compose='' relay_host='' relay_port='' stop_seconds=0 units=()
 
 # shellcheck source=/dev/null
 read_declared() { . "$HERE/engine-$GATEWAY.conf"; }
 # shellcheck source=/dev/null
-read_started() { . "$run/started.conf" 2>/dev/null || read_declared; }
+read_started() { slice=''; . "$run/started.conf" 2>/dev/null || read_declared; }
 
 answer() {
   local text=${*//[^[:print:]]/ }
@@ -96,6 +100,8 @@ look() {
     wanted=true
     if [ -e "$run/starting" ]; then answer starting; return; fi
     if [ -s "$run/failure" ]; then answer "failed $(<"$run/failure")"; return; fi
+    if [ -e "$run/finishing" ]; then answer stopping its jobs are finishing; return; fi
+    note_runs
   fi
   if ! parts=$(list_parts 2>&1); then
     answer "unknown $(last_line <<<"$parts")"
@@ -117,7 +123,7 @@ look() {
 # In the background, and only for as long as the engine is wanted.
 restart() { # NAME DETAIL
   local kind=compose
-  [[ -e $run/wanted && ! -e $run/starting ]] || return 0
+  [[ -e $run/wanted && ! -e $run/starting && ! -e $run/finishing ]] || return 0
   ! is_listed "$1" || kind=units
   set -m
   "${kind}_restart" "$@" >"$run/failing/$1.output" 2>&1 8>&- &
@@ -178,7 +184,8 @@ ended() {
 end_engine() {
   local begun file killed=''
   read_started
-  rm -f "$run"/{wanted,starting,failure}
+  [[ ! -e $run/wanted || -e $run/starting ]] || note_runs
+  rm -f "$run"/{wanted,starting,failure,finishing}
   for file in "$run"/failing/*.lock; do [ ! -e "$file" ] || flock --wait 1 "$file" true; done
   if ! ended; then
     echo "Stopping the engine of $GATEWAY" >&2
@@ -206,7 +213,7 @@ lock_for_stop() { lock $((stop_seconds + GRACE_SECONDS + KILL_SECONDS)); }
 # In the background, because the end of the connection must be noticed during a slow start.
 begin() {
   local said
-  rm -rf "$run"/{failing,crashed}
+  rm -rf "$run"/{failing,crashed,skipped}
   # The project first, because a timer's job needs its override.
   if said=$({ { ! has_compose || compose_start; } && { ! has_units || units_start; }; } 2>&1); then
     [ -z "$said" ] || printf '%s\n' "$said" >&2
@@ -235,6 +242,11 @@ start() { # EPOCH HANDOVER
   fi
   unlock
 }
+skipped() { answer "ok $(paste -sd';' "$run/skipped" 2>/dev/null)"; }
+finish() {
+  read_started
+  if [[ -e $run/wanted && ! -e $run/starting ]] && has_timers && touch "$run/finishing" && units_busy; then answer busy; else answer ok; fi
+}
 stop() {
   if [ -n "$STARTER" ] && [ -e "$run/starting" ]; then kill -TERM -- "-$STARTER" 2>/dev/null; fi
   STARTER=''
@@ -249,10 +261,10 @@ serve() {
   while IFS= read -r -n 64 line; do
     if [[ $line =~ ^start\ ([1-9][0-9]{0,18})\ (clean|unclean)$ ]]; then
       start "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
-    elif [[ $line == look || $line == images || $line == stop ]]; then
+    elif [[ $line =~ ^(look|images|skipped|finish|stop)$ ]]; then
       "$line"
     else
-      answer "error: unknown request '$line' (expected: look, images, stop, or start EPOCH clean|unclean)"
+      answer "error: unknown request '$line' (expected: look, images, skipped, finish, stop, or start EPOCH clean|unclean)"
       return
     fi </dev/null
   done

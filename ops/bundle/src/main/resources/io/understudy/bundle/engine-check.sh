@@ -82,6 +82,9 @@ check_timer() { # TIMER
   else
     finding EngineTimer "If a takeover interrupts $job, it does not run again until $1 is next due." "let the timer fire several times, and record in the state that the job is done"
   fi
+  if [[ -z $slice && ${#peers[@]} -gt 0 && $(property TimersCalendar "$1") == *OnCalendar* ]]; then
+    finding EngineTimer "Without engine.state, a job of $1 that is due during a takeover is skipped, and nothing reports that." "add a folder to engine.state, even an empty one"
+  fi
   if has_compose && [[ $command != *compose\ * ]]; then
     finding EngineTimer "$job does not call Compose itself, so a container that it runs also runs at each start of the engine." "give such a container a profile"
   elif has_compose && [[ $command =~ compose\ ([^\;]*\ )?(-f|--file)[\ =][^\;]*\ (run|up)\  ]]; then

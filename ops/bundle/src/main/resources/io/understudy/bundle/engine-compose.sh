@@ -193,14 +193,15 @@ compose_parts() {
   done <"$run/services"
 }
 
-# JSON is YAML. A service that has crashed is told so.
+# JSON is YAML. A service that has crashed is told so, and all lie in the slice that the copier pauses.
 write_override() {
   local next=$run/override.$BASHPID
   query "$WHOLE" '(env | with_entries(select(.key | test("^UNDERSTUDY_(RELAY|EPOCH|HANDOVER)")))) as $told
     | {services: ([services | .key as $name | .value = {restart: "no",
-        environment: ($told + if $name | IN($crashed | splits("\n")) then {UNDERSTUDY_HANDOVER: "unclean"} else {} end)}] | from_entries)}
+        environment: ($told + if $name | IN($crashed | splits("\n")) then {UNDERSTUDY_HANDOVER: "unclean"} else {} end)}
+        + if $slice == "" then {} else {cgroup_parent: $slice} end] | from_entries)}
     + ({networks: {($network | select(. != "")): {driver_opts: {($option): $bridge}}}} // {})' \
-    --arg crashed "$(cat "$run/crashed" 2>/dev/null)" --arg network "$(query "$PROJECT" 'bridged | select(.value.external | not).key')" >"$next" &&
+    --arg slice "$slice" --arg crashed "$(cat "$run/crashed" 2>/dev/null)" --arg network "$(query "$PROJECT" 'bridged | select(.value.external | not).key')" >"$next" &&
     mv "$next" "$run/override.yaml"
 }
 # Prints the name of the network if it exists, and is not the bridge yet.

@@ -3,6 +3,9 @@
 
 ask_systemd() { timeout --foreground 4 systemctl "$@"; }
 
+list_timers() { printf '%s\n' "${units[@]}" | grep '\.timer$'; }
+has_timers() { [[ "${units[*]} " == *'.timer '* ]]; }
+
 # The services that the timers start. Stopping a timer does not stop its job, and starting the engine must not run a job early.
 find_jobs() {
   local unit timers=() found=''
@@ -46,7 +49,7 @@ units_parts() {
   [ -z "$(populated)" ] || echo up
 }
 
-# systemd remembers when a stopped timer was last active. Even with Persistent=false, it then runs at once what was due since, which the other
+# systemd remembers when a stopped timer was last active. Without a stamp of its own, it then runs at once what was due since, which the other
 # node has done. It forgets a timer that is not enabled.
 forget_timers() {
   local unit shown remembered=()
@@ -58,6 +61,54 @@ forget_timers() {
   [ ${#remembered[@]} -eq 0 ] || ask_systemd disable "${remembered[@]}"
 }
 
+# The stamps move with the state. systemd keeps only those of timers with Persistent=true; the others are kept here, to know what is skipped.
+STAMP=/var/lib/systemd/timers/stamp-
+# Prints NAME|LAST-RUN|CALENDAR|... of each timer that does not make up for a job, if the engine has state.
+forgetful_timers() {
+  if [ -z "$slice" ] || ! has_timers; then return 0; fi
+  # shellcheck disable=SC2046 # One word for each.
+  TZ=UTC ask_systemd show -p Id,Persistent,LastTriggerUSec,TimersCalendar $(list_timers) | awk -v RS= -F'\n' '{
+    id = last = calendars = ""; persistent = 0
+    for (i = 1; i <= NF; i++) {
+      line = $i
+      if (sub(/^Id=/, "", line)) id = line
+      else if (sub(/^LastTriggerUSec=/, "", line)) last = (line ~ /[0-9]/ ? line : "")
+      else if (line == "Persistent=yes") persistent = 1
+      else if (sub(/^TimersCalendar=. OnCalendar=/, "", line) && sub(/ ; next_elapse.*/, "", line)) calendars = calendars "|" line
+    }
+    if (!persistent && calendars != "") print id "|" last calendars
+  }'
+}
+note_runs() {
+  local timer last
+  forgetful_timers | while IFS='|' read -r timer last _; do
+    [ -n "$last" ] && last=$(date -d "$last" +%s) && ((last > $(stat -c %Y "$STAMP$timer" || echo 0))) && touch -d "@$last" "$STAMP$timer"
+  done
+  return 0
+} 2>/dev/null
+note_skipped() {
+  local timer fields calendar due
+  forgetful_timers | while IFS='|' read -r -a fields; do
+    timer=${fields[0]}
+    [ ! -e "$STAMP$timer" ] || for calendar in "${fields[@]:2}"; do
+      due=$(systemd-analyze calendar --base-time="@$(stat -c %Y "$STAMP$timer")" "$calendar" | sed -nE 's/^ *(Next elapse|\(in UTC\)): (.* UTC)$/\2/p')
+      if [ -n "$due" ] && (($(date -d "$due" +%s) <= EPOCHSECONDS)); then
+        echo "skipped the job of $timer, which was due on $due and lacks Persistent=true"
+        break
+      fi
+    done
+    mkdir -p "${STAMP%/*}" && touch "$STAMP$timer"
+  done >"$run/skipped"
+}
+
+# Stops the timers, and succeeds while a short job of theirs runs or is about to.
+units_busy() {
+  note_runs
+  # shellcheck disable=SC2046 # One word for each.
+  find_jobs && ask_systemd stop --job-mode=ignore-requirements $(list_timers) &&
+    ask_systemd show -p Type,ActiveState,Job "${JOBS[@]}" | awk -v RS= '/Type=oneshot/ && /ActiveState=(de)?activating|Job=[0-9]/ { busy = 1 } END { exit !busy }'
+}
+
 # Without what a timer requires, which is often its own job.
 start_unit() { # UNIT
   if [[ $1 == *.timer ]]; then ask_systemd start --no-block --job-mode=ignore-requirements "$1"; else ask_systemd start --no-block "$1"; fi
@@ -66,6 +117,7 @@ units_start() {
   local unit services=()
   find_jobs || return
   forget_timers
+  note_skipped
   ask_systemd reset-failed "${units[@]}" "${JOBS[@]}" 2>/dev/null
   for unit in "${units[@]}"; do
     if [[ $unit == *.timer ]]; then start_unit "$unit"; elif starts_at_once "$unit"; then services+=("$unit"); fi

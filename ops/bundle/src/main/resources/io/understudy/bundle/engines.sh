@@ -38,6 +38,16 @@ keep_engines_from_boot() {
   done
 }
 
+# With Persistent=false, systemd has not kept a timer's stamp up to date. It would run the job again once the drop-in no longer says so.
+forget_unkept_stamps() {
+  local target unit
+  for target in "${TARGETS[@]}"; do
+    if [[ $target != "$UNITS"/*.timer.d/understudy.conf ]] || ! grep -qsx Persistent=false "$target" || grep -qx Persistent=false "$BUNDLE/files$target"; then continue; fi
+    unit=${target#"$UNITS"/}
+    remove_file "/var/lib/systemd/timers/stamp-${unit%.d/*}"
+  done
+}
+
 # A copy of the state needs its volume before Compose has run here. Docker may be installed later, which the doctor reports.
 create_engine_volumes() {
   local gateway name project key

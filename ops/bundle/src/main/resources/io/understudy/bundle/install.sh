@@ -204,7 +204,6 @@ wanted_packages() {
   [ "$FIREWALL" != ufw ] || echo ufw
   # What the gateways' drivers need.
   json_texts "$BUNDLE/files$INSTALLED" debian-package | sort -u
-  if [ -e "$BUNDLE/files/etc/understudy/state-agent.pl" ]; then printf '%s\n' rsync sqlite3; fi
   if has_compose_engine; then echo jq; fi
   if unpacks_program; then echo unzip; fi
   if has_monitoring; then printf '%s\n' prometheus prometheus-alertmanager; fi
@@ -481,13 +480,12 @@ announce_login() {
   fi
 }
 run_units() {
-  local program=/var/lib/dpkg/info/understudy-node.list runtime=/var/lib/dpkg/info/understudy-runtime.list secrets declared unit
+  local program=/var/lib/dpkg/info/understudy-node.list runtime=/var/lib/dpkg/info/understudy-runtime.list secrets declared
   mapfile -t secrets < <(secrets_read_at_start)
   # An engine that runs keeps its former declaration, and the daemon's restart ends it.
   mapfile -t declared < <(engines "${TARGETS[@]}" | sed 's|.*|/etc/understudy/engine-&.conf|')
   run_unit understudy-zookeeper.service may_restart_zookeeper "$ZOO_CFG" "$program" "$runtime"
-  run_unit understudy-copies.socket true
-  for unit in "$BUNDLE/files$UNITS"/understudy-state-*.socket; do run_unit "${unit##*/}" true; done
+  run_unit understudy-copier.service true /etc/understudy/state-*.conf "$program" "$runtime"
   run_unit understudy-tunnel.socket true
   run_engine_sockets
   run_unit understudyd.service $RESTART /etc/understudy/understudyd.yaml "$DROP_IN" "${secrets[@]}" "${declared[@]}" "$program" "$runtime"
@@ -547,6 +545,7 @@ STATUS=4
 install_packages
 install_programs
 make_users
+forget_unkept_stamps
 place_files
 store_secrets
 keep_engines_from_boot

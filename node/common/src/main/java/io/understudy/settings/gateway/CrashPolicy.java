@@ -2,7 +2,8 @@ package io.understudy.settings.gateway;
 
 /** When an engine starts by itself after its node or its daemon was lost. */
 public enum CrashPolicy {
-  /** Only if no order or execution is newer than the copy of its state. */
+  /** Only if its state has every order that has passed. */
   IF_CURRENT,
-  ALWAYS
+  ALWAYS,
+  NEVER
 }

@@ -702,7 +702,7 @@ public final class GatewayKeys {
       key(
               "engine.copy-interval",
               duration(ofSeconds(1), ofMinutes(10)),
-              "Between snapshots of its state.")
+              "Has no effect: each change is copied.")
           .byDefault(ofSeconds(5));
   public static final Key<Duration> ENGINE_COPY_TIMEOUT =
       key(
@@ -715,7 +715,7 @@ public final class GatewayKeys {
       key(
               "engine.start-after-crash",
               oneOf(CrashPolicy.class),
-              "With if-current, it waits for an operator if its copy lacks an order or execution.")
+              "Whether it starts by itself. With if-current, it does if the standby was in step.")
           .byDefault(CrashPolicy.IF_CURRENT);
   public static final Key<Boolean> ENGINE_RESTART_AFTER_RESET =
       key(

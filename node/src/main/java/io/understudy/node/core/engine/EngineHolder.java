@@ -1,5 +1,6 @@
 package io.understudy.node.core.engine;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param stamped the holder's folders have a stamp, so folders without one have been replaced
  * @param endedCleanly it was stopped as planned, and the holder has given up that epoch
  * @param last the snapshot taken after its end, once the holder has given up that epoch
+ * @param inStep no order of that epoch passes before these nodes have the state written before it
  */
 @Immutable
 public record EngineHolder(
@@ -20,9 +22,10 @@ public record EngineHolder(
     boolean stamped,
     boolean endedCleanly,
     Optional<StateStamp> last,
-    KnownTrades trades) {
-  public static EngineHolder running(NodeId node, Epoch epoch, boolean stamped, KnownTrades seen) {
-    return new EngineHolder(node, epoch, stamped, false, Optional.empty(), seen);
+    ImmutableSet<NodeId> inStep) {
+  public static EngineHolder running(
+      NodeId node, Epoch epoch, boolean stamped, ImmutableSet<NodeId> inStep) {
+    return new EngineHolder(node, epoch, stamped, false, Optional.empty(), inStep);
   }
 
   public EngineHolder ended(boolean cleanly, Optional<StateStamp> snapshot) {
@@ -32,7 +35,7 @@ public record EngineHolder(
         stamped || snapshot.isPresent(),
         endedCleanly || cleanly,
         last.or(() -> snapshot),
-        trades);
+        inStep);
   }
 
   /** Whether the record proves that the snapshot has all that the engine wrote. */

@@ -1,6 +1,8 @@
 package io.understudy.node.core.engine;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Sentence;
 import java.time.Instant;
 import java.util.Comparator;
@@ -56,6 +58,8 @@ public record EngineRecord(
    * @param offer the snapshot that others should pull; only from the holder
    * @param failure why the last snapshot, pull or switch failed; empty if it did not
    * @param failedPull the offer that the failed pull was for
+   * @param inStep the nodes that the holder's record names
+   * @param lag why orders pass here although no standby is in step
    */
   @Immutable
   public record State(
@@ -63,12 +67,19 @@ public record EngineRecord(
       boolean holder,
       Optional<StateStamp> offer,
       String failure,
-      Optional<StateStamp> failedPull) {
+      Optional<StateStamp> failedPull,
+      ImmutableSet<NodeId> inStep,
+      Optional<String> lag) {
     public State {
       failure = Sentence.cut(failure);
+      lag = lag.filter(text -> !text.isEmpty()).map(Sentence::cut);
     }
 
-    /** The snapshot that this node has of the newest state; its beginning is the copy's age. */
+    public StateStatus.Copier copier() {
+      return held.map(StateStatus::copier).orElse(StateStatus.Copier.IDLE);
+    }
+
+    /** The snapshot that this node has of the newest state. */
     public Optional<StateStamp> newest() {
       return held.stream()
           .flatMap(StateStatus::stamps)

@@ -19,24 +19,27 @@ public record EngineSettings(
     boolean restartAfterReset,
     int restartsPerHourMax,
     Optional<State> state) {
+  /** How long a switchover waits for a timer's job that runs. */
+  public static final Duration JOB_WAIT = Duration.ofMinutes(1);
+
   /**
    * How its folders are copied.
    *
-   * @param interval between the beginnings of two snapshots
-   * @param ageMax a standby with an older copy is not ready
    * @param timeout how long a switchover waits for the last snapshot and its copy
-   * @param alwaysStarts after a crash too, however old the copy is
    * @param peers the other nodes that may have folders
    */
   @Immutable
-  public record State(
-      Duration interval,
-      Duration ageMax,
-      Duration timeout,
-      boolean alwaysStarts,
-      ImmutableSet<NodeId> peers) {}
+  public record State(Duration timeout, AfterCrash afterCrash, ImmutableSet<NodeId> peers) {}
 
-  /** The longest time by which the engine delays a switchover. */
+  /** When it starts by itself after an end that was not planned. */
+  public enum AfterCrash {
+    IF_CURRENT,
+    /** However old the copy is, so no order waits for it. */
+    ALWAYS,
+    NEVER
+  }
+
+  /** The longest time by which its stop and its last copy delay a handover. */
   public Duration handoverMax() {
     return stopTimeout.plus(state.map(State::timeout).orElse(Duration.ZERO));
   }

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Comparator;
 
 /**
- * Names one snapshot of the engine's state, and travels with it.
+ * Names one instant of the engine's state, and travels with it.
  *
  * @param epoch under which the engine last ran on these folders
- * @param sequence grows with each snapshot of that epoch, also across restarts
+ * @param sequence grows with each copy under that epoch, also across restarts
  * @param begunAt by the clock of the node that took it: all that was written before is in it
  * @param last the engine had ended before it began
  */

@@ -80,7 +80,6 @@ final class AccountRules {
         && serving.recheck().isEmpty()
         && cell.watch().last().recheck().isEmpty()
         && cell.status().session() == SessionState.ESTABLISHED
-        && cell.engine().term().listings().inFlight().isEmpty()
         && cell.switchover().isEmpty()
         && cell.mayUseSession();
   }

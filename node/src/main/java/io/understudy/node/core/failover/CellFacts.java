@@ -159,7 +159,11 @@ class CellFacts {
 
   /** The switchover under way, unless it has expired or its target is gone. */
   Optional<Directives.Switchover> switchover() {
-    Duration forEngine = settings.engine().map(EngineSettings::handoverMax).orElse(Duration.ZERO);
+    Duration forEngine =
+        settings
+            .engine()
+            .map(engine -> engine.handoverMax().plus(EngineSettings.JOB_WAIT))
+            .orElse(Duration.ZERO);
     return directives()
         .switchover()
         .filter(s -> !elapsed(s.at(), SWITCHOVER_MAX.plus(forEngine)))

@@ -1,6 +1,7 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.engine.StateStamp;
@@ -15,7 +16,6 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Leniency;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -195,19 +195,24 @@ public sealed interface Effect {
   record StartEngine(EffectId id, GatewayId gateway, Epoch epoch, boolean clean)
       implements ForEngine {}
 
-  /** Stop all of the engine. Ends with {@link Observation.EffectFinished}. */
+  /**
+   * Stop all of the engine. Ends with {@link Observation.EffectFinished}.
+   *
+   * @param patientUnder while the node leads under this epoch, a job that runs gets time to end
+   */
   @Immutable
-  record StopEngine(EffectId id, GatewayId gateway) implements ForEngine {}
+  record StopEngine(EffectId id, GatewayId gateway, Optional<Epoch> patientUnder)
+      implements ForEngine {}
 
   /**
-   * Take a snapshot of the engine's folders. Ends with {@link Observation.SnapshotTaken}, or with
-   * {@link Observation.EffectFinished} if it failed.
+   * Stamp the engine's folders, and let other nodes follow them. Ends with {@link
+   * Observation.SnapshotTaken}, or with {@link Observation.EffectFinished} if it failed.
    */
   @Immutable
   record TakeSnapshot(EffectId id, GatewayId gateway, Epoch epoch, boolean last)
       implements ForEngine {}
 
-  /** Copy the newest snapshot of that node. Ends with {@link Observation.EffectFinished}. */
+  /** Follow the state of that node. Ends with {@link Observation.EffectFinished}. */
   @Immutable
   record PullState(EffectId id, GatewayId gateway, NodeId from) implements ForEngine {}
 
@@ -216,19 +221,17 @@ public sealed interface Effect {
   record PlaceState(EffectId id, GatewayId gateway, StateStamp copy) implements ForEngine {}
 
   /**
-   * List the open orders. Ends with {@link Observation.TradesListed}.
-   *
-   * @param executionsSince present for the check of a copy
-   * @param positions whether to read them too; a check reads them if it needs them
+   * From now on, each order waits until these nodes have the state that was written before it.
+   * Unless there are none, it ends with {@link Observation.EffectFinished} when they have the
+   * present state. It ends, even for a second time, with a failure when they are late.
    */
   @Immutable
-  record ListTrades(
-      EffectId id,
-      GatewayId gateway,
-      Epoch epoch,
-      Optional<Instant> executionsSince,
-      boolean positions)
+  record HoldOrders(EffectId id, GatewayId gateway, ImmutableSet<NodeId> nodes)
       implements ForEngine {}
+
+  /** Folders that have lost their files are meant to be empty. Nothing waits for its end. */
+  @Immutable
+  record AcceptEmptyState(EffectId id, GatewayId gateway) implements ForEngine {}
 
   /** Answer an operator's command. Has no end: nothing waits for it. */
   @Immutable

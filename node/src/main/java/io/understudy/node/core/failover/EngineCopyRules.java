@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * State flows only from the holder on record, whether or not it still leads. It takes snapshots
- * while its engine runs and one after its end, and every other node pulls what it offers.
+ * State flows only from the holder on record, whether or not it still leads. It offers its folders
+ * when its engine starts and again after its end, and every other node follows them.
  */
 final class EngineCopyRules {
   private static final Duration AGAIN = Duration.ofSeconds(5);
@@ -42,7 +42,9 @@ final class EngineCopyRules {
     if (next.task().isPresent()) {
       engine.keep(next);
     } else if (cell.succeeded(pull.effect())) {
-      engine.keep(next.failing(next.failed(Step.SWITCH)));
+      engine.keep(
+          next.pulling(Optional.empty(), engine.now().plus(Duration.ofSeconds(1)))
+              .failing(next.failed(Step.SWITCH)));
     } else {
       String sentence = "could not copy the engine's state: " + cell.failure(pull.effect());
       engine.keep(
@@ -110,7 +112,7 @@ final class EngineCopyRules {
     if (engine.settings.state().isEmpty()) {
       return;
     }
-    boolean holds = engine.holds();
+    boolean holds = engine.offersState();
     Copying copying = engine.copying();
     // A failure of the other role is over.
     engine.keep(
@@ -128,7 +130,7 @@ final class EngineCopyRules {
     }
     if (holds) {
       snapshot(engine);
-    } else {
+    } else if (!engine.holds()) {
       pull(engine);
     }
   }
@@ -137,26 +139,27 @@ final class EngineCopyRules {
     CellPass cell = engine.cell;
     Copying copying = engine.copying();
     boolean last = engine.ended();
+    // A copier that was restarted offers nothing.
+    boolean lapsed =
+        engine.freshProbe().isPresent() && !engine.copier().offers() && cell.due(copying.nextAt());
     boolean due =
         last
             ? engine.offer().filter(StateStamp::last).isEmpty()
-                && (copying.failed(Step.LAST_SNAPSHOT).isEmpty() || cell.due(copying.nextAt()))
+                ? copying.failed(Step.LAST_SNAPSHOT).isEmpty() || cell.due(copying.nextAt())
+                : lapsed
             : (engine.run().instance().isPresent() || !engine.run().failure().isEmpty())
-                && cell.due(copying.nextAt());
+                && (lapsed || (engine.offer().isEmpty() && cell.due(copying.nextAt())));
     if (due && recordIsRecent(cell)) {
       Epoch epoch = engine.holder().orElseThrow().epoch();
       EffectId effect = cell.effect(id -> new Effect.TakeSnapshot(id, cell.gateway(), epoch, last));
       engine.keep(
           copying.doing(
               Optional.of(new EngineWork.Task(effect, last ? Step.LAST_SNAPSHOT : Step.SNAPSHOT)),
-              engine.now().plus(engine.settings.state().orElseThrow().interval())));
+              engine.now().plus(AGAIN)));
     }
   }
 
-  /**
-   * A snapshot's time says that no engine has traded before it on other state. A node that was cut
-   * off or frozen cannot know that.
-   */
+  /** A node that was cut off or frozen cannot know whether it still has the newest state. */
   private static boolean recordIsRecent(CellPass cell) {
     Duration ageMax = cell.node.lease().readInterval().multipliedBy(3);
     return cell.now.monotonic().isBefore(cell.seen.snapshotStartedAt().plus(ageMax));
@@ -183,11 +186,11 @@ final class EngineCopyRules {
                         && own.begunAt().isAfter(offer.begunAt())));
     boolean failed =
         copying.failure().flatMap(EngineWork.Failure::offer).equals(Optional.of(offer));
-    if (has) {
+    if (has && (offer.last() || engine.follows() || engine.leads())) {
       engine.keep(copying.failing(copying.failed(Step.SWITCH)));
       return;
     }
-    if (failed && !cell.due(copying.nextAt())) {
+    if ((has || failed) && !cell.due(copying.nextAt())) {
       return;
     }
     NodeId from = engine.holder().orElseThrow().node();

@@ -48,6 +48,11 @@ final class EngineHandoverRules {
     return cell.engine().handover().begun().isPresent();
   }
 
+  /** Only a switchover has time for a job that runs. */
+  static boolean switchesOver(EnginePass engine) {
+    return engine.handover().begun().filter(one -> !one.request().isEmpty()).isPresent();
+  }
+
   /** Whether the cell may cede now; begins the handover if it has not begun. */
   static boolean done(CellPass cell) {
     return EnginePass.of(cell).map(EngineHandoverRules::done).orElse(true);
@@ -71,7 +76,9 @@ final class EngineHandoverRules {
     if (stopped(engine) && copied(engine)) {
       return true;
     }
-    Optional<String> failure = failure(engine, begun.at());
+    Optional<String> failure =
+        failure(
+            engine, begun.at().plus(request.isEmpty() ? Duration.ZERO : jobTime(engine, begun)));
     if (failure.isEmpty()) {
       return false;
     }
@@ -84,6 +91,15 @@ final class EngineHandoverRules {
     return false;
   }
 
+  /** The time that the first stop may have spent on waiting for a job. */
+  private static Duration jobTime(EnginePass engine, EngineWork.Begun begun) {
+    Duration stopping =
+        engine.run().call().isPresent()
+            ? EngineSettings.JOB_WAIT
+            : engine.run().stopAt().since(begun.at());
+    return Comparators.max(Duration.ZERO, Comparators.min(stopping, EngineSettings.JOB_WAIT));
+  }
+
   /** By the last probe, even if a snapshot has ended since. */
   private static boolean stopped(EnginePass engine) {
     return engine.ended() || engine.offer().filter(StateStamp::last).isPresent();
@@ -93,7 +109,7 @@ final class EngineHandoverRules {
     if (engine.settings.state().isEmpty()) {
       return true;
     }
-    if (engine.folders().isPresent() && !engine.holds()) {
+    if (engine.folders().isPresent() && !engine.offersState()) {
       return true;
     }
     ImmutableList<NodeId> successors = successors(engine);

@@ -8,6 +8,7 @@ import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Sentence;
@@ -90,6 +91,7 @@ final class EnginePass {
       if (failing.isPresent() && status().failingService().isEmpty()) {
         tell("EngineServiceFailed", failing.orElseThrow());
       }
+      probe.skipped().ifPresent(jobs -> tell("EngineJobSkipped", jobs));
       boolean overtaken = !probes.nextAt().equals(NEVER);
       MonotonicTime next = overtaken ? now() : now().plus(PROBE_EVERY);
       keep(new EngineWork.Probes(Optional.empty(), next, Optional.of(probe), overtaken));
@@ -131,6 +133,10 @@ final class EnginePass {
   /** The folders, however old the probe. */
   Optional<StateStatus> folders() {
     return shown().flatMap(Observation.EngineProbed::folders);
+  }
+
+  StateStatus.Copier copier() {
+    return folders().map(StateStatus::copier).orElse(StateStatus.Copier.IDLE);
   }
 
   /** It is not meant to run, and was seen stopped after the last start or stop. */
@@ -176,6 +182,26 @@ final class EnginePass {
   boolean holds() {
     boolean stamped = folders().flatMap(StateStatus::live).isPresent();
     return admitted() || ownRecord().filter(own -> stamped || !own.stamped()).isPresent();
+  }
+
+  /** A standby that was in step has a better state than a disk that has lost its power. */
+  boolean offersState() {
+    return holds()
+        && (admitted() || !copier().rebooted() || holder().orElseThrow().inStep().isEmpty());
+  }
+
+  /** The copy here has the state of every order that has passed the holder's relay. */
+  boolean inStep() {
+    Optional<Epoch> copied = folders().flatMap(StateStatus::copy).map(StateStamp::epoch);
+    return holder()
+        .filter(holder -> holder.inStep().contains(cell.node.self()))
+        .filter(holder -> copied.equals(Optional.of(holder.epoch())))
+        .isPresent();
+  }
+
+  /** It follows the holder's state at this moment. */
+  boolean follows() {
+    return holder().filter(holder -> copier().linked().contains(holder.node())).isPresent();
   }
 
   /** What this node offers to the others. */

@@ -1,6 +1,7 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
@@ -9,7 +10,6 @@ import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.Sentence;
-import java.time.Duration;
 import java.util.Optional;
 
 /** What a node says of its engine. No sentence changes with time alone: each change is written. */
@@ -33,10 +33,12 @@ final class EngineReport {
             .map(_ ->
                 new EngineRecord.State(
                     engine.folders(),
-                    engine.holds(),
+                    engine.offersState(),
                     engine.offer(),
                     stateFailure(engine),
-                    failure.flatMap(EngineWork.Failure::offer))),
+                    failure.flatMap(EngineWork.Failure::offer),
+                    engine.holder().map(EngineHolder::inStep).orElse(ImmutableSet.of()),
+                    EngineStepRules.lag(engine))),
         engine.handover().aborted(),
         engine.cell.engine().failedHere().isPresent());
   }
@@ -89,19 +91,21 @@ final class EngineReport {
               .failed(EngineWork.Step.SWITCH)
               .map(failure -> new Standing(Condition.FAILED, failure.sentence()))
               .orElse(new Standing(Condition.WAITING, "putting the copy of its state in place"));
-      case StateChoice.Check _ ->
-          new Standing(
-              Condition.WAITING, "checking that no order is newer than the copy of its state");
       case StateChoice.Wait wait -> new Standing(Condition.WAITING, wait.sentence());
       case StateChoice.Broken broken -> new Standing(Condition.FAILED, broken.sentence());
       case StateChoice.Refuse refuse ->
           new Standing(
-              Condition.NEEDS_OPERATOR,
-              Sentence.cut(refuse.sentence(), 400)
-                  + (StateChoice.emptyBeside(engine).isPresent()
-                      ? "; the folders on this node are empty"
-                      : "; `understudy engine start` starts it with the state on this node"));
+              Condition.NEEDS_OPERATOR, Sentence.cut(refuse.sentence(), 400) + advice(engine));
     };
+  }
+
+  private static String advice(EnginePass engine) {
+    if (engine.copier().emptied().isPresent()) {
+      return "; mount or restore it, or use the standby's copy with `understudy failover --force`";
+    }
+    return StateChoice.emptyBeside(engine).isPresent()
+        ? "; the folders on this node are empty"
+        : "; `understudy engine start` starts it with the state on this node";
   }
 
   private static Standing beforeRestart(EnginePass engine) {
@@ -129,7 +133,10 @@ final class EngineReport {
     if (engine.settings.state().isEmpty() || engine.holds()) {
       return Optional.empty();
     }
-    if (!stateFailure(engine).isEmpty()) {
+    // A copy that is in step needs no holder, which may well have died.
+    boolean ofPull = engine.copying().failed(EngineWork.Step.PULL).isPresent();
+    if (!stateFailure(engine).isEmpty()
+        && !(ofPull && engine.inStep() && engine.holderState().isEmpty())) {
       return Optional.of(stateFailure(engine));
     }
     if (engine.holder().isEmpty()) {
@@ -150,13 +157,10 @@ final class EngineReport {
     if (there.isPresent()) {
       return Optional.of("node " + holder.node() + " " + there.orElseThrow());
     }
-    Duration ageMax = engine.settings.state().orElseThrow().ageMax();
-    if (stamps.stream().allMatch(stamp -> engine.cell.elapsed(stamp.begunAt(), ageMax))) {
-      return Optional.of(
-          stamps.isEmpty()
-              ? "it has no copy of the state yet"
-              : "its copy of the state is older than " + ageMax.toSeconds() + " s");
+    if (engine.follows() || engine.inStep()) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    return Optional.of(
+        stamps.isEmpty() ? "it has no copy of the state yet" : "its copy of the state is behind");
   }
 }

@@ -1,14 +1,18 @@
 package io.understudy.node.core.failover;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineStatus.Activity;
-import io.understudy.node.core.engine.KnownTrades;
 import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Sentence;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,9 +32,6 @@ final class EngineRules {
   /** So the longest pause is a minute. */
   private static final int FAILURES_KEPT = 12;
 
-  /** How long a gate waits for the choice of the state. */
-  private static final Duration CHOICE_MAX = Duration.ofSeconds(30);
-
   private EngineRules() {}
 
   /** Takes in what has ended, before any rule of the cell decides. */
@@ -41,19 +42,18 @@ final class EngineRules {
     EngineCopyRules.observe(engine);
     engine.probeEnded();
     EngineCopyRules.forgetLastIfItRuns(engine);
-    EngineListingRules.observe(engine);
     EngineHandoverRules.observe(engine);
     if (engine.term().write().isPresent() && cell.settled(engine.term().write())) {
       engine.keep(engine.term().writing(Optional.empty()));
     }
-    engine.keep(engine.term().reaching(engine.ended(), false));
+    engine.keep(engine.term().clearing(engine.ended()));
   }
 
   /** After the gate, which a start waits for. */
   static void apply(EnginePass engine) {
     CellPass cell = engine.cell;
     newTerm(engine);
-    engine.keep(engine.term().reaching(engine.ended(), cell.gateOpen()));
+    engine.keep(engine.term().clearing(engine.ended()));
     obeyOperator(engine);
     engine.run().instance().ifPresent(instance -> watch(engine, instance));
     if (engine.run().instance().isEmpty()) {
@@ -63,7 +63,7 @@ final class EngineRules {
       takeOver(engine);
     }
     EngineCopyRules.apply(engine);
-    EngineListingRules.apply(engine);
+    EngineStepRules.apply(engine);
     EngineHandoverRules.withdrawAborted(engine);
     keepRecord(engine);
     engine.probeIfDue();
@@ -75,28 +75,17 @@ final class EngineRules {
 
   private static void newTerm(EnginePass engine) {
     if (!engine.term().epoch().equals(engine.cell.epoch())) {
+      EngineStepRules.release(engine);
       engine.keep(EngineWork.Term.of(engine.cell.epoch(), engine.now()));
     }
   }
 
-  /**
-   * It also waits a little for the choice of the state: an order of another program would count
-   * against the copy.
-   */
   static boolean gateMayOpen(CellPass cell) {
     return EnginePass.of(cell).map(EngineRules::gateMayOpen).orElse(true);
   }
 
   private static boolean gateMayOpen(EnginePass engine) {
-    CellPass cell = engine.cell;
-    EngineWork.Term term = engine.term();
-    if (!term.epoch().equals(cell.epoch()) || !term.cleared()) {
-      return false;
-    }
-    return term.served()
-        || !cell.gateShut()
-        || !StateChoice.of(engine).pending()
-        || cell.due(cell.since().plus(CHOICE_MAX));
+    return engine.term().epoch().equals(engine.cell.epoch()) && engine.term().cleared();
   }
 
   /** What the gate waits for, as the end of a sentence; empty unless that is the engine. */
@@ -113,10 +102,8 @@ final class EngineRules {
     switch (StateChoice.of(engine)) {
       case StateChoice.Start start -> start(engine, start.clean());
       case StateChoice.Place place -> EngineCopyRules.place(engine, place.copy());
-      case StateChoice.Check check -> EngineListingRules.check(engine, check.copy());
       case StateChoice.Wait _, StateChoice.Broken _ -> {}
       case StateChoice.Refuse refuse -> {
-        refuse.again().ifPresent(copy -> EngineListingRules.check(engine, copy));
         if (engine.term().told().isEmpty() && engine.cell.gateOpen()) {
           engine.tell("EngineNeedsOperator", EngineReport.sentence(engine));
           engine.keep(engine.term().telling(refuse.sentence()));
@@ -133,7 +120,7 @@ final class EngineRules {
     }
     if (!engine.admitted()) {
       engine.keep(engine.run().telling(clean));
-      record(engine, engine.holder().map(EngineHolder::trades).orElse(KnownTrades.NONE));
+      record(engine);
       return;
     }
     Epoch epoch = cell.epoch();
@@ -147,21 +134,21 @@ final class EngineRules {
 
   private static void keepRecord(EnginePass engine) {
     if (engine.leads() && engine.admitted()) {
-      KnownTrades recorded = engine.holder().orElseThrow().trades();
-      record(engine, engine.term().listings().known().orElse(recorded));
+      record(engine);
     }
   }
 
-  private static void record(EnginePass engine, KnownTrades trades) {
+  private static void record(EnginePass engine) {
     CellPass cell = engine.cell;
     boolean stamped =
         engine.folders().flatMap(StateStatus::live).isPresent()
             || (engine.admitted() && engine.holder().orElseThrow().stamped());
-    EngineHolder own = EngineHolder.running(cell.node.self(), cell.epoch(), stamped, trades);
+    ImmutableSet<NodeId> inStep = EngineStepRules.names(engine);
+    EngineHolder own = EngineHolder.running(cell.node.self(), cell.epoch(), stamped, inStep);
     Optional<GatewayRecords> fresh = cell.freshRecords().filter(cell::claimIsOurs);
     if (fresh.isEmpty()
         || engine.term().write().isPresent()
-        || engine.holder().equals(Optional.of(own))) {
+        || (engine.holder().equals(Optional.of(own)) && !EngineStepRules.mustWrite(engine))) {
       return;
     }
     GatewayRecords records = fresh.orElseThrow();
@@ -170,8 +157,26 @@ final class EngineRules {
             records,
             cell.stillEntitled(records),
             ImmutableList.of(new GuardedWrite.EngineUpdate(own, records.engine().version())),
-            Optional.empty());
+            stepChange(engine, inStep));
     engine.keep(engine.term().writing(write));
+    if (!inStep.isEmpty()) {
+      engine.keep(engine.term().with(engine.term().holding().naming(records.engine().version())));
+    }
+  }
+
+  private static Optional<HistoryEntry> stepChange(EnginePass engine, ImmutableSet<NodeId> next) {
+    if (!engine.admitted() || engine.holder().orElseThrow().inStep().equals(next)) {
+      return Optional.empty();
+    }
+    String why = Sentence.cut(engine.term().holding().lag().orElse(""), 300);
+    return Optional.of(
+        next.isEmpty()
+            ? engine.cell.history(
+                "EngineOutOfStep",
+                "orders pass without waiting for the copy of the engine's state: " + why)
+            : engine.cell.history(
+                "EngineInStep",
+                "orders wait until the engine's state is on " + Joiner.on(" and ").join(next)));
   }
 
   // ---- while it runs
@@ -232,6 +237,9 @@ final class EngineRules {
             .with(
                 new EngineWork.Restarts(
                     ImmutableList.of(), engine.now(), "", request.orElseThrow())));
+    if (engine.holds() && engine.copier().emptied().isPresent()) {
+      engine.cell.effect(id -> new Effect.AcceptEmptyState(id, engine.cell.gateway()));
+    }
     if (engine.run().instance().isPresent() && engine.status().crashing()) {
       engine.keep(engine.run().dismissed(false).restarting());
     }
@@ -250,7 +258,10 @@ final class EngineRules {
             .isPresent();
     EngineWork.Run run = engine.run();
     if (run.call().isEmpty() && (run.held() || seen) && cell.due(run.stopAt())) {
-      EffectId stop = cell.effect(id -> new Effect.StopEngine(id, cell.gateway()));
+      Optional<Epoch> patient =
+          Optional.of(cell.epoch())
+              .filter(_ -> run.held() && EngineHandoverRules.switchesOver(engine));
+      EffectId stop = cell.effect(id -> new Effect.StopEngine(id, cell.gateway(), patient));
       engine.keep(run.calling(Optional.of(new EngineWork.Call(stop, true))));
     }
   }
@@ -289,13 +300,9 @@ final class EngineRules {
     EngineRecord record = EngineReport.record(engine.orElseThrow());
     return switch (record.condition()) {
       case NEEDS_OPERATOR ->
-          StateChoice.emptyBeside(engine.orElseThrow())
+          emptiness(engine.orElseThrow())
               .filter(_ -> !command.force())
-              .flatMap(node ->
-                  refusal(
-                      "ENGINE_STATE_EMPTY",
-                      "the engine's folders on node %s are empty, and node %s has or may have its state: let that node lead, or bring the state here"
-                          .formatted(cell.node.self(), node)));
+              .flatMap(sentence -> refusal("ENGINE_STATE_EMPTY", sentence));
       case FAILED ->
           StateChoice.of(engine.orElseThrow()) instanceof StateChoice.Start
               ? Optional.empty()
@@ -307,6 +314,20 @@ final class EngineRules {
               "ENGINE_NOT_WAITING",
               "the engine is not waiting for an operator: " + record.sentence());
     };
+  }
+
+  private static Optional<String> emptiness(EnginePass engine) {
+    NodeId self = engine.cell.node.self();
+    return engine
+        .copier()
+        .emptied()
+        .map(folder ->
+            "%s on node %s had files and is empty: mount or restore it".formatted(folder, self))
+        .or(() ->
+            StateChoice.emptyBeside(engine)
+                .map(node ->
+                    "the engine's folders on node %s are empty, and node %s has or may have its state: let that node lead, or bring the state here"
+                        .formatted(self, node)));
   }
 
   private static Optional<Rejection> refusal(String code, String sentence) {

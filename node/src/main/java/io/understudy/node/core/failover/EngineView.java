@@ -30,7 +30,20 @@ public record EngineView(CellRecord cell, EngineRecord engine) {
     };
   }
 
-  /** When the snapshot began of which this node has a copy; empty where the engine ran last. */
+  /** Whether this node takes each change of another node's state. */
+  public boolean follows() {
+    return engine
+        .state()
+        .filter(state -> !state.holder() && !state.copier().linked().isEmpty())
+        .isPresent();
+  }
+
+  /** Why orders pass here although no standby is in step. */
+  public Optional<String> lag() {
+    return engine.state().flatMap(EngineRecord.State::lag);
+  }
+
+  /** The instant of which this node has a copy; empty where the engine ran last. */
   public Optional<Instant> copiedAt() {
     return engine
         .state()
@@ -44,9 +57,13 @@ public record EngineView(CellRecord cell, EngineRecord engine) {
     return engine.state().map(EngineRecord.State::failure).filter(failure -> !failure.isEmpty());
   }
 
-  /** Whether copying fails, or this standby is not ready although its engine is stopped. */
+  /**
+   * Whether copying fails, no standby is in step, or this standby is not ready although its engine
+   * is stopped.
+   */
   public boolean copyBehind() {
     return copyFailure().isPresent()
+        || lag().isPresent()
         || (engine.state().isPresent()
             && engine.condition() == EngineRecord.Condition.IDLE
             && cell.reason().is(ReasonCode.ENGINE_NOT_READY));

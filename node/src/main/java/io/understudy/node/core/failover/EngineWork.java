@@ -1,13 +1,14 @@
 package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.engine.EngineRecord;
-import io.understudy.node.core.engine.KnownTrades;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.model.NodeId;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -116,7 +117,7 @@ record EngineWork(
    * Snapshots, pulls and switches.
    *
    * @param task a snapshot or a switch in flight
-   * @param nextAt the time of the next snapshot, or the next try after a failure
+   * @param nextAt the time of the next try
    * @param offer the last snapshot; one that is marked last only while the engine has not run since
    */
   @Immutable
@@ -172,7 +173,6 @@ record EngineWork(
    * What holds for one epoch only.
    *
    * @param cleared no earlier instance runs on this node
-   * @param served the gate has been open
    * @param write the write of the holder's record
    * @param told the last sentence that went into the history
    */
@@ -181,64 +181,72 @@ record EngineWork(
       Epoch epoch,
       MonotonicTime since,
       boolean cleared,
-      boolean served,
       Optional<EffectId> write,
       String told,
-      Listings listings,
+      Holding holding,
       Restarts restarts) {
     static Term of(Epoch epoch, MonotonicTime now) {
       return new Term(
           epoch,
           now,
           false,
-          false,
           Optional.empty(),
           "",
-          new Listings(Optional.empty(), now, now, Optional.empty(), Optional.empty()),
+          Holding.from(now),
           new Restarts(ImmutableList.of(), now, "", ""));
     }
 
-    Term reaching(boolean clear, boolean open) {
-      return new Term(
-          epoch, since, cleared || clear, served || open, write, told, listings, restarts);
+    Term clearing(boolean clear) {
+      return new Term(epoch, since, cleared || clear, write, told, holding, restarts);
     }
 
     Term writing(Optional<EffectId> next) {
-      return new Term(epoch, since, cleared, served, next, told, listings, restarts);
+      return new Term(epoch, since, cleared, next, told, holding, restarts);
     }
 
     Term telling(String sentence) {
-      return new Term(epoch, since, cleared, served, write, sentence, listings, restarts);
+      return new Term(epoch, since, cleared, write, sentence, holding, restarts);
     }
 
-    Term with(Listings next) {
-      return new Term(epoch, since, cleared, served, write, told, next, restarts);
+    Term with(Holding next) {
+      return new Term(epoch, since, cleared, write, told, next, restarts);
     }
 
     Term with(Restarts next) {
-      return new Term(epoch, since, cleared, served, write, told, listings, next);
+      return new Term(epoch, since, cleared, write, told, holding, next);
     }
   }
 
   /**
-   * Listings of orders and executions.
+   * Keeping the standbys in step.
    *
-   * @param known what is to be on record, once there has been a listing
+   * @param held the nodes for which orders wait
+   * @param hold the effect that makes them wait; empty once it has failed
+   * @param namedAt the version of the record that the last write of names was to replace
+   * @param nextAt when orders may wait again
+   * @param lag why they no longer do
    */
   @Immutable
-  record Listings(
-      Optional<Listing> inFlight,
+  record Holding(
+      ImmutableSet<NodeId> held,
+      Optional<EffectId> hold,
+      Optional<Integer> namedAt,
       MonotonicTime nextAt,
-      MonotonicTime positionsAt,
-      Optional<Checked> checked,
-      Optional<KnownTrades> known) {}
+      int lapses,
+      Optional<String> lag) {
+    static Holding from(MonotonicTime now) {
+      return new Holding(
+          ImmutableSet.of(), Optional.empty(), Optional.empty(), now, 0, Optional.empty());
+    }
 
-  /** {@code copy}: the one that it is to check. */
-  @Immutable
-  record Listing(EffectId effect, Optional<StateStamp> copy) {}
+    Holding holding(ImmutableSet<NodeId> nodes, Optional<EffectId> effect) {
+      return new Holding(nodes, effect, namedAt, nextAt, lapses, lag);
+    }
 
-  @Immutable
-  record Checked(StateStamp copy, Optional<KnownTrades.Objection> objection) {}
+    Holding naming(int version) {
+      return new Holding(held, hold, Optional.of(version), nextAt, lapses, Optional.empty());
+    }
+  }
 
   /**
    * Restarts of the whole engine.
@@ -304,7 +312,7 @@ record EngineWork(
             copying.task().map(Task::effect),
             copying.pull().map(Pull::effect),
             term.write(),
-            term.listings().inFlight().map(Listing::effect),
+            term.holding().hold(),
             handover.write())
         .anyMatch(Optional.of(effect)::equals);
   }

@@ -6,7 +6,6 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
-import io.understudy.node.core.engine.Trades;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.leadership.Prohibition;
@@ -157,6 +156,7 @@ public sealed interface Observation {
    *
    * @param folders empty if none are declared, or if {@code failure} says why
    * @param opening the number of the relay's opening; 0 while it is shut
+   * @param skipped the jobs that were due while the engine ran nowhere; said once after a start
    */
   @Immutable
   record EngineProbed(
@@ -164,16 +164,13 @@ public sealed interface Observation {
       EngineStatus status,
       Optional<StateStatus> folders,
       String failure,
-      long opening)
+      long opening,
+      Optional<String> skipped)
       implements Observation {}
 
   /** A snapshot of the engine's state is whole. */
   @Immutable
   record SnapshotTaken(EffectId effect, StateStamp stamp) implements Observation {}
-
-  /** IBKR was asked for orders and executions; empty if that gave way to other work. */
-  @Immutable
-  record TradesListed(EffectId effect, Optional<Trades> trades) implements Observation {}
 
   /** The number of connections that a relay has lately refused has changed. */
   @Immutable

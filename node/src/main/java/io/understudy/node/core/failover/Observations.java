@@ -133,7 +133,6 @@ public record Observations(
           edit().outcome(compared.effect(), compared).build();
       case Observation.EngineProbed probed -> edit().outcome(probed.effect(), probed).build();
       case Observation.SnapshotTaken taken -> edit().outcome(taken.effect(), taken).build();
-      case Observation.TradesListed listed -> edit().outcome(listed.effect(), listed).build();
       case Observation.AccountRead read -> withAccount(read, now);
       case Observation.RefusalsCounted counted ->
           edit().refusals(put(refusals, counted.gateway(), counted.refusals())).build();

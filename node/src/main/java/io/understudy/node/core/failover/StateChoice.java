@@ -3,6 +3,7 @@ package io.understudy.node.core.failover;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineSettings.AfterCrash;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
 import io.understudy.node.core.model.NodeId;
@@ -19,28 +20,35 @@ sealed interface StateChoice {
   /** That copy is newer than the live folders. */
   record Place(StateStamp copy) implements StateChoice {}
 
-  /** The copy is in place, and IBKR must be asked whether it is too old. */
-  record Check(StateStamp copy) implements StateChoice {}
-
   /** More will be known in a moment. */
   record Wait(String sentence) implements StateChoice {}
 
   /** The folders cannot be observed. */
   record Broken(String sentence) implements StateChoice {}
 
-  /**
-   * Only an operator may start it.
-   *
-   * @param again the copy, if a later answer of IBKR may allow the start
-   */
-  record Refuse(String sentence, Optional<StateStamp> again) implements StateChoice {}
-
-  /** Whether the choice is about to change. */
-  default boolean pending() {
-    return this instanceof Place || this instanceof Check || this instanceof Wait;
-  }
+  /** Only an operator may start it. */
+  record Refuse(String sentence) implements StateChoice {}
 
   static StateChoice of(EnginePass engine) {
+    StateChoice choice = byState(engine);
+    boolean looksFirst =
+        choice.equals(new Start(false))
+            && !engine.admitted()
+            && engine.startRequest().isEmpty()
+            && is(AfterCrash.NEVER, engine);
+    return looksFirst
+        ? new Refuse("it has not ended as planned, and start-after-crash is never")
+        : choice;
+  }
+
+  private static boolean is(AfterCrash policy, EnginePass engine) {
+    return engine.settings.state().filter(state -> state.afterCrash() == policy).isPresent();
+  }
+
+  private static StateChoice byState(EnginePass engine) {
+    if (engine.holds() && engine.copier().emptied().isPresent()) {
+      return new Refuse(engine.copier().emptied().orElseThrow() + " had files and is empty");
+    }
     if (engine.admitted()) {
       return new Start(engine.run().clean());
     }
@@ -76,9 +84,9 @@ sealed interface StateChoice {
     }
     NodeId peer = other.orElseThrow();
     if (foldersAt(engine, peer).isEmpty()) {
-      return refuse("node " + peer + " may have its state, and has not reported on it");
+      return new Refuse("node " + peer + " may have its state, and has not reported on it");
     }
-    return refuse(
+    return new Refuse(
         own.liveEmpty()
             ? "its state is on node %s: switch over to that node".formatted(peer)
             : "node %s has state too: empty the folders of one node".formatted(peer));
@@ -114,20 +122,21 @@ sealed interface StateChoice {
     if (!whole && lastCopyComes(engine)) {
       return new Wait("fetching its last state from node " + engine.holder().orElseThrow().node());
     }
-    if (best.isPresent() && !best.equals(folders.live())) {
+    if (best.isPresent() && !best.equals(folders.intact())) {
       return new Place(best.orElseThrow());
     }
     if (whole) {
       return new Start(engine.holder().orElseThrow().endedCleanly());
     }
-    if (engine.settings.state().orElseThrow().alwaysStarts() || engine.startRequest().isPresent()) {
+    boolean current = engine.inStep() && best.equals(folders.copy());
+    if (current || is(AfterCrash.ALWAYS, engine) || engine.startRequest().isPresent()) {
       return new Start(false);
     }
-    return best.map(copy -> checked(engine, copy))
-        .orElseGet(() ->
-            refuse(
-                "this node has no copy of the state from node "
-                    + engine.holder().orElseThrow().node()));
+    return new Refuse(
+        best.map(copy ->
+                "it could repeat orders: this node was not in step, and its copy of the state is from "
+                    + copy.begunAt().truncatedTo(ChronoUnit.SECONDS))
+            .orElse("this node has no copy of the state"));
   }
 
   /** An epoch above the holder's is from a time before coordination lost its data. */
@@ -150,27 +159,5 @@ sealed interface StateChoice {
     return engine.holderState().filter(there -> there.failure().isEmpty()).isPresent()
         && !pullFailed
         && !engine.cell.due(engine.term().since().plus(engine.settings.handoverMax()));
-  }
-
-  private static StateChoice checked(EnginePass engine, StateStamp copy) {
-    Optional<EngineWork.Checked> checked =
-        engine.term().listings().checked().filter(last -> last.copy().equals(copy));
-    if (checked.isEmpty()) {
-      return new Check(copy);
-    }
-    return checked
-        .orElseThrow()
-        .objection()
-        .<StateChoice>map(objection ->
-            new Refuse(
-                "it could repeat orders: the copy of its state is from %s, and %s"
-                    .formatted(
-                        copy.begunAt().truncatedTo(ChronoUnit.SECONDS), objection.sentence()),
-                Optional.of(copy).filter(_ -> !objection.certain())))
-        .orElse(new Start(false));
-  }
-
-  private static StateChoice refuse(String sentence) {
-    return new Refuse(sentence, Optional.empty());
   }
 }

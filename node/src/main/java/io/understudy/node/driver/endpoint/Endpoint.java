@@ -18,6 +18,7 @@ import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.driver.rest.Sessions;
 import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.OrderHold;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -47,6 +48,9 @@ public final class Endpoint implements AutoCloseable {
 
     /** Whether programs may only read at this instant. */
     boolean refusesOrders();
+
+    /** What an order waits for. */
+    OrderHold orders();
 
     /** Why programs are not served now: a sentence without its full stop. */
     String reason();

@@ -33,12 +33,15 @@ record ReadsOnly(Endpoint.Gate gate, RequestStage next) implements RequestStage 
               + "|\\{\\s*\"session\"\\s*:\\s*\"[^\"]*\"\\s*})\\s*");
 
   static boolean refuses(Endpoint.Gate gate, Request request) {
-    return gate.refusesOrders()
-        && switch (request.method()) {
-          case "GET", "HEAD", "OPTIONS" -> false;
-          case "POST" -> !HARMLESS_POSTS.matcher(request.page()).matches();
-          default -> true;
-        };
+    return gate.refusesOrders() && !isHarmless(request);
+  }
+
+  static boolean isHarmless(Request request) {
+    return switch (request.method()) {
+      case "GET", "HEAD", "OPTIONS" -> true;
+      case "POST" -> HARMLESS_POSTS.matcher(request.page()).matches();
+      default -> false;
+    };
   }
 
   /** For a message on the WebSocket. */

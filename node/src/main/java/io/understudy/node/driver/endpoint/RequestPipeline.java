@@ -53,7 +53,10 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
     this.comparisonIsAwaited = () -> shared.limits.comparisonIsAwaited(settings.gateway());
     RequestStage counted =
         new CountedOrders(
-            new ReadsOnly(gate, paced), sessions.tally(), sessions.relayed(), this::listed);
+            new ReadsOnly(gate, new AfterCopy(gate.orders(), paced)),
+            sessions.tally(),
+            sessions.relayed(),
+            this::listed);
     repeated =
         book.map(each ->
             new RepeatedOrders(settings.gateway(), counted, each, clock, RepeatedOrders.WAIT_MAX));

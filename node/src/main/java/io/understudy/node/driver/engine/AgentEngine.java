@@ -54,6 +54,7 @@ public final class AgentEngine implements EngineDriver {
 
   private Seen last = new Seen(EngineStatus.UNSEEN, 0, 0);
 
+  private volatile boolean started;
   private String images = "";
   private long imagesNanos;
 
@@ -91,11 +92,36 @@ public final class AgentEngine implements EngineDriver {
   @Override
   public void start(Epoch epoch, boolean clean) throws DriverException {
     command("start " + epoch.number() + (clean ? " clean" : " unclean"), TIMEOUT);
+    started = true;
   }
 
   @Override
   public void stop() throws DriverException {
     command("stop", stopTimeout);
+  }
+
+  /** An older agent refuses the request, and stops the engine. */
+  @Override
+  public boolean finishJobs() {
+    try {
+      return control.ask("finish", TIMEOUT).startsWith("busy");
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  @Override
+  public Optional<String> skippedJobs() {
+    if (!started || last.status().activity() != Activity.RUNNING) {
+      return Optional.empty();
+    }
+    try {
+      String answer = watch.ask("skipped", TIMEOUT);
+      started = false;
+      return Optional.of(answer).filter(_ -> answer.startsWith("ok ")).map(ok -> ok.substring(3));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
   }
 
   private void command(String request, Duration timeout) throws DriverException {

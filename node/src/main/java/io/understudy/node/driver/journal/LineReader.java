@@ -61,7 +61,7 @@ final class LineReader {
 
   private static Class<?> alternative(JsonNode node, Class<?> sealed)
       throws MalformedLineException {
-    String name = node.path(LineWriter.TYPE).asText();
+    String name = OlderLines.alternative(node);
     return Shape.alternatives(sealed).stream()
         .filter(permitted -> permitted.getSimpleName().equals(name))
         .findFirst()

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.reflect.TypeToken;
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.engine.EngineSettings;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /** Bridges the differences between the records of released versions and today's. */
@@ -33,12 +36,32 @@ final class OlderLines {
     return raw == int.class || raw == long.class ? JSON.numberNode(0) : JSON.nullNode();
   }
 
+  /** The record that stands for one that is gone. A listing for the engine counts for nothing. */
+  static String alternative(JsonNode node) {
+    String name = node.path(LineWriter.TYPE).asText();
+    if (node instanceof ObjectNode fields && name.equals("ListTrades")) {
+      fields.retain("id", "gateway");
+      return "ProbeEngine";
+    } else if (node instanceof ObjectNode fields && name.equals("TradesListed")) {
+      fields.retain("effect").put("sentence", "");
+      return "EffectFinished";
+    }
+    return name;
+  }
+
   /** Changes the given fields. Goes by the record's name, since not every record is public. */
   static ObjectNode withoutFormerFields(ObjectNode fields, Class<?> record) {
     if (record.getSimpleName().equals("Outage")) {
       fields.remove("dropped");
     } else if (record.getSimpleName().equals("LoginLedger") && fields.has("lastStep")) {
       fields.putArray("steps").add(fields.remove("lastStep"));
+    } else if (record == EngineSettings.State.class && fields.has("alwaysStarts")) {
+      fields.put("afterCrash", fields.remove("alwaysStarts").asBoolean() ? "ALWAYS" : "IF_CURRENT");
+      fields.remove(List.of("interval", "ageMax"));
+    } else if (record == EngineHolder.class) {
+      fields.remove("trades");
+    } else if (record.getSimpleName().equals("Term") && fields.has("listings")) {
+      fields.remove(List.of("listings", "served"));
     }
     return fields;
   }

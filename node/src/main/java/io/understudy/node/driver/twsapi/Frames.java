@@ -36,6 +36,11 @@ final class Frames {
     /** Called again with the same message after each pause. */
     Verdict read(Message message);
 
+    /** Asked before bytes pass that are no frame, and again after the pause that it returns. */
+    default Optional<CompletableFuture<Void>> beforeUnread() {
+      return Optional.empty();
+    }
+
     /** Something passed that could not be read. */
     void missed();
   }
@@ -104,7 +109,8 @@ final class Frames {
     addInsertion(out);
     while (pause.isEmpty() && (in.hasRemaining() || !kept.hasRemaining())) {
       if (part == Part.NO_FRAME) {
-        out.writeBytes(take(in, in.remaining()));
+        pause = reader.beforeUnread();
+        out.writeBytes(take(in, pause.isEmpty() ? in.remaining() : 0));
       } else if (passing > 0) {
         byte[] unread = take(in, passing);
         passing -= unread.length;

@@ -15,6 +15,7 @@ import io.understudy.node.driver.twsapi.Frames.Pass;
 import io.understudy.node.driver.twsapi.Frames.Pause;
 import io.understudy.node.driver.twsapi.Frames.Verdict;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.RelayTap;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,9 @@ import java.util.function.BooleanSupplier;
  * lets the {@link OrderIdKeeper} decide about order ids. The only message that it changes is the
  * gateway's next order id. What it cannot read passes unchanged.
  *
+ * <p>An order waits for its {@link OrderHold}, and so does all that cannot be read. What follows on
+ * the connection stays behind it, because it may name that order.
+ *
  * <p>While orders are refused, it answers them in the gateway's place. A request that may trade is
  * kept back until it is whole, so the gateway never has half of a refused one.
  */
@@ -38,8 +42,11 @@ public final class TwsTap implements RelayTap {
   private final OrderWatch orders;
   private final OrderIdKeeper ids;
   private final BooleanSupplier refusesOrders;
+  private final OrderHold hold;
 
-  public TwsTap(OrderWatch orders, OrderIdKeeper ids, BooleanSupplier refusesOrders) {
+  public TwsTap(
+      OrderWatch orders, OrderIdKeeper ids, BooleanSupplier refusesOrders, OrderHold hold) {
+    this.hold = hold;
     this.refusesOrders = refusesOrders;
     this.orders = orders;
     this.ids = ids;
@@ -64,6 +71,10 @@ public final class TwsTap implements RelayTap {
     private Optional<Dialect> dialect = Optional.empty();
     private OptionalInt client = OptionalInt.empty();
     private boolean orderWaits;
+
+    /** What is next on the connection has been held already. */
+    private boolean held;
+
     private Runnable wake = () -> {};
 
     @Override
@@ -79,7 +90,18 @@ public final class TwsTap implements RelayTap {
           orders.missed(this);
         }
       }
-      return otherProtocol ? new Passage(bytes, Optional.empty(), true) : requests.pass(bytes);
+      if (!otherProtocol) {
+        return requests.pass(bytes);
+      }
+      Optional<CompletableFuture<Void>> copied = holdOnce();
+      return new Passage(copied.isPresent() ? ByteBuffer.allocate(0) : bytes, copied, true);
+    }
+
+    /** Called again after the pause that it returns. */
+    private Optional<CompletableFuture<Void>> holdOnce() {
+      Optional<CompletableFuture<Void>> copied = held ? Optional.empty() : hold.hold();
+      held = copied.isPresent();
+      return copied;
     }
 
     @Override
@@ -212,7 +234,19 @@ public final class TwsTap implements RelayTap {
 
       @Override
       Verdict decide(Message message) throws DriverException {
-        return request(message);
+        boolean order = message.kind() == PLACE_ORDER || message.kind() == EXERCISE_OPTIONS;
+        Optional<CompletableFuture<Void>> copied = order ? holdOnce() : Optional.empty();
+        if (copied.isPresent()) {
+          return new Pause(copied.orElseThrow());
+        }
+        Verdict verdict = request(message);
+        held = verdict instanceof Pause;
+        return verdict;
+      }
+
+      @Override
+      public Optional<CompletableFuture<Void>> beforeUnread() {
+        return holdOnce();
       }
     }
 

@@ -9,13 +9,12 @@ import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineSettings.AfterCrash;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.EngineStatus.Health;
-import io.understudy.node.core.engine.KnownTrades;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
-import io.understudy.node.core.engine.Trades;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.Epoch;
@@ -57,11 +56,14 @@ final class EngineRulesTest {
   }
 
   private OneNode withState(NodeId... peers) throws DriverException {
-    Duration minute = Duration.ofMinutes(1);
+    return withState(AfterCrash.IF_CURRENT, peers);
+  }
+
+  private OneNode withState(AfterCrash policy, NodeId... peers) throws DriverException {
     return node(
         false,
         Optional.of(
-            new EngineSettings.State(minute, minute, minute, false, ImmutableSet.copyOf(peers))));
+            new EngineSettings.State(Duration.ofMinutes(1), policy, ImmutableSet.copyOf(peers))));
   }
 
   private OneNode running(boolean restartAfterReset) throws DriverException {
@@ -365,7 +367,8 @@ final class EngineRulesTest {
     var _ = standby(a);
 
     var _ = asks(a, meta -> new Command.Failover(meta, Optional.of(B), false));
-    a.waits(STOP_TIMEOUT.plusSeconds(6));
+    assertThat(a.asked(Effect.StopEngine.class).patientUnder()).contains(new Epoch(1));
+    a.waits(EngineSettings.JOB_WAIT.plus(STOP_TIMEOUT).plusSeconds(6));
 
     assertThat(a.records().directives().value().switchover()).isEmpty();
     assertThat(engine(a).aborted().orElseThrow().sentence()).contains("not seen to end");
@@ -420,58 +423,127 @@ final class EngineRulesTest {
     assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
   }
 
-  /** Leads after node b, with a copy that is a minute old, up to the check. */
-  private OneNode afterCrashOfB() throws DriverException {
-    OneNode a = withState(B);
+  /** Leads after node b, with a copy that is a minute old. */
+  private OneNode afterCrashOfB(AfterCrash policy, NodeId... inStep) throws DriverException {
+    OneNode a = withState(policy, B);
     StateStamp copy = new StateStamp(Epoch.NONE, 7, a.now().wall().minusSeconds(60), false);
     a.reconciles();
     a.finds(records ->
         new GuardedWrite.EngineUpdate(
-            EngineHolder.running(B, Epoch.NONE, true, KnownTrades.NONE),
+            EngineHolder.running(B, Epoch.NONE, true, ImmutableSet.copyOf(inStep)),
             records.engine().version()));
     a.foldersAre(new StateStatus(Optional.empty(), true, Optional.of(copy)));
     a.waits(MOMENT);
     a.foldersAre(new StateStatus(Optional.of(copy), false, Optional.of(copy)));
     a.ends(Effect.PlaceState.class);
     a.compares();
-    assertThat(a.record().gateOpen()).isFalse();
     return a;
   }
 
-  private static void lastExecutionWas(OneNode a, Duration ago) {
-    Trades trades =
-        new Trades(
-            ImmutableSet.of(),
-            false,
-            Optional.of(a.now().wall().minus(ago)),
-            false,
-            Optional.empty(),
-            "");
-    a.ends(Effect.ListTrades.class, id -> new Observation.TradesListed(id, Optional.of(trades)));
-  }
-
   @Test
-  void afterACrashItStartsFromACopyThatIsNewerThanEveryExecution() throws Exception {
-    OneNode a = afterCrashOfB();
-
-    lastExecutionWas(a, Duration.ofHours(1));
+  void afterACrashItStartsByItselfOnAStandbyThatWasInStep() throws Exception {
+    OneNode a = afterCrashOfB(AfterCrash.IF_CURRENT, OneNode.A);
 
     assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+    assertThat(inStep(a)).isEmpty();
   }
 
-  @Test
-  void afterACrashItWaitsForAnOperatorIfAnExecutionIsNewerThanTheCopy() throws Exception {
-    OneNode a = afterCrashOfB();
-
-    lastExecutionWas(a, Duration.ofSeconds(30));
+  @ParameterizedTest
+  @ValueSource(strings = {"was not in step", "is never"})
+  void afterACrashItWaitsForAnOperator(String why) throws Exception {
+    OneNode a =
+        why.equals("is never")
+            ? afterCrashOfB(AfterCrash.NEVER, OneNode.A)
+            : afterCrashOfB(AfterCrash.IF_CURRENT);
 
     assertThat(a.asks(Effect.StartEngine.class)).isFalse();
-    assertThat(engine(a).sentence()).contains("could repeat orders", "understudy engine start");
+    assertThat(engine(a).sentence()).contains(why, "understudy engine start");
     assertThat(a.records().engine().value().map(EngineHolder::node)).contains(B);
 
     var _ = asks(a, Command.StartEngine::new);
 
     assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+  }
+
+  private static ImmutableSet<NodeId> inStep(OneNode a) throws DriverException {
+    return a.records().engine().value().orElseThrow().inStep();
+  }
+
+  private static void copierIs(
+      OneNode a, StateStamp live, Optional<String> emptied, NodeId... linked) {
+    a.foldersAre(
+        new StateStatus(
+            Optional.of(live),
+            emptied.isPresent(),
+            Optional.empty(),
+            new StateStatus.Copier(true, ImmutableSet.copyOf(linked), emptied, false, 0, 0)));
+    a.waits(MOMENT);
+  }
+
+  private OneNode followedByB(AfterCrash policy) throws DriverException {
+    OneNode a = withState(policy, B);
+    a.serves();
+    var _ = asks(a, meta -> new Command.StartEngine(meta, true));
+    starts(a);
+    StateStamp first = new StateStamp(new Epoch(1), 1, a.now().wall(), false);
+    a.ends(Effect.TakeSnapshot.class, id -> new Observation.SnapshotTaken(id, first));
+    copierIs(a, first, Optional.empty(), B);
+    return a;
+  }
+
+  @Test
+  void aStandbyIsNamedOnlyWhileOrdersWaitForIt() throws Exception {
+    OneNode a = followedByB(AfterCrash.IF_CURRENT);
+    Effect.HoldOrders hold = a.asked(Effect.HoldOrders.class);
+    assertThat(hold.nodes()).containsExactly(B);
+    a.forgets(Effect.HoldOrders.class);
+    assertThat(inStep(a)).isEmpty();
+    a.sees(new Observation.EffectFinished(hold.id(), true, ""));
+    assertThat(inStep(a)).containsExactly(B);
+
+    a.coordination().disconnect();
+    a.sees(new Observation.EffectFinished(hold.id(), false, "node b is late"));
+    assertThat(a.asks(Effect.HoldOrders.class)).isFalse();
+    a.coordination().reconnect();
+    a.waits(MOMENT);
+
+    assertThat(inStep(a)).isEmpty();
+    assertThat(a.asked(Effect.HoldOrders.class).nodes()).isEmpty();
+    assertThat(engine(a).state().orElseThrow().lag()).contains("node b is late");
+    a.waits(Duration.ofSeconds(2));
+    assertThat(a.asked(Effect.HoldOrders.class).nodes()).containsExactly(B);
+  }
+
+  @Test
+  void noOrderWaitsIfItAlwaysStarts() throws Exception {
+    OneNode a = withState(AfterCrash.ALWAYS);
+    a.serves();
+    starts(a);
+    StateStamp first = new StateStamp(new Epoch(1), 1, a.now().wall(), false);
+    a.ends(Effect.TakeSnapshot.class, id -> new Observation.SnapshotTaken(id, first));
+
+    copierIs(a, first, Optional.empty(), B);
+
+    assertThat(a.asks(Effect.HoldOrders.class)).isFalse();
+  }
+
+  @Test
+  void itDoesNotStartOnFoldersThatHaveLostTheirFiles() throws Exception {
+    OneNode a = withState(B);
+    StateStamp live = new StateStamp(Epoch.NONE, 7, Instant.EPOCH, true);
+    a.reconciles();
+    a.finds(records ->
+        new GuardedWrite.EngineUpdate(
+            EngineHolder.running(OneNode.A, Epoch.NONE, true, ImmutableSet.of()),
+            records.engine().version()));
+    copierIs(a, live, Optional.of("/state"));
+    a.compares();
+
+    assertThat(engine(a).sentence()).contains("/state had files and is empty");
+    assertThat(asks(a, Command.StartEngine::new).toString()).contains("ENGINE_STATE_EMPTY");
+    var _ = asks(a, meta -> new Command.StartEngine(meta, true));
+    assertThat(a.asks(Effect.AcceptEmptyState.class)).isTrue();
+    assertThat(a.asks(Effect.StartEngine.class)).isFalse();
   }
 
   @Test
@@ -485,7 +557,7 @@ final class EngineRulesTest {
             Optional.empty()));
     a.finds(records ->
         new GuardedWrite.EngineUpdate(
-            EngineHolder.running(OneNode.A, Epoch.NONE, true, KnownTrades.NONE),
+            EngineHolder.running(OneNode.A, Epoch.NONE, true, ImmutableSet.of()),
             records.engine().version()));
     a.waits(MOMENT);
 
@@ -521,7 +593,13 @@ final class EngineRulesTest {
             5,
             Optional.of(
                 new EngineRecord.State(
-                    Optional.of(has), true, Optional.of(last), "", Optional.empty())),
+                    Optional.of(has),
+                    true,
+                    Optional.of(last),
+                    "",
+                    Optional.empty(),
+                    ImmutableSet.of(),
+                    Optional.empty())),
             Optional.empty(),
             false);
     FakeCoordination b = ensemble.driver();
@@ -546,7 +624,7 @@ final class EngineRulesTest {
     a.coordination().leave(LIVE);
     GuardedWrite.Update holder =
         new GuardedWrite.EngineUpdate(
-            EngineHolder.running(B, Epoch.NONE, true, KnownTrades.NONE),
+            EngineHolder.running(B, Epoch.NONE, true, ImmutableSet.of()),
             a.records().engine().version());
     var _ =
         b.write(
@@ -589,7 +667,7 @@ final class EngineRulesTest {
     OneNode a = withState(B);
     StateStamp old = new StateStamp(Epoch.NONE, 9_000, a.now().wall().minusSeconds(86_400), true);
     StateStamp copy = new StateStamp(Epoch.NONE, 7, a.now().wall(), planned);
-    EngineHolder holder = EngineHolder.running(B, Epoch.NONE, true, KnownTrades.NONE);
+    EngineHolder holder = EngineHolder.running(B, Epoch.NONE, true, ImmutableSet.of());
     a.reconciles();
     a.finds(records ->
         new GuardedWrite.EngineUpdate(

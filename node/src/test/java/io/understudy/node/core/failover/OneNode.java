@@ -667,7 +667,8 @@ final class OneNode implements CoordinationDriver.Listener {
                   probe.id(), LIVE, gateway.with(probe.probeIbkr() ? ibkr : Reach.UNKNOWN)));
       case Effect.ProbeEngine probe ->
           mailbox.add(
-              new Observation.EngineProbed(probe.id(), engine, Optional.of(folders), "", 1));
+              new Observation.EngineProbed(
+                  probe.id(), engine, Optional.of(folders), "", 1, Optional.empty()));
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,

@@ -1,7 +1,14 @@
 package io.understudy.node.driver.endpoint;
 
+import io.understudy.node.spi.OrderHold;
+
 /** A trading gate that a test opens and shuts. It begins open. */
 public final class PlayedGate implements Endpoint.Gate {
+  @Override
+  public OrderHold orders() {
+    return OrderHold.NONE;
+  }
+
   public static final String REASON = "an operator has halted trading";
 
   private long openings = 1;

@@ -18,6 +18,7 @@ import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.driver.twsapi.TwsTap;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderHold;
 import io.understudy.settings.gateway.Dialect;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
@@ -100,7 +101,7 @@ final class RefusedOrdersTest {
                 /* explains= */ false,
                 /* fenced= */ false,
                 Dialect.DAEMON),
-            new TwsTap(orders, ids, () -> refuses));
+            new TwsTap(orders, ids, () -> refuses, OrderHold.NONE));
     relay.open(new Epoch(1));
   }
 

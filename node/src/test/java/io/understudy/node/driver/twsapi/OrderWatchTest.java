@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.primitives.Bytes;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.RelayTap.Conversation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,10 @@ final class OrderWatchTest {
   /** On a single node, no order waits. */
   private final TwsTap tap =
       new TwsTap(
-          watch, new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true), () -> false);
+          watch,
+          new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true),
+          () -> false,
+          OrderHold.NONE);
 
   private static void send(Conversation talk, boolean toGateway, byte[] bytes, int piece) {
     for (int at = 0; at < bytes.length; at += piece) {

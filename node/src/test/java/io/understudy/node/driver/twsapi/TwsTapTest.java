@@ -23,7 +23,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,7 @@ final class TwsTapTest {
   private OrderIdMarks record = OrderIdMarks.NONE;
   private volatile boolean answers = true;
   private boolean single;
+  private Optional<CompletableFuture<Void>> copied = Optional.empty();
   private int piece = WHOLE;
 
   private synchronized OrderIdMarks raise(OrderIdMarks marks) throws DriverException {
@@ -60,7 +63,7 @@ final class TwsTapTest {
     final OrderWatch orders = new OrderWatch();
     final OrderIdKeeper ids =
         new OrderIdKeeper(new GatewayId("live"), TwsTapTest.this::raise, () -> single);
-    final TwsTap tap = new TwsTap(orders, ids, () -> false);
+    final TwsTap tap = new TwsTap(orders, ids, () -> false, () -> copied);
 
     Node() {
       nodes.add(this);
@@ -127,6 +130,25 @@ final class TwsTapTest {
 
   private static byte[] protobuf(int kind, String hex) {
     return binary(PROTOBUF + kind, HexFormat.of().parseHex(hex.replace(" ", "")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOrderAndWhatCannotBeReadWaitForTheCopyButACancellationDoesNot(boolean readable) {
+    Conversation talk = new Node().connect(7);
+    int id = given(talk, 1);
+    byte[] bytes = readable ? order(id) : new byte[] {-1, -1, -1, -1, 3};
+    copied = Optional.of(new CompletableFuture<>());
+    assertThat(talk.toGateway(ByteBuffer.wrap(frame("4|1|5|"))).pause()).isEmpty();
+
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    Passage held = talk.toGateway(in);
+    byte[] before = bytesOf(held);
+
+    assertThat(held.pause()).isEqualTo(copied);
+    assertThat(before).hasSize(readable ? 0 : 4);
+    assertThat(Bytes.concat(before, bytesOf(talk.toGateway(in)))).isEqualTo(bytes);
+    assertThat(talk.toGateway(ByteBuffer.wrap(order(id + 1))).pause()).isEqualTo(copied);
   }
 
   @ParameterizedTest

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @LongTier
 final class EngineMutantsTest {
   private static final long SEEDS_MAX = 200;
-  private static final String TRADES = "core/engine/KnownTrades.java";
+  private static final String STEP = "core/failover/EngineStepRules.java";
   private static final String CHOICE = "core/failover/StateChoice.java";
   private static final String ROUTE = "core/failover/RouteRules.java";
 
@@ -55,18 +55,32 @@ final class EngineMutantsTest {
             10),
         Arguments.of(
             new Mutant(
-                "a copy is not checked",
+                "a standby that was not in step starts it",
                 CHOICE,
-                "return new Check(copy);",
-                "return new Start(false);"),
-            25),
+                "engine.inStep() && best.equals(folders.copy())",
+                "best.isPresent()"),
+            5),
         Arguments.of(
             new Mutant(
-                "a list that may be incomplete counts as empty",
-                TRADES,
-                "if (!listed.doubt().isEmpty()) {",
-                "if (listed.doubt().length() < 0) {"),
-            35));
+                "orders pass unheld before the record says so",
+                STEP,
+                "if (namesNobody(engine)) {",
+                "if (namesNobody(engine) || engine.leads()) {"),
+            5),
+        Arguments.of(
+            new Mutant(
+                "a standby is named before it has confirmed the state",
+                STEP,
+                "engine.cell.succeeded(holding.hold().orElseThrow())",
+                "holding.hold().isPresent()"),
+            5),
+        Arguments.of(
+            new Mutant(
+                "it starts on folders that have lost their files",
+                CHOICE,
+                "if (engine.holds() && engine.copier().emptied().isPresent()) {",
+                "if (engine.holds() && engine.copier().pausedPerMille() < 0) {"),
+            5));
   }
 
   @ParameterizedTest
@@ -74,6 +88,6 @@ final class EngineMutantsTest {
   void theSimulationFindsEveryMutant(Mutant mutant, long likely) throws Exception {
     String found = Workshop.hunt("EngineHunt", mutant, likely, SEEDS_MAX);
     System.out.println("Mutant: " + mutant + ". Found: " + found);
-    assertThat(found).containsAnyOf("SingleEngine", "NewestState");
+    assertThat(found).containsAnyOf("SingleEngine", "NewestState", "NoWorseThanReboot");
   }
 }

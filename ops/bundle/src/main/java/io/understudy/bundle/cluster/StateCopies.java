@@ -10,7 +10,7 @@ public final class StateCopies {
    */
   public static final int PORT = 874;
 
-  public static final String AGENT = "/etc/understudy/state-agent.pl";
+  public static final String COPIER = "/opt/understudy/node/bin/understudy-copier";
 
   private static final String BEFORE = "/etc/understudy/state-";
   private static final String AFTER = ".conf";
@@ -29,7 +29,7 @@ public final class StateCopies {
     return cluster.nodes().size() > 1 && !engines(cluster).isEmpty();
   }
 
-  /** The file that tells the agent the folders of a gateway's engine. */
+  /** The file that tells the copier the folders of a gateway's engine. */
   public static String settings(String gateway) {
     return BEFORE + gateway + AFTER;
   }

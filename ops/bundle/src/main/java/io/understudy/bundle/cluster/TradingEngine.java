@@ -52,6 +52,11 @@ public record TradingEngine(
         .collect(ImmutableSet.toImmutableSet());
   }
 
+  /** Holds all its processes if it has state. A dash would make one slice a part of another. */
+  public String slice() {
+    return "understudy_" + gateway.replace('-', '_') + ".slice";
+  }
+
   /** Where the daemon asks root to run the engine. */
   public String socket() {
     return "/run/understudy-engine-" + gateway + ".socket";

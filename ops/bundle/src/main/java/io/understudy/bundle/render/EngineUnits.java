@@ -69,6 +69,7 @@ final class EngineUnits {
         stop_seconds=%d
         run=%s
         placing=/var/lib/understudy-state/%s/placing
+        slice=%s
         """
             .formatted(
                 engine.compose().isPresent() ? "compose" : "units",
@@ -85,7 +86,8 @@ final class EngineUnits {
                 gateway.relayPort(),
                 engine.stopTimeout().plusMillis(999).toSeconds(),
                 run(engine),
-                engine.gateway());
+                engine.gateway(),
+                engine.state().isEmpty() ? "" : engine.slice());
   }
 
   private static String socket(Place place, TradingEngine engine) {
@@ -154,16 +156,23 @@ final class EngineUnits {
 
         """
             .formatted(run(engine))
-        + (unit.endsWith(".timer")
-            ? """
-            [Timer]
-            # What this node has missed, another one has probably run.
-            Persistent=false
-            """
-            : """
-            [Service]
-            EnvironmentFile=-%s/environment
-            """
-                .formatted(run(engine)));
+        + (unit.endsWith(".timer") ? timerLines(place, engine) : serviceLines(engine));
+  }
+
+  private static String timerLines(Place place, TradingEngine engine) {
+    return !engine.state().isEmpty() || place.cluster().nodes().size() == 1
+        ? ""
+        : """
+        [Timer]
+        # Without engine.state, this node does not know what another one has run.
+        Persistent=false
+        """;
+  }
+
+  private static String serviceLines(TradingEngine engine) {
+    return "[Service]\nEnvironmentFile=-%s/environment\n".formatted(run(engine))
+        + (engine.state().isEmpty()
+            ? ""
+            : "# The copier pauses this slice.\nSlice=%s\n".formatted(engine.slice()));
   }
 }

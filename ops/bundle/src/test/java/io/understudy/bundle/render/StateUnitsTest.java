@@ -43,6 +43,20 @@ class StateUnitsTest {
   }
 
   @Test
+  void aTimerKeepsItsOwnersChoiceIfItsStampMoves() {
+    String dropIn = "/etc/systemd/system/a.timer.d/understudy.conf";
+    var moves =
+        Rendered.bundle(
+            withEngine("units: [a.timer], state: [/opt/a/b]"), Materials.STEADY, Clusters.ALPHA);
+    var stays = Rendered.bundle(withEngine("units: [a.timer]"), Materials.STEADY, Clusters.ALPHA);
+
+    assertThat(Rendered.file(moves, dropIn)).doesNotContain("Persistent");
+    assertThat(Rendered.file(moves, StateCopies.settings("live")))
+        .contains("/timers/stamp-a.timer");
+    assertThat(Rendered.file(stays, dropIn)).contains("Persistent=false");
+  }
+
+  @Test
   void onlyRootOfTheTwoNodesCanReadAPassword() {
     String password = file(Materials.STEADY, Clusters.BETA, "copies-alpha.password").strip();
 
@@ -56,7 +70,9 @@ class StateUnitsTest {
   @Test
   void aNodeIsAdmittedWhileTheOtherIsOneStepAheadInARotation() {
     for (Material caller : List.of(Materials.STEADY, Materials.ROTATING)) {
-      String user = file(caller, Clusters.BETA, "state-live.conf").replaceAll("(?s).*://|@.*", "");
+      String user =
+          file(caller, Clusters.BETA, "state-live.conf")
+              .replaceAll("(?s).*\nnode alpha \\S+ (\\S+).*", "$1");
 
       assertThat(file(Materials.ROTATING, Clusters.ALPHA, "copies.passwords"))
           .contains("\n" + user + ":" + file(caller, Clusters.BETA, "copies-alpha.password"));

@@ -19,7 +19,7 @@ final class StateCheck implements Check {
   }
 
   static ImmutableList<String> command(String settings) {
-    return ImmutableList.of(StateCopies.AGENT, "--check", settings);
+    return ImmutableList.of(StateCopies.COPIER, "--check", settings);
   }
 
   @Override
@@ -37,16 +37,16 @@ final class StateCheck implements Check {
       case Answer.Known<String>(String text) ->
           text.lines().map(line -> finding(line, settings, byHand)).collect(toImmutableList());
       case Answer.Unknown<String> unknown ->
-          ImmutableList.of(Unanswered.command(settings, unknown, "perl-base", byHand));
+          ImmutableList.of(Unanswered.command(settings, unknown, "understudy-node", byHand));
     };
   }
 
-  /** From the agent's line: kind, subject, sentence and remedy, separated by tabs. */
+  /** From the copier's line: kind, subject, sentence and remedy, separated by tabs. */
   private static Finding finding(String line, String settings, String byHand) {
     List<String> fields = Splitter.on('\t').splitToList(line);
     if (fields.size() != 4) {
       return Unanswered.command(
-          settings, new Answer.Unknown<>(Answer.Cause.FAILED, line), "perl-base", byHand);
+          settings, new Answer.Unknown<>(Answer.Cause.FAILED, line), "understudy-node", byHand);
     }
     Symptom symptom =
         switch (fields.get(0)) {

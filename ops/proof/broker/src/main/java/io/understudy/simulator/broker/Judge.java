@@ -65,6 +65,10 @@ import java.util.function.Consumer;
  * {@code @}. The names mean nothing to the broker: the later instance is the one whose first order
  * came later.
  *
+ * <p>NoWorseThanReboot is broken when two instances send the same reference, apart from their
+ * names, and it begins with {@code once-}. So begin those of an engine that records each before it
+ * sends it.
+ *
  * <p>Guarded by the broker's lock.
  */
 final class Judge {
@@ -74,6 +78,7 @@ final class Judge {
   private final Map<String, Map<String, Tenure>> tenures = new LinkedHashMap<>();
   private final Map<String, Integer> failuresInARow = new LinkedHashMap<>();
   private final Map<String, SequencedSet<String>> engines = new LinkedHashMap<>();
+  private final Map<String, String> recorded = new LinkedHashMap<>();
 
   Judge(Duration activeWindow, int failuresMax, Consumer<Violation> verdicts) {
     if (activeWindow.isNegative()) {
@@ -98,6 +103,14 @@ final class Judge {
       return;
     }
     String instance = reference.substring(mark + 1);
+    if (reference.startsWith("once-")) {
+      String first =
+          recorded.computeIfAbsent(user + " " + reference.substring(0, mark), _ -> instance);
+      if (!first.equals(instance)) {
+        String what = "the order " + reference + " repeats one of the engine " + first;
+        report(Violation.Promise.NoWorseThanReboot, user, source, "", at, what);
+      }
+    }
     SequencedSet<String> seen = engines.computeIfAbsent(user, _ -> new LinkedHashSet<>());
     seen.add(instance);
     if (!seen.getLast().equals(instance)) {

@@ -19,7 +19,8 @@ public record Violation(
     LoginBudget,
     WithinLimits,
     UniqueOrderIds,
-    SingleEngine
+    SingleEngine,
+    NoWorseThanReboot
   }
 
   ObjectNode toJson() {

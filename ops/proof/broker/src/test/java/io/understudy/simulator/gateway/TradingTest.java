@@ -72,6 +72,15 @@ final class TradingTest {
   }
 
   @Test
+  void aRecordedOrderThatTheNextInstanceRepeatsIsAViolation() throws Exception {
+    for (String reference : List.of("once-1@old", "once-2@old", "once-2@new", "once-3@new")) {
+      gateway.post(ORDERS, ORDER.replace("own-1", reference));
+    }
+
+    assertThat(world.report().at("/violationsByPromise/NoWorseThanReboot").asInt()).isOne();
+  }
+
+  @Test
   void theStreamTellsAllOrdersOfTheDay() throws Exception {
     gateway.post(ORDERS, ORDER);
 

@@ -170,7 +170,7 @@ final class EngineCluster {
     return node.succeeds("curl", "--silent", "--fail", "--max-time", "5", page(node, path));
   }
 
-  private static void await(String what, BooleanSupplier condition) {
+  static void await(String what, BooleanSupplier condition) {
     if (!Waiting.until(HostsScene.SERVICE_LIMIT, Duration.ofSeconds(1), condition)) {
       throw new LabException("Waited in vain for " + what);
     }

@@ -19,11 +19,13 @@ final class EngineFaults {
   /** The hosts share one disk in memory, so the copies get a small one of their own. */
   private static final String FILL =
       """
+      systemctl stop understudy-copier
       cp -a %1$s /run/store
       mount -t tmpfs -o size=16m tmpfs %1$s
       cp -a /run/store/. %1$s
       rm -r /run/store
       ! cat /dev/zero >%1$s/ballast
+      systemctl start understudy-copier
       """
           .formatted(STORE);
 
@@ -129,19 +131,19 @@ final class EngineFaults {
     return "%d orders refused at %d addresses".formatted(refused, addresses.size());
   }
 
-  /** The cut keeps the copy from the standby, and the leader's lease lasts for one more order. */
+  /** The standby's copier stops, the leader records that and trades on, and then it is lost. */
   static String oldCopy(EngineScene scene) {
     HostEngine engine = scene.engine();
     DebianHost from = scene.leader();
     DebianHost to = scene.world().other(from);
-    scene.awaitCurrentCopy(to);
+    Recorders.awaitInStep(from);
     ImmutableSet<String> copied = lastOrders(scene, from);
-    var _ = scene.world().plumbing("cut_off", from.id(), "tunnel");
+    var _ = to.shell("systemctl stop understudy-copier");
     Instant begun = Instant.now();
     engine.set("trade", "");
     String lost = engine.await(from, begun, "placed").path("reference").asText();
     var _ = scene.world().plumbing("power_off", from.id());
-    var _ = scene.world().plumbing("heal", from.id());
+    var _ = to.shell("systemctl start understudy-copier");
     engine.unset("trade");
 
     String why =
@@ -188,7 +190,8 @@ final class EngineFaults {
       var _ = expectNoSwitchover(scene);
       var _ = scene.engine().await(leader, Instant.now(), "placed");
     } finally {
-      var _ = standby.says("umount", "--lazy", STORE);
+      var _ =
+          standby.shell("umount --lazy %s; systemctl restart understudy-copier".formatted(STORE));
     }
     EngineCluster.awaitWhole(scene.world());
     scene.engine().expectNoStart(standby, begun);
@@ -217,11 +220,13 @@ final class EngineFaults {
     return delay;
   }
 
-  /** A crash while the copy is current, after which the engine starts without an operator. */
+  /** A crash while the engine trades, after which it starts without an operator. */
   private static String crash(EngineScene scene, Consumer<DebianHost> fault) {
     DebianHost from = scene.leader();
     DebianHost to = scene.world().other(from);
-    scene.awaitCurrentCopy(to);
+    Recorders.awaitInStep(from);
+    scene.engine().set("trade", "");
+    var _ = scene.engine().await(from, Instant.now(), "placed");
     Instant begun = Instant.now();
     fault.accept(from);
     return scene.awaitEngine(to, begun, UNCLEAN, lastOrders(scene, from));

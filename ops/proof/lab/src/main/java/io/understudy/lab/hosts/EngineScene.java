@@ -21,12 +21,6 @@ record EngineScene(EngineKind kind, HostsScene hosts, HostEngine engine) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Duration STATUS_PAUSE = Duration.ofSeconds(2);
 
-  /**
-   * A copy counts as newer than an order 5 s after the leader has listed that order. The leader
-   * pauses for 30 s between two listings, and the order can just miss one, so two must fit too.
-   */
-  private static final Duration COPY_MARGIN = Duration.ofSeconds(50);
-
   /** Declares the engine unless an earlier step has, and waits until it runs and is idle. */
   static EngineScene with(EngineKind kind, HostsScene hosts) {
     EngineScene scene = new EngineScene(kind, hosts, new HostEngine(hosts.world()));
@@ -121,19 +115,6 @@ record EngineScene(EngineKind kind, HostsScene hosts, HostEngine engine) {
     return seen[0];
   }
 
-  /** After this, a crash loses nothing until the engine trades again. */
-  void awaitCurrentCopy(DebianHost standby) {
-    var _ =
-        awaitCell(
-            standby,
-            "a copy that is newer than the last order",
-            cell -> {
-              String begun = cell.at("/engine/folders/copy/begunAt").asText();
-              Instant last = EngineLog.at(engine.log().of("placed").getLast());
-              return !begun.isEmpty() && Instant.parse(begun).isAfter(last.plus(COPY_MARGIN));
-            });
-  }
-
   /**
    * Waits until the engine has started on that node and placed an order. It must know of its epoch,
    * of the kind of handover, and of all those orders.
@@ -173,7 +154,6 @@ record EngineScene(EngineKind kind, HostsScene hosts, HostEngine engine) {
     }
   }
 
-  /** After a crash this is later than the phase SERVING, since IBKR is asked about the copy. */
   private static Instant gateOpened(DebianHost node, long epoch) {
     String seconds =
         node.shell(

@@ -16,9 +16,9 @@ final class EngineSights {
             leader,
             "a healthy engine",
             cell -> cell.at("/engine/health").asText().equals("healthy"));
-    scene.awaitCurrentCopy(standby);
+    Recorders.awaitInStep(leader);
     scene.engine().expectNoStart(standby, Instant.now());
-    expect(scene.types(0, "status").output(), "engine", "healthy", "copy");
+    expect(scene.types(0, "status").output(), "engine", "healthy", "a copy, in step");
     expect(scene.types(0, "history").output(), "engine");
     for (DebianHost node : scene.world().nodes()) {
       HostsDoctor.expectHealth(node);

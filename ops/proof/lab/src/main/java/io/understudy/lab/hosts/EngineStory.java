@@ -15,19 +15,22 @@ final class EngineStory {
   private static final String WEEK = "engine-week";
 
   static final ImmutableList<HostStory> STEPS =
-      Stream.concat(
-              Stream.of(EngineKind.values()).flatMap(EngineStory::steps),
-              Stream.of(
-                  HostStory.vital(
-                      WEEK,
-                      "the week's engine runs on the leader, and each host loses its power",
-                      EngineWeek::hostsLost)))
-          .collect(ImmutableList.toImmutableList());
+      ImmutableList.<HostStory>builder()
+          .addAll(Stream.of(EngineKind.values()).flatMap(EngineStory::steps).toList())
+          .addAll(EngineCrashes.STEPS)
+          .add(
+              HostStory.vital(
+                  WEEK,
+                  "the week's engine runs on the leader, and each host loses its power",
+                  EngineWeek::hostsLost),
+              HostStory.vital(
+                  EngineBench.NAME, "the figures of ops/bench --only engine", EngineBench::measure))
+          .build();
 
   private EngineStory() {}
 
   static boolean isMeant(String name) {
-    return name.startsWith(FOLLOWS) || name.equals(WEEK);
+    return name.startsWith("engine-");
   }
 
   static ImmutableList<HostStory> chosen(HostsWorld world, List<String> names) {
@@ -36,8 +39,8 @@ final class EngineStory {
         throw new LabException(name + " is not a step of an engine's story; see ops/lab stories");
       }
     }
-    if (names.contains(WEEK) && names.size() > 1) {
-      throw new LabException(WEEK + " needs an account without other orders, so run it alone");
+    if (names.stream().map(name -> name.replaceFirst("/.*", "")).distinct().count() > 1) {
+      throw new LabException("Each story of an engine needs a cluster of its own, so run it alone");
     }
     List<String> drivers =
         Stream.of(EngineKind.values())
@@ -99,7 +102,7 @@ final class EngineStory {
         step(
             kind,
             "old-copy",
-            "a crash between an order and the next copy: it waits for an operator",
+            "a crash while no standby is in step: it waits for an operator",
             EngineFaults::oldCopy),
         step(
             kind,

@@ -12,7 +12,7 @@ import java.util.Random;
 
 /**
  * The week's loss of each host, with the week's engine as a unit on the leader. It trades all the
- * time and has no operator, so it always starts, and learns from IBKR what its copy lacks.
+ * time, and has no operator.
  */
 final class EngineWeek {
   private static final String BOOKS = "/var/lib/understudy/positions/live.json";
@@ -25,7 +25,6 @@ final class EngineWeek {
           engine:
             units: [week.service]
             state: [/opt/engine/state]
-            start-after-crash: always
       """
           .formatted(BOOKS);
 
@@ -56,6 +55,7 @@ final class EngineWeek {
       week.awaitTrades(Instant.now().plus(world.sessionTimeout()));
       powerOn(scene, week, host);
     }
+    Recorders.awaitInStep(leader);
     String gap = week.interrupt(() -> world.plumbing("power_off", leader.id()));
     powerOn(scene, week, leader);
     return gap + " without trading when the leader was lost; the books equal the broker's";

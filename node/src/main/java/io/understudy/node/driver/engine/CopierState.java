@@ -1,5 +1,6 @@
 package io.understudy.node.driver.engine;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
@@ -15,48 +16,42 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Asks root's {@code state-agent.pl}, with one connection for each request. Every answer says what
- * is on disk, so {@link #observe} seldom has to start the agent.
- */
-public final class RsyncEngineState implements EngineState {
-  private static final Duration OBSERVE_TIMEOUT = Duration.ofSeconds(2);
+/** Asks root's copier. Its class {@code Keeper} describes the requests. */
+public final class CopierState implements EngineState {
+  private static final Duration OBSERVE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration DISK_TIMEOUT = Duration.ofMinutes(5);
 
   /** The first copy of large state, over a slow line. */
   private static final Duration PULL_TIMEOUT = Duration.ofMinutes(30);
 
+  /** A standby is late when an order has waited so long for it. */
+  private static final Duration LATE = Duration.ofSeconds(1);
+
   private static final Duration GLANCE = Duration.ofMillis(50);
-  private static final Duration REMEMBERED = Duration.ofSeconds(10);
 
   private final Path socket;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
+  private final HeldOrders orders;
 
-  private Optional<StateStatus> known = Optional.empty();
-  private long knownSince;
-
-  /**
-   * Counts the completed changes. An observation that overlaps the end of one may be older than its
-   * answer.
-   */
-  private long changes;
-
-  RsyncEngineState(Path socket, InstantSource clock, LongSupplier nanoTime) {
+  CopierState(Path socket, InstantSource clock, LongSupplier nanoTime) {
     this.socket = socket;
     this.clock = clock;
     this.nanoTime = nanoTime;
+    orders = new HeldOrders(new AgentLine(socket), LATE);
   }
 
   /** Empty if the gateway has no engine with state. */
   public static Optional<EngineState> of(GatewayConfig gateway) {
     return gateway
         .findPath(GatewayKeys.ENGINE_STATE_SOCKET)
-        .map(socket -> new RsyncEngineState(socket, InstantSource.system(), System::nanoTime));
+        .map(socket -> new CopierState(socket, InstantSource.system(), System::nanoTime));
   }
 
   @Override
@@ -86,40 +81,35 @@ public final class RsyncEngineState implements EngineState {
   }
 
   @Override
+  public void acceptEmpty() throws DriverException {
+    var _ = change("accept", DISK_TIMEOUT, () -> true);
+  }
+
+  @Override
+  public void holdFor(ImmutableSet<NodeId> nodes, Consumer<Optional<String>> told) {
+    orders.holdFor(nodes, told);
+  }
+
+  @Override
+  public Optional<CompletableFuture<Void>> hold() {
+    return orders.hold();
+  }
+
+  /** The agent of an older bundle refuses the request, and says what is on disk all the same. */
+  @Override
   public StateStatus observe() throws DriverException {
-    long before;
-    synchronized (this) {
-      if (known.isPresent() && nanoTime.getAsLong() - knownSince < REMEMBERED.toNanos()) {
-        return known.get();
-      }
-      before = changes;
-    }
-    StateAnswer answer;
     try {
-      answer = ask("observe", OBSERVE_TIMEOUT, () -> true);
-    } catch (SocketTimeoutException e) {
-      // A busy host is slow to start the agent, and only this daemon changes the stamps.
-      synchronized (this) {
-        return known.orElseThrow(() -> failure(e.getMessage()));
-      }
+      StateAnswer answer = ask("status", OBSERVE_TIMEOUT, () -> true);
+      return answer.status().orElseThrow(() -> failure(answer.error().orElse("it says nothing")));
     } catch (IOException e) {
       throw failure(e.getMessage());
-    }
-    synchronized (this) {
-      if (changes == before) {
-        remember(answer.status());
-      }
-      return known.orElseThrow(() ->
-          DriverException.transientError(answer.error().orElse("the engine's state is changing")));
     }
   }
 
   private StateAnswer change(String request, Duration timeout, BooleanSupplier mayGoOn)
       throws DriverException {
-    Optional<StateStatus> after = Optional.empty();
     try {
       StateAnswer answer = ask(request, timeout, mayGoOn);
-      after = answer.status();
       if (answer.error().isPresent()) {
         throw DriverException.transientError(answer.error().get());
       }
@@ -128,20 +118,14 @@ public final class RsyncEngineState implements EngineState {
       throw DriverException.transientError("the copy was abandoned for something more urgent", e);
     } catch (IOException e) {
       throw failure(e.getMessage());
-    } finally {
-      synchronized (this) {
-        changes++;
-        remember(after);
-      }
     }
   }
 
-  private synchronized void remember(Optional<StateStatus> status) {
-    known = status;
-    knownSince = nanoTime.getAsLong();
+  @Override
+  public void close() {
+    orders.close();
   }
 
-  /** Closing the connection makes the agent abandon a snapshot or a pull. */
   private StateAnswer ask(String request, Duration timeout, BooleanSupplier mayGoOn)
       throws IOException {
     long deadline = nanoTime.getAsLong() + timeout.toNanos();
@@ -167,7 +151,7 @@ public final class RsyncEngineState implements EngineState {
 
   private DriverException failure(@Nullable String reason) {
     return DriverException.transientError(
-        "the agent for the engine's state at %s failed: %s; run sudo understudy cluster doctor"
+        "the copier at %s failed: %s; run sudo understudy cluster doctor"
             .formatted(socket, reason));
   }
 

@@ -1,0 +1,88 @@
+package io.understudy.node.copier;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+
+/**
+ * A connection between two copiers, inside the tunnel.
+ *
+ * <p>The node with the state greets. The other one names the gateway, its password and its folders,
+ * and sends its manifest once it is admitted. From then on it gets {@link Changes}, and answers
+ * each {@link #COMMIT} and {@link #WELL} with {@link #WELL}. Each string has at most 64 KiB.
+ */
+final class Link implements AutoCloseable {
+  /** As long as the beginning of rsync's greeting. */
+  static final String GREETING = "COPIER1\n";
+
+  static final int WELL = 'w';
+  static final int COMMIT = 'c';
+  static final Duration PING = Duration.ofSeconds(2);
+
+  private static final int FAILED = 'f';
+  private static final int EMPTIED = 'e';
+
+  final DataInputStream in;
+  final DataOutputStream out;
+  private final Socket socket;
+
+  Link(Socket socket) throws IOException {
+    this.socket = socket;
+    socket.setTcpNoDelay(true);
+    in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16));
+    out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 1 << 16));
+  }
+
+  void waitAtMost(Duration silence) throws IOException {
+    socket.setSoTimeout((int) silence.toMillis());
+  }
+
+  /** Otherwise it throws the other side's failure. */
+  void expectWell(int tag) throws IOException {
+    switch (tag) {
+      case WELL -> {}
+      case FAILED -> throw new IOException(in.readUTF());
+      case EMPTIED -> throw new LiveFolders.Emptied(in.readUTF());
+      default -> throw new ProtocolException("its copier is not understood");
+    }
+  }
+
+  /** The last words on this connection. */
+  void tell(IOException failure) {
+    try {
+      out.writeByte(failure instanceof LiveFolders.Emptied ? EMPTIED : FAILED);
+      out.writeUTF(failure instanceof LiveFolders.Emptied lost ? lost.folder : sentence(failure));
+      out.flush();
+    } catch (IOException _) {
+      // The other side finds that the connection has ended.
+    }
+  }
+
+  /** File names are the engine's, and may contain anything. */
+  static String sentence(Exception failure) {
+    String text =
+        failure instanceof EOFException
+            ? "its connection has ended"
+            : failure instanceof FileSystemException || failure.getMessage() == null
+                ? failure.toString().replaceFirst("^[a-z.]*", "")
+                : failure.getMessage();
+    text = text.replaceAll("[^ -~]", "?");
+    return text.substring(0, Math.min(text.length(), 500));
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // Nothing is left to send.
+    }
+  }
+}

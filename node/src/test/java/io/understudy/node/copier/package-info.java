@@ -1,0 +1,4 @@
+@NullMarked
+package io.understudy.node.copier;
+
+import org.jspecify.annotations.NullMarked;
