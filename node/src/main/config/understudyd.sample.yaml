@@ -434,12 +434,12 @@ gateways:
     #   socket: /run/understudy-engine-live.socket
     #   # The socket of the agent that copies its state.
     #   state-socket: /run/understudy-state-live.socket
-    #   # Between snapshots of its state. Values: 1s to 10m.
+    #   # Has no effect: each change is copied. Values: 1s to 10m.
     #   copy-interval: 5s
     #   # A switchover's wait for the last copy. Values: 5s to 5m.
     #   copy-timeout: 30s
-    #   # With if-current, it waits for an operator if its copy lacks an order or execution. Values:
-    #   # if-current, always.
+    #   # Whether it starts by itself. With if-current, it does if the standby was in step. Values:
+    #   # if-current, always, never.
     #   start-after-crash: if-current
     #   # Whether it restarts when the relay resets its connection.
     #   restart-after-reset: false

@@ -47,8 +47,7 @@ final class Feed implements Manifest.Progress {
   /** Present in a pause, in which nothing may wait for the network. */
   private Optional<BooleanSupplier> inTime = Optional.empty();
 
-  /** What was mapped at the last look may have been written, and unmapped since. */
-  private List<String> mapped = List.of();
+  private OpenFiles files = new OpenFiles(Set.of(), Set.of(), Set.of());
 
   /** Since when the open batch has waited for a half-written file, and for an empty folder. */
   private Optional<Long> halfSince = Optional.empty();
@@ -167,11 +166,11 @@ final class Feed implements Manifest.Progress {
     if (offer.last() && !anew && !awaited) {
       return true;
     }
-    if (thorough && !written) {
-      markSilent(OpenFiles.of(settings.group().toFile()));
-    }
     if (written && !pauses.allowed(awaited)) {
       return false;
+    }
+    if (written || thorough) {
+      look();
     }
     manifest.compare(Tree.LIVE, changes, this);
     if (!written && manifest.changes() == confirmedChanges) {
@@ -196,21 +195,28 @@ final class Feed implements Manifest.Progress {
     inTime = Optional.of(limit);
     try {
       var _ = watch.drain(lasting::remove);
-      OpenFiles files = OpenFiles.of(settings.group().toFile());
-      markSilent(files);
+      // A look takes longer than all else, so a pause has one only for a file that is new to it.
+      List<String> open = manifest.pathsOf(files.open());
+      if (watch.unclosed.stream()
+          .anyMatch(path -> !open.contains(path) && !lasting.contains(path))) {
+        look();
+      } else {
+        markSilent();
+      }
       boolean done = manifest.compare(Tree.LIVE, changes, this);
       overruns = done ? 0 : overruns + 1;
       // Files that are new are known only now.
-      mapped = manifest.pathsOf(files.mapped());
-      List<String> half = manifest.pathsOf(files.rewritten());
+      List<String> half =
+          manifest.pathsOf(files.rewritten()).stream().filter(watch.unclosed::contains).toList();
       if (!lasting.containsAll(half)) {
         halfSince = halfSince.or(() -> Optional.of(System.nanoTime()));
         if (!isOver(halfSince.orElseThrow(), PATIENCE)) {
           return false;
         }
       }
-      lasting.retainAll(half);
       lasting.addAll(half);
+      lasting.removeIf(path -> !manifest.has(path));
+      watch.unclosed.clear();
       // A program that is not a part of the engine may have written.
       return done && !watch.drain(lasting::remove);
     } finally {
@@ -218,11 +224,16 @@ final class Feed implements Manifest.Progress {
     }
   }
 
+  private void look() throws IOException {
+    // What was mapped at the last look may have been written, and unmapped since.
+    markSilent();
+    files = OpenFiles.of(settings.group().toFile());
+    markSilent();
+  }
+
   /** Marks what may have changed without an event. */
-  private void markSilent(OpenFiles files) {
-    mapped.forEach(manifest::read);
-    mapped = manifest.pathsOf(files.mapped());
-    mapped.forEach(manifest::read);
+  private void markSilent() {
+    manifest.pathsOf(files.mapped()).forEach(manifest::read);
     manifest.pathsOf(files.open()).forEach(manifest::check);
     manifest.checkHardLinked();
   }

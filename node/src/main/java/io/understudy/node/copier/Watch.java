@@ -9,17 +9,22 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Learns from inotify what was written in the live folders. One thread at a time. */
 final class Watch implements AutoCloseable {
   private static final int CLOSED = 0x8;
 
-  /** Modified, attributes, moved from and to, created, deleted. */
-  private static final int WRITTEN = 0x2 | 0x4 | 0x40 | 0x80 | 0x100 | 0x200;
+  /** Modified, or created. */
+  private static final int FILLED = 0x2 | 0x100;
+
+  /** Also its attributes changed, moved from or to here, or deleted. */
+  private static final int WRITTEN = FILLED | 0x4 | 0x40 | 0x80 | 0x200;
 
   private static final int OVERFLOW = 0x4000;
   private static final int REMOVED = 0x8000;
@@ -32,6 +37,9 @@ final class Watch implements AutoCloseable {
   private final Map<Integer, String> folders = new HashMap<>();
   private final Map<String, Optional<Long>> rootInodes = new HashMap<>();
   private final MemorySegment buffer = Arena.ofAuto().allocate(1 << 16, Long.BYTES);
+
+  /** Written, and not closed since. */
+  final Set<String> unclosed = new HashSet<>();
 
   Watch(List<String> roots, Manifest manifest) throws IOException {
     this.roots = roots;
@@ -115,7 +123,10 @@ final class Watch implements AutoCloseable {
       return false;
     }
     manifest.read(path);
-    if (mask == CLOSED) {
+    if ((mask & FILLED) != 0) {
+      unclosed.add(path);
+    } else if (mask == CLOSED) {
+      unclosed.remove(path);
       closed.accept(path);
     }
     return mask != CLOSED;

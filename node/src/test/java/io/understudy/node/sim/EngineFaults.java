@@ -47,13 +47,38 @@ final class EngineFaults {
   }
 
   private void strike(Machine leader, long number, Chance chance) {
-    if (chance.of(0.3)) {
+    boolean stalls = chance.of(0.4);
+    if (stalls) {
       cluster.engines(gateway).orElseThrow().stallCopies();
     }
     for (int acts = chance.below(5); acts > 0; acts--) {
       cluster.engines(gateway).orElseThrow().actNow();
     }
+    if (stalls && chance.of(0.5)) {
+      whenInStepAgain(100, false, () -> lose(leader, chance));
+      return;
+    }
     world.after(chance.of(0.4) ? 0 : chance.millis(0, 3_000), () -> hit(leader, number, chance));
+  }
+
+  private void lose(Machine leader, Chance chance) {
+    if (!nemesis.stopped() && chance.of(0.7)) {
+      nemesis.host(leader, chance, chance.millis(20_000, 90_000));
+    }
+  }
+
+  /** As soon as the record names a standby after it has named none. */
+  private void whenInStepAgain(int looks, boolean lapsed, Runnable fault) {
+    boolean named =
+        cluster.ensemble().engine(gateway).filter(holder -> !holder.inStep().isEmpty()).isPresent();
+    if (nemesis.stopped() || looks == 0) {
+      return;
+    }
+    if (named && lapsed) {
+      fault.run();
+    } else {
+      world.after(200 * World.MILLI, () -> whenInStepAgain(looks - 1, lapsed || !named, fault));
+    }
   }
 
   private void hit(Machine leader, long number, Chance chance) {
@@ -74,7 +99,15 @@ final class EngineFaults {
                   operators.ask(daemon, new Command.Failover(meta, Optional.empty(), false)));
       case 3, 4 -> nemesis.host(leader, chance, chance.millis(20_000, 90_000));
       case 5 -> nemesis.kill(leader, chance);
-      case 6 -> nemesis.link(leader, Link.CUT, chance);
+      // It still reaches IBKR, and trades while its lease lasts.
+      case 6 -> {
+        nemesis.link(leader, Link.CUT, chance);
+        cluster.engines(gateway).orElseThrow().stallCopies();
+        world.after(3 * World.SECOND, () -> lose(leader, chance));
+        for (int acts = 0; acts < 8; acts++) {
+          world.after(300 * World.MILLI * acts, cluster.engines(gateway).orElseThrow()::actNow);
+        }
+      }
       // An operator soon logs in again, and the same node leads.
       case 7 ->
           leader.daemon().ifPresent(daemon -> operators.ask(daemon, new Command.Logout(meta)));

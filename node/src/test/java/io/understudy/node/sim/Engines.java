@@ -264,13 +264,12 @@ final class Engines {
     return follower.follows.equals(Optional.of(source))
         && source.offers
         && !source.emptied
-        && world.now() >= stalledUntil
         && cluster.reaches(follower.machine, source.machine);
   }
 
   /** Whether the follower has the source's present state afterwards. */
   boolean copy(Host follower, Host source) {
-    if (!follows(follower, source)) {
+    if (!follows(follower, source) || world.now() < stalledUntil) {
       return false;
     }
     StateStamp offer = source.liveStamp.orElseThrow();
@@ -300,7 +299,7 @@ final class Engines {
     return host.stampedAt;
   }
 
-  /** For some time, no copy arrives. */
+  /** For some time no copy arrives, although the copiers seem to be linked. */
   void stallCopies() {
     stalledUntil = world.now() + chance.millis(500, 30_000);
   }

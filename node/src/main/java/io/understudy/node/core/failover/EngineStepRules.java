@@ -20,7 +20,7 @@ final class EngineStepRules {
   /** Doubles with each lapse, because each can delay orders. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  private static final int DOUBLINGS_MAX = 6;
+  private static final int DOUBLINGS_MAX = 4;
 
   /** After so long, a lapse no longer counts. */
   private static final Duration FORGET_AFTER = Duration.ofMinutes(10);

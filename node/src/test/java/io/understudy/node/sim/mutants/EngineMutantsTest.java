@@ -29,9 +29,9 @@ final class EngineMutantsTest {
             new Mutant(
                 "the gate opens while an old instance runs",
                 "core/failover/EngineRules.java",
-                "!term.cleared()",
-                "false"),
-            30),
+                "&& engine.term().cleared()",
+                ""),
+            40),
         Arguments.of(
             new Mutant(
                 "a switchover does not wait for the last copy",
@@ -52,21 +52,21 @@ final class EngineMutantsTest {
                 "core/failover/EngineRules.java",
                 "!command.force()",
                 "false"),
-            10),
+            15),
         Arguments.of(
             new Mutant(
                 "a standby that was not in step starts it",
                 CHOICE,
                 "engine.inStep() && best.equals(folders.copy())",
                 "best.isPresent()"),
-            5),
+            25),
         Arguments.of(
             new Mutant(
                 "orders pass unheld before the record says so",
                 STEP,
                 "if (namesNobody(engine)) {",
                 "if (namesNobody(engine) || engine.leads()) {"),
-            5),
+            65),
         Arguments.of(
             new Mutant(
                 "a standby is named before it has confirmed the state",

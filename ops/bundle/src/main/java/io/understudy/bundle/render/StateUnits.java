@@ -133,6 +133,8 @@ final class StateUnits {
         ExecStart=%s %s
         # No engine stays paused, however the copier has ended.
         ExecStopPost=-/bin/sh -c 'for file; do [ ! -e "$$file" ] || echo 0 >"$$file"; done' thaw %s
+        # The engine stands still while it works.
+        CPUWeight=1000
         Restart=always
         RestartSec=100ms
         SuccessExitStatus=143

@@ -396,12 +396,12 @@ gateways:
     #   state: [/opt/engine/state]
     #   # Larger state is not copied. Values: 1 to 65536.
     #   state-max-mib: 1024
-    #   # Between snapshots of its state. Values: 1s to 10m.
+    #   # Has no effect: each change is copied. Values: 1s to 10m.
     #   copy-interval: 5s
     #   # A switchover's wait for the last copy. Values: 5s to 5m.
     #   copy-timeout: 30s
-    #   # With if-current, it waits for an operator if its copy lacks an order or execution. Values:
-    #   # if-current, always.
+    #   # Whether it starts by itself. With if-current, it does if the standby was in step. Values:
+    #   # if-current, always, never.
     #   start-after-crash: if-current
     #   # Whether it restarts when the relay resets its connection.
     #   restart-after-reset: false

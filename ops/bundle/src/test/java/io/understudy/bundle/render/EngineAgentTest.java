@@ -143,8 +143,8 @@ class EngineAgentTest {
                 """))
         .isEqualTo(
             """
-            error: unknown request 'start 1 clean x' (expected: look, images, stop, or start EPOCH clean|unclean)
-            error: unknown request 'start $(id) clean' (expected: look, images, stop, or start EPOCH clean|unclean)
+            error: unknown request 'start 1 clean x' (expected: look, images, skipped, finish, stop, or start EPOCH clean|unclean)
+            error: unknown request 'start $(id) clean' (expected: look, images, skipped, finish, stop, or start EPOCH clean|unclean)
             error: its state is only partly in place
             containers
             docker
