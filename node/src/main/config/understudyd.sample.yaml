@@ -18,6 +18,10 @@ cluster: main                       # required; the same on every node
 node: alpha                         # required; different on every node
 state-directory: /var/lib/understudy  # required; created with mode 700
 
+# The node's address on the internet. When it changes, the node counts as untried at IBKR until it has
+# logged in again. Default: none.
+# public-address: 198.51.100.1
+
 # Where root's part of the host says when the tunnels last shook hands, and cuts them for a drill; the
 # daemon has no rights over the network. Default: none, and `wg` is asked directly.
 # tunnel-socket: /run/understudy-tunnel.socket
@@ -34,6 +38,8 @@ coordination:
   # true: the cluster has this node and one server, and nothing else. The node then keeps an
   # established session while ZooKeeper does not answer.
   alone: false
+  # The names of the servers' hosts, for the status. Default: none.
+  # hosts: {alpha: 10.77.0.1, beta: 10.77.0.2, gamma: 10.77.0.3}
   tls:                              # leave out the section for plain connections
     certificate: /etc/understudy/tls/node.crt
     key: /etc/understudy/tls/node.key

@@ -3,6 +3,7 @@ package io.understudy.node;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import io.understudy.node.api.ApiServer;
@@ -11,6 +12,7 @@ import io.understudy.node.config.ConfiguredSecrets;
 import io.understudy.node.config.CoordinationConfig;
 import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.NodeConfig;
+import io.understudy.node.config.PageCertificate;
 import io.understudy.node.config.PrivateDirectory;
 import io.understudy.node.config.ProgramCertificate;
 import io.understudy.node.config.SecretFile;
@@ -42,6 +44,7 @@ import io.understudy.node.input.PositionSources;
 import io.understudy.node.loop.CellDrivers;
 import io.understudy.node.loop.ControlLoop;
 import io.understudy.node.loop.EngineDrivers;
+import io.understudy.node.loop.Installation;
 import io.understudy.node.loop.KnownBooks;
 import io.understudy.node.loop.LoopPulse;
 import io.understudy.node.metrics.NodeMetrics;
@@ -66,6 +69,7 @@ import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +93,7 @@ final class Wiring {
   private final StateLock lock;
   private final ZooKeeperCoordination coordination;
   private final Reloaded<TlsMaterial> apiTls;
+  private final PageCertificate pageTls;
   private final Optional<Reloaded<TlsMaterial>> coordinationTls;
 
   /** What trading programs are shown, where the daemon answers them and that is not apiTls. */
@@ -112,6 +117,14 @@ final class Wiring {
     Path state = PrivateDirectory.prepare(config.stateDirectory());
     lock = StateLock.take(state);
     gatewayDrivers = new GatewayDrivers(config.stateDirectory());
+    Path journal = state.resolve("journal");
+    InstantSource clock = InstantSource.system();
+    Instant addressSince =
+        AddressFile.since(
+            state.resolve("address"),
+            config.publicAddress(),
+            Files.exists(journal),
+            clock.instant());
     NodeSettings settings =
         new NodeSettings(
             config.node(),
@@ -122,9 +135,10 @@ final class Wiring {
             config.gateways().values().stream()
                 .map(gateway -> cellSettings(gateway, config))
                 .collect(ImmutableList.toImmutableList()),
-            config.coordination().alone());
-    InstantSource clock = InstantSource.system();
+            config.coordination().alone(),
+            Optional.of(addressSince));
     apiTls = config.api().tls().reloaded("api", clock);
+    pageTls = new PageCertificate(config.api().tls(), clock);
     revoked = config.api().revokedSerials();
     viewerToken =
         config.page().isPresent()
@@ -156,10 +170,11 @@ final class Wiring {
                 configuredPeers(config),
                 peers,
                 tunnels(config),
-                ServerProbes.of(config.coordination().connect(), coordinationTls)),
+                ServerProbes.of(config.coordination().connect(), coordinationTls),
+                this::installation),
             this::cells,
             new ProhibitionFiles(config.node(), state, clock),
-            new FileJournal(state.resolve("journal")),
+            new FileJournal(journal),
             stopTimeout());
     madeLoop = Optional.of(loop);
   }
@@ -363,7 +378,7 @@ final class Wiring {
         PageServer.start(
             new PageServer.Settings(
                 address(config.page().get().listen()),
-                apiTls,
+                pageTls.shown(),
                 revoked::current,
                 () -> viewerToken.flatMap(Reloaded::current)),
             loop,
@@ -393,7 +408,7 @@ final class Wiring {
 
   private ImmutableList<Watched> watched() {
     return ImmutableList.<Watched>builder()
-        .add(apiTls, revoked)
+        .add(apiTls, pageTls, revoked)
         .addAll(coordinationTls.stream().toList())
         .addAll(relayTls.values())
         .addAll(viewerToken.stream().toList())
@@ -401,11 +416,18 @@ final class Wiring {
         .build();
   }
 
+  private Installation installation() {
+    return new Installation(
+        config.coordination().hosts(),
+        ImmutableMap.copyOf(Maps.transformValues(certificateEnds(), Supplier::get)));
+  }
+
   /** When each certificate in effect expires, by name. */
   private ImmutableMap<String, Supplier<Instant>> certificateEnds() {
     ImmutableMap.Builder<String, Supplier<Instant>> ends = ImmutableMap.builder();
     ends.put("api", () -> apiTls.current().ends());
     ends.put("api-authority", () -> apiTls.current().authorityEnds());
+    config.page().ifPresent(_ -> ends.put("page", pageTls::ends));
     coordinationTls.ifPresent(tls -> {
       ends.put("coordination", () -> tls.current().ends());
       ends.put("coordination-authority", () -> tls.current().authorityEnds());

@@ -1,5 +1,6 @@
 package io.understudy.node.config;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.Immutable;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param sessionTimeout T; a negotiated value that differs stops the start
  * @param startTimeout how long the daemon waits for its first session before it gives up
  * @param alone the cluster has this node and one server, and nothing else
+ * @param hosts the names of the servers' hosts, by their address in {@code connect}
  * @param tls empty: plain connections
  */
 @Immutable
@@ -19,6 +21,7 @@ public record CoordinationConfig(
     Duration sessionTimeout,
     Duration startTimeout,
     boolean alone,
+    ImmutableMap<String, String> hosts,
     Optional<TlsFiles> tls) {
   public static final Duration SESSION_TIMEOUT_DEFAULT = Duration.ofSeconds(6);
 

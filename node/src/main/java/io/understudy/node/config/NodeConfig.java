@@ -29,6 +29,7 @@ import java.util.Optional;
 public record NodeConfig(
     String cluster,
     NodeId node,
+    Optional<String> publicAddress,
     Path stateDirectory,
     Optional<Path> tunnelSocket,
     Supervision supervision,

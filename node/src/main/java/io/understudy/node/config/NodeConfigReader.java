@@ -26,6 +26,8 @@ import java.util.Optional;
 /** Binds the file to {@link NodeConfig}; the sections of a gateway have a reader of their own. */
 final class NodeConfigReader {
   private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Format<String> HOST =
+      Format.text("an address or a host name", text -> text.matches("\\S+"));
 
   private final Document document;
   private final FileFormats files;
@@ -59,6 +61,7 @@ final class NodeConfigReader {
   private NodeConfig bind(Section root) {
     String cluster = root.required("cluster", Format.NAME);
     NodeId node = new NodeId(root.required("node", Format.NAME));
+    Optional<String> publicAddress = root.optional("public-address", HOST);
     Path stateDirectory = root.required("state-directory", files.privateDirectory());
     Optional<Path> tunnelSocket = root.optional("tunnel-socket", files.file());
     Supervision supervision =
@@ -81,6 +84,7 @@ final class NodeConfigReader {
     return new NodeConfig(
         cluster,
         node,
+        publicAddress,
         stateDirectory,
         tunnelSocket,
         supervision,
@@ -112,7 +116,10 @@ final class NodeConfigReader {
       section.reject("alone", "true, but connect names several servers (remove this key)");
     }
     Optional<TlsFiles> tls = section.optionalSection("tls").map(this::tls);
-    return new CoordinationConfig(connect, sessionTimeout, startTimeout, alone, tls);
+    ImmutableMap.Builder<String, String> hosts = ImmutableMap.builder();
+    section.section("hosts").namedValues(HOST).forEach((name, address) -> hosts.put(address, name));
+    return new CoordinationConfig(
+        connect, sessionTimeout, startTimeout, alone, hosts.buildKeepingLast(), tls);
   }
 
   private LeaseTimings lease(Section section, CoordinationConfig coordination) {

@@ -29,7 +29,7 @@ public record TlsFiles(Path certificate, Path key, Path authority) {
     return Reloaded.of(name, ImmutableList.of(certificate, key, authority), () -> read(clock));
   }
 
-  private TlsMaterial read(InstantSource clock) throws DriverException {
+  TlsMaterial read(InstantSource clock) throws DriverException {
     try {
       ImmutableList<X509Certificate> chain = PemFile.certificates(certificate, clock.instant());
       return new TlsMaterial(

@@ -50,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,6 +88,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final EffectRunner effects;
   private final ServerWatch servers;
   private final ImmutableSet<NodeId> configuredPeers;
+  private final Supplier<Installation> installation;
   private final Map<GatewayId, String> loginProgress = new ConcurrentHashMap<>();
   private final CopyOnWriteArrayList<Consumer<NodeStatus>> listeners = new CopyOnWriteArrayList<>();
   private final Map<GatewayId, WindowDesk> windows = new ConcurrentHashMap<>();
@@ -142,6 +144,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
             clocks,
             calls);
     configuredPeers = watching.configured();
+    installation = watching.installation();
     servers = new ServerWatch(watching.servers(), clocks::monotonic);
     Now now = clocks.now();
     seen = Observations.none(now.monotonic());
@@ -167,7 +170,8 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
       ImmutableSet<NodeId> configured,
       PeerClient peers,
       Tunnels tunnels,
-      CoordinationServers servers) {}
+      CoordinationServers servers,
+      Supplier<Installation> installation) {}
 
   /** Makes the edges of all cells around the guard that the loop owns. */
   @FunctionalInterface
@@ -383,6 +387,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
         loginProgress,
         configuredPeers,
         servers.latest(),
+        installation.get(),
         failuresMax(),
         lastPass,
         passes,

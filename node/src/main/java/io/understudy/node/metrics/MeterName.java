@@ -421,7 +421,7 @@ public enum MeterName {
       Kind.GAUGE,
       "seconds",
       by("certificate"),
-      "Expiry of api, api-authority, coordination or coordination-authority"),
+      "Expiry of page, api, api-authority, coordination or coordination-authority"),
   DRILL_UNDER_WAY(
       "understudy.drill.under.way",
       Kind.GAUGE,

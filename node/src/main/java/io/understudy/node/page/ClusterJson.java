@@ -71,6 +71,7 @@ final class ClusterJson {
             servers
                 .addObject()
                 .put("server", server.server())
+                .put("host", status.installation().hostOf(server))
                 .put("up", server.up())
                 .put("mode", server.mode()));
     ArrayNode gateways = picture.putArray("gateways");

@@ -52,7 +52,7 @@ public final class ClusterView {
     status.lastContact().keySet().stream()
         .filter(id -> !nodes.containsKey(id))
         .forEach(id -> cluster.addNodes(absentNode(status, id)));
-    status.servers().forEach(server -> cluster.addServers(LinkView.server(server)));
+    status.servers().forEach(server -> cluster.addServers(LinkView.server(status, server)));
     for (GatewayId id : GatewayView.gateways(status)) {
       Gateway.Builder gateway = gateway(status, GatewayView.of(status, id));
       Optional.ofNullable(transitions.get(id)).ifPresent(gateway::setLastTransition);

@@ -79,9 +79,10 @@ public final class LinkView {
                 "nothing has been heard from it"));
   }
 
-  static CoordinationServer server(ServerView server) {
+  static CoordinationServer server(NodeStatus status, ServerView server) {
     return CoordinationServer.newBuilder()
         .setServer(server.server())
+        .setHost(status.installation().hostOf(server))
         .setUp(server.up())
         .setMode(server.mode())
         .build();

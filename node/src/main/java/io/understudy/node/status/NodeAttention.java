@@ -2,6 +2,7 @@ package io.understudy.node.status;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
@@ -11,14 +12,23 @@ import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Node;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What an operator should know of the nodes and of the coordination servers. Pure. */
 final class NodeAttention {
+  /** The thresholds of the alert CertificateExpiring. */
+  private static final Duration ENDS_SOON = Duration.ofDays(30);
+
+  private static final Duration ENDS_VERY_SOON = Duration.ofDays(7);
+
   private NodeAttention() {}
 
   static Stream<Attention> of(Cluster cluster, NodeStatus status) {
@@ -30,7 +40,8 @@ final class NodeAttention {
             shutOut(cluster),
             unusableInputs(cluster),
             status.peers().values().stream().flatMap(NodeAttention::peer),
-            servers(status.servers()))
+            servers(status),
+            certificates(status))
         .flatMap(each -> each);
   }
 
@@ -61,9 +72,7 @@ final class NodeAttention {
         .map(Node::getId)
         .map(node ->
             Attention.ofNode(
-                Level.WARNING,
-                node,
-                "it is down or cut off from coordination: " + OrderFlow.DOCTOR));
+                Level.WARNING, node, "it is down or cut off from coordination: " + whenAway(node)));
   }
 
   /** One for each node: IBKR shuts out addresses, and all gateways of a node have the same. */
@@ -119,15 +128,48 @@ final class NodeAttention {
     };
   }
 
-  private static Stream<Attention> servers(ImmutableList<ServerView> servers) {
+  private static Stream<Attention> servers(NodeStatus status) {
+    ImmutableList<ServerView> servers = status.servers();
     long up = servers.stream().filter(ServerView::up).count();
     Level level = 2 * up > servers.size() ? Level.WARNING : Level.CRITICAL;
     return servers.stream()
         .filter(server -> !server.up())
-        .map(server ->
-            Attention.ofCoordination(
-                level,
-                "the server %s takes no part (%s): %s"
-                    .formatted(server.server(), server.mode(), OrderFlow.DOCTOR)));
+        .map(server -> {
+          String host = status.installation().hostOf(server);
+          return Attention.ofCoordination(
+              level,
+              "the server %s takes no part (%s): %s"
+                  .formatted(
+                      host.isEmpty() ? server.server() : "of " + host,
+                      server.mode(),
+                      servers.size() == 1 || host.equals(status.self().node().value())
+                          ? OrderFlow.DOCTOR
+                          : whenAway(host.isEmpty() ? "HOST" : host)));
+        });
+  }
+
+  private static String whenAway(String host) {
+    return "start its host, or run `understudy cluster doctor` there; if it is lost for good, run `understudy cluster replace %s NEW-ADDRESS`"
+        .formatted(host);
+  }
+
+  /** Trading does not need the certificate of the page, so that one is never critical. */
+  private static Stream<Attention> certificates(NodeStatus status) {
+    Map<String, Instant> ends = status.installation().certificateEnds();
+    Map<String, Instant> soon = Maps.filterValues(ends, status.at().plus(ENDS_SOON)::isAfter);
+    boolean critical =
+        Maps.filterValues(soon, status.at().plus(ENDS_VERY_SOON)::isAfter).keySet().stream()
+            .anyMatch(name -> !name.equals("page"));
+    return soon.values().stream().min(Instant::compareTo).stream()
+        .map(end ->
+            Attention.ofNode(
+                    critical ? Level.CRITICAL : Level.WARNING,
+                    status.self().node().value(),
+                    "a certificate (%s) %s on %s: `understudy cluster apply` renews it"
+                        .formatted(
+                            String.join(", ", soon.keySet()),
+                            end.isAfter(status.at()) ? "expires" : "expired",
+                            LocalDate.ofInstant(end, ZoneOffset.UTC)))
+                .named("CertificateExpiring"));
   }
 }

@@ -44,7 +44,7 @@ public final class ExpiryWarning implements Watched {
     }
     warned.put(name, now);
     LOG.warn(
-        "A certificate expires soon: issue a new one and install it; no restart is needed"
+        "A certificate expires soon: `understudy cluster apply` renews it without a restart"
             + " certificate={} ends={} days-left={}",
         name,
         end,

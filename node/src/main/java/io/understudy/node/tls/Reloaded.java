@@ -95,6 +95,13 @@ public final class Reloaded<T> implements Watched {
     takers.add(taker);
   }
 
+  /**
+   * Makes the next check read the files, although they have not changed. On the checking thread.
+   */
+  public void readAgain() {
+    judged = ImmutableMap.of();
+  }
+
   @Override
   public void check(Instant now) {
     ImmutableMap<Path, Map<String, Object>> before = seen;

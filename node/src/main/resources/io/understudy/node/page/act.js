@@ -44,7 +44,7 @@ function offers(gateway, shown) {
   const differences = shown.cells.find((cell) => cell.leader)?.positions?.discrepancies ?? [];
   const offer = (plan) => ({label: plan.button ?? plan.label, tone: plan.tone, run: () => ask(gateway, plan)});
   const anywhere = [
-    {path: "halt", label: "Halt", tone: "stop", stops: true, says: `The trading gate of ${id} will be shut: its trading clients are cut off. The login and open orders stay.`},
+    {path: "halt", label: "Halt", tone: "stop", stops: true, reason: "halted on the status page", says: `The trading gate of ${id} will be shut: its trading clients are cut off. The login and open orders stay. To cancel these, run \`understudy halt --cancel-orders\` on a node.`},
     {path: "logout", label: "Log out", stops: true, name: live && ["the gateway", id], says: `${id} will be logged out: its trading clients are cut off, and no node logs in. If you choose a time, the login at its end ends any other session of the username, such as yours in TWS.`},
   ].map(offer);
   if (leader && leader !== status.node && hostOf(leader)) {
@@ -112,20 +112,20 @@ function open(title, parts, submit, send) {
 
 /** The request carries what the operator saw when the question opened, and one id for all tries. */
 function ask(gateway, plan) {
-  const reason = make("input", {id: "reason", required: true, maxlength: 500});
+  const reason = make("input", {id: "reason", required: !plan.reason, placeholder: plan.reason ?? "", maxlength: 500});
   const time = make("select", {id: "seconds"}, ...TIMES.map(([words, value]) => make("option", {value}, words)));
   const name = make("input", {id: "name", required: true, autocapitalize: "none", autocorrect: "off", autocomplete: "off"});
   const body = {gateway: gateway.id, requestId: crypto.randomUUID(), ids: plan.ids, ...(plan.stops ? {} : {epoch: gateway.epoch, seen: gateway.seen})};
   const parts = [
     make("p", {class: "soft"}, "Now: ", ...prose(gateway.message)),
-    make("p", {}, plan.says),
+    make("p", {}, ...prose(plan.says)),
     field("Reason, for the history", reason),
     plan.stops ? field("For how long", time) : "",
     plan.name ? field(`Type the name of ${plan.name[0]}: ${plan.name[1]}`, name) : "",
   ];
   open(`${plan.label}: ${gateway.id}`, parts, make("button", {type: "submit", class: plan.stops ? "stop" : "go"}, plan.label), () => {
     if (plan.name && name.value.trim() !== plan.name[1]) return {error: {message: `That is not the name of ${plan.name[0]}.`}};
-    return call(`/api/${plan.path}`, {...body, reason: reason.value, seconds: Number(time.value) || undefined});
+    return call(`/api/${plan.path}`, {...body, reason: reason.value.trim() || plan.reason, seconds: Number(time.value) || undefined});
   });
 }
 

@@ -21,7 +21,9 @@ const $ = (id) => document.getElementById(id);
 
 /** What an operator should do, the most urgent first. */
 export function drawToDo(attention) {
-  $("to-do-list").replaceChildren(...attention.map(({level, about, sentence}) => {
+  $("to-do-list").replaceChildren(...attention.map(({level, about, sentence: advice}) => {
+    // The page has a button for that command.
+    const sentence = advice.replace(/^`understudy unhalt[^`]*`/, "an operator's Unhalt");
     // Some sentences name their subject themselves.
     const named = sentence.startsWith(`${about} `);
     return make("li", {class: TONE[level]}, mark(),
@@ -168,6 +170,6 @@ function drawNodes(picture) {
       make("p", {class: "soft", "data-measures": node.id, "data-self": node.self}),
       ...node.wrong.map((sentence) => make("p", {class: "wrong"}, ...prose(sentence, true))))));
   $("servers").replaceChildren(...picture.servers.map((server) =>
-    make("span", {class: server.up ? null : "wrong"}, `${server.server} ${server.up ? server.mode : "takes no part"}`)));
+    make("span", {class: server.up ? null : "wrong"}, `${server.host || server.server} ${server.up ? server.mode : "takes no part"}`)));
   $("servers-part").hidden = picture.servers.length === 0;
 }

@@ -344,9 +344,9 @@ final class NodeConfigTest {
                 MINIMAL.replace("cluster: main", "cluster: \"a\\nb\"\n\"\\e[2J\": 1")))
         .containsExactly(
             "cluster (line 1): a\\u000ab (expected: 1 to 32 of a-z 0-9 -, beginning with a letter)",
-            "\\u001b[2J (line 2): unknown key (known here: cluster, node, state-directory,"
-                + " tunnel-socket, supervision, coordination, lease, api, http, log, page,"
-                + " gateways)");
+            "\\u001b[2J (line 2): unknown key (known here: cluster, node, public-address,"
+                + " state-directory, tunnel-socket, supervision, coordination, lease, api, http,"
+                + " log, page, gateways)");
   }
 
   @Test
@@ -361,9 +361,9 @@ final class NodeConfigTest {
             "cluster (line 1): a section (expected: 1 to 32 of a-z 0-9 -, beginning with a letter)",
             "http (line 24): a single value (expected: a section)",
             "lease (line 25): a list (expected: a section)",
-            "timings (line 26): unknown key (known here: cluster, node, state-directory,"
-                + " tunnel-socket, supervision, coordination, lease, api, http, log, page,"
-                + " gateways)");
+            "timings (line 26): unknown key (known here: cluster, node, public-address,"
+                + " state-directory, tunnel-socket, supervision, coordination, lease, api, http,"
+                + " log, page, gateways)");
   }
 
   @Test
@@ -528,6 +528,7 @@ final class NodeConfigTest {
             """
             cluster=main
             node=alpha
+            public-address=(none)
             tunnel-socket=(none)
             supervision=systemd
             coordination.connect=127.0.0.1:2181

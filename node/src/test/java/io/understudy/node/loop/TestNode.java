@@ -3,6 +3,7 @@ package io.understudy.node.loop;
 import static io.understudy.node.testing.DriverWaits.await;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.failover.CellSettings;
@@ -124,7 +125,11 @@ final class TestNode {
             settings,
             coordination,
             new ControlLoop.Watching(
-                ImmutableSet.of(), peers(id, all), Tunnels.NONE, ImmutableList::of),
+                ImmutableSet.of(),
+                peers(id, all),
+                Tunnels.NONE,
+                ImmutableList::of,
+                () -> new Installation(ImmutableMap.of(), ImmutableMap.of())),
             guard -> ImmutableList.of(drivers(factor)),
             new FakeProhibitionStore(),
             journal,

@@ -49,6 +49,7 @@ final class LivingLoop implements AutoCloseable {
         s.peers(),
         s.configuredPeers(),
         s.servers(),
+        s.installation(),
         s.accounts(),
         s.unusableInputs(),
         s.failuresMax(),

@@ -356,7 +356,8 @@ final class Cluster {
             "simulated",
             lease,
             cells,
-            configuredAlone());
+            configuredAlone(),
+            Optional.empty());
     machine.daemon(Optional.of(new Daemon(world, this, machine, settings)));
   }
 }

@@ -19,6 +19,7 @@ import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.loop.Installation;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleDrill;
@@ -105,8 +106,9 @@ class AttentionTest {
     cluster.gone(B);
     assertThat(said())
         .containsExactly(
-            "WARNING node b: it is down or cut off from coordination: `understudy cluster doctor`"
-                + " on its host finds the cause");
+            "WARNING node b: it is down or cut off from coordination: start its host, or run"
+                + " `understudy cluster doctor` there; if it is lost for good, run `understudy"
+                + " cluster replace b NEW-ADDRESS`");
   }
 
   @Test
@@ -311,12 +313,35 @@ class AttentionTest {
     ServerView up = new ServerView("10.77.0.1:2281", true, "leader");
     ServerView down = new ServerView("10.77.0.2:2281", false, "it does not answer");
     cluster.servers(up, up, down);
+    cluster.installed(new Installation(ImmutableMap.of("10.77.0.2", "gamma"), ImmutableMap.of()));
     assertThat(said())
         .containsExactly(
-            "WARNING coordination: the server 10.77.0.2:2281 takes no part (it does not answer):"
-                + " `understudy cluster doctor` on its host finds the cause");
+            "WARNING coordination: the server of gamma takes no part (it does not answer): start"
+                + " its host, or run `understudy cluster doctor` there; if it is lost for good, run"
+                + " `understudy cluster replace gamma NEW-ADDRESS`");
     cluster.servers(up, down, down);
     assertThat(said()).hasSize(2).allMatch(note -> note.startsWith("CRITICAL coordination"));
+  }
+
+  @Test
+  void aCertificateIsReportedAMonthBeforeItsEnd() {
+    endsIn("api", 31);
+    assertThat(said()).isEmpty();
+    endsIn("api", 29);
+    assertThat(said())
+        .singleElement()
+        .asString()
+        .startsWith("WARNING node a: a certificate (api) expires on")
+        .endsWith("`understudy cluster apply` renews it");
+    endsIn("api", 6);
+    assertThat(said()).singleElement().asString().startsWith("CRITICAL");
+    endsIn("page", -1);
+    assertThat(said()).singleElement().asString().startsWith("WARNING").contains("(page) expired");
+  }
+
+  private void endsIn(String certificate, int days) {
+    Instant end = cluster.status().at().plus(Duration.ofDays(days));
+    cluster.installed(new Installation(ImmutableMap.of(), ImmutableMap.of(certificate, end)));
   }
 
   private static PeerView peer(PeerCondition... conditions) {

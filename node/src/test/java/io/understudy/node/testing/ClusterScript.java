@@ -45,6 +45,7 @@ import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.loop.Installation;
 import io.understudy.node.loop.NodeStatus;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -104,6 +105,7 @@ public final class ClusterScript {
   private ImmutableMap<GatewayId, String> loginProgress = ImmutableMap.of();
   private ImmutableMap<NodeId, PeerView> peers = ImmutableMap.of();
   private ImmutableList<ServerView> servers = ImmutableList.of();
+  private Installation installation = new Installation(ImmutableMap.of(), ImmutableMap.of());
   private ImmutableList<UnusableInput> unusableInputs = ImmutableList.of();
   private ImmutableSet<NodeId> configured = ImmutableSet.of();
   private boolean alone;
@@ -380,6 +382,10 @@ public final class ClusterScript {
     return this;
   }
 
+  public void installed(Installation value) {
+    installation = value;
+  }
+
   /** The status of node {@code a} after one more pass. */
   public NodeStatus status() {
     NodeStatus fresh = unrecorded();
@@ -404,6 +410,7 @@ public final class ClusterScript {
         peers,
         configured,
         servers,
+        installation,
         accounts,
         unusableInputs,
         3,

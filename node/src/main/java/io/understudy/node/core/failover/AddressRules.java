@@ -34,17 +34,19 @@ final class AddressRules {
   private AddressRules() {}
 
   static NodeRecord.Access access(CellPass cell) {
-    Optional<Instant> lastLogin = cell.ledger().lastLogin(cell.node.self());
     boolean untried = cell.records().isPresent() && !cell.phase().entitled() && !workedLately(cell);
     return new NodeRecord.Access(
-        shutOutUntil(cell), lastLogin, untried, ReachRules.reachesIbkr(cell));
+        shutOutUntil(cell), lastLoginHere(cell), untried, ReachRules.reachesIbkr(cell));
+  }
+
+  private static Optional<Instant> lastLoginHere(CellPass cell) {
+    return cell.ledger()
+        .lastLogin(cell.node.self())
+        .filter(at -> !at.isBefore(cell.node.addressSince().orElse(Instant.MIN)));
   }
 
   private static boolean workedLately(CellPass cell) {
-    return cell.ledger()
-        .lastLogin(cell.node.self())
-        .filter(at -> !cell.elapsed(at, UNTRIED_AFTER))
-        .isPresent();
+    return lastLoginHere(cell).filter(at -> !cell.elapsed(at, UNTRIED_AFTER)).isPresent();
   }
 
   /** What is known to keep a standby from logging in. */

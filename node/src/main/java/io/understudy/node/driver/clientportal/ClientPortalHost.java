@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 /** Launches and stops the Client Portal Gateway, and provides its certificate. */
 final class ClientPortalHost extends ProgramHost<ClientPortalHost.Running> {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPortalHost.class);
+  private static final Duration RENEWED_BEFORE = Duration.ofDays(30);
 
   record Running(ChildProgram process, GatewayCertificate certificate, GatewayCalls calls)
       implements Program {}
@@ -58,7 +59,12 @@ final class ClientPortalHost extends ProgramHost<ClientPortalHost.Running> {
    * certificate, where none is configured or kept.
    */
   Optional<ProgramCertificate.Pair> shownCertificate() {
-    return shown.or(this::existingCertificate);
+    // The program keeps its certificate for as long as it runs, which may be beyond a renewal.
+    Instant soon = InstantSource.system().instant().plus(RENEWED_BEFORE);
+    return shown
+        .filter(pair -> pair.chain().getFirst().getNotAfter().toInstant().isAfter(soon))
+        .or(this::existingCertificate)
+        .or(() -> shown);
   }
 
   private Optional<ProgramCertificate.Pair> existingCertificate() {

@@ -485,7 +485,7 @@ final class NettyRelay implements TradingRelay {
           "Followed a route without checking it gateway={} reason=\"The configuration names no other node, so trading clients go wherever a record in ZooKeeper says ({}, and restart the daemon)\"",
           gateway,
           settings.dialect() == Dialect.CLUSTER
-              ? "render and install the newest bundle"
+              ? "run `understudy cluster apply`"
               : "set " + GatewayKeys.RELAY_PEERS);
     }
     try {

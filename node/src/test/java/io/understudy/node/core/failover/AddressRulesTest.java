@@ -351,6 +351,21 @@ class AddressRulesTest {
   // ---- an untried standby
 
   @Test
+  void aLoginFromTheFormerMachineSaysNothingAboutThisOne() throws DriverException {
+    standsByAtB(true, Optional.empty());
+    node.standsBy();
+    Instant moved = node.now().wall();
+    node.movedAt(moved);
+
+    bWrites(loggedInAt(OneNode.A, moved.minusSeconds(60)));
+    assertThat(node.record().access().untried()).isTrue();
+    assertThat(node.record().access().lastLogin()).isEmpty();
+
+    bWrites(loggedInAt(OneNode.A, moved));
+    assertThat(node.record().access().untried()).isFalse();
+  }
+
+  @Test
   void aStandbyIsUntriedUntilALoginFromItSucceedsAndAgainAfterAHundredDays()
       throws DriverException {
     standsByAtB(true, Optional.empty());

@@ -79,7 +79,7 @@ final class OneNode implements CoordinationDriver.Listener {
   private static final int PASSES_MAX = 100;
 
   private final FakeCoordination coordination;
-  private final NodeSettings settings;
+  private NodeSettings settings;
   private final Deque<Observation> mailbox = new ArrayDeque<>();
   private final List<Effect> waiting = new ArrayList<>();
   private final List<String> transcript = new ArrayList<>();
@@ -114,8 +114,23 @@ final class OneNode implements CoordinationDriver.Listener {
             "test",
             LeaseTimings.of(SESSION_TIMEOUT),
             ImmutableList.of(cell),
-            alone);
+            alone,
+            Optional.empty());
     state = NodeState.initial(settings, now());
+  }
+
+  /** As if it had started on another machine or address at that time. */
+  void movedAt(Instant time) {
+    settings =
+        new NodeSettings(
+            settings.self(),
+            settings.instance(),
+            settings.peerAddress(),
+            settings.version(),
+            settings.lease(),
+            settings.cells(),
+            settings.alone(),
+            Optional.of(time));
   }
 
   /** A process that has just begun and is connected. */

@@ -28,7 +28,7 @@ import java.util.function.Function;
 public final class LabWorld {
   static final String OPERATOR = "alice";
 
-  private static final Pki.Validity VALIDITY = Pki.Validity.lasting(Duration.ofDays(30));
+  private static final Pki.Validity VALIDITY = Pki.Validity.lasting(Duration.ofDays(365));
   private static final Duration INSTALL_LIMIT = Duration.ofMinutes(2);
 
   /** With more, the version that `ops/lab upgrade` begins with refuses its own defaults. */
