@@ -201,7 +201,10 @@ final class Commands {
   private int misused(ParameterException failure, String[] arguments) {
     CommandLine line = failure.getCommandLine();
     root.environment().tell(String.valueOf(failure.getMessage()));
-    if (!CommandLine.UnmatchedArgumentException.printSuggestions(failure, line.getErr())) {
+    String verb = line.getParent() == null ? afterOptions(line.getCommandSpec(), arguments) : "";
+    if (!verb.isEmpty() && ClusterVerb.line(root).getSubcommands().containsKey(verb)) {
+      line.getErr().println("Did you mean: understudy cluster " + verb + "?");
+    } else if (!CommandLine.UnmatchedArgumentException.printSuggestions(failure, line.getErr())) {
       line.getErr().print(line.getHelp().commandList());
     }
     line.getErr()

@@ -17,6 +17,7 @@ import io.understudy.v1.Gateway;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ public final class Rollout {
   private final Pause pause;
   private final Map<String, Target> targets = new LinkedHashMap<>();
   private final Map<String, Survey> surveys = new LinkedHashMap<>();
+  private Optional<String> replaced = Optional.empty();
 
   public Rollout(
       ClusterFile cluster,
@@ -55,6 +57,24 @@ public final class Rollout {
     this.progress = progress;
     this.clock = clock;
     this.pause = pause;
+  }
+
+  /**
+   * Makes this run the replacement of a host. The others come first, so that they refuse its former
+   * keys, and their restarts are left to a later run, because the cluster has nothing to spare.
+   */
+  public void replaces(String host) {
+    replaced = Optional.of(host);
+  }
+
+  private boolean spared(String host) {
+    return replaced.filter(other -> !other.equals(host)).isPresent();
+  }
+
+  private List<String> order(Map<String, Survey> hosts, Cluster status) {
+    return Rules.order(hosts, status).stream()
+        .sorted(Comparator.comparing(host -> !spared(host)))
+        .toList();
   }
 
   /** Finds out how the host differs. It installs nothing. */
@@ -80,11 +100,16 @@ public final class Rollout {
     Cluster status = statusIfAny();
     surveys.forEach((host, survey) -> refuseObstacles(host, survey, status));
     ImmutableList.Builder<String> plan = ImmutableList.builder();
-    for (String host : Rules.order(surveys, status)) {
+    for (String host : order(surveys, status)) {
       Survey survey = survey(host);
       String work =
           Rules.describe(host, survey, target(host).role().node(), cluster.nodes().size(), status);
-      plan.add(host + ": " + work);
+      plan.add(host + ": " + (spared(host) ? work.replaceFirst("restart what.*", "restart nothing") : work));
+      for (String why : target(host).role().votes() ? survey.interruptions() : List.<String>of()) {
+        plan.add(
+            "%s: %s, so it is cut off until the other hosts are changed too: orders can stop meanwhile"
+                .formatted(host, why));
+      }
       survey.engineNotes().forEach(note -> plan.add(host + ": " + note));
     }
     for (TradingEngine engine : cluster.engines()) {
@@ -108,11 +133,12 @@ public final class Rollout {
 
   /** Also when an earlier run has stopped before that. */
   private boolean startsEngine(Gateway gateway) {
-    return restartsDaemon() || Rules.stateElsewhere(gateway).isPresent();
+    return restartsDaemon() || (replaced.isEmpty() && Rules.stateElsewhere(gateway).isPresent());
   }
 
   private boolean restartsDaemon() {
     return surveys.keySet().stream()
+        .filter(host -> !spared(host))
         .anyMatch(host -> target(host).role().node() && survey(host).restartsDaemon());
   }
 
@@ -141,6 +167,9 @@ public final class Rollout {
           "%s has newer packages than those to be installed: name its version with --debs. To roll back, see runbooks/procedures/upgrade.md. No host was changed."
               .formatted(host));
     }
+    if (spared(host)) {
+      return;
+    }
     if (survey.engineErrors().isPresent()) {
       throw Failure.usage(
           "No host was changed, because on %s %s".formatted(host, survey.engineErrors().get()));
@@ -162,7 +191,7 @@ public final class Rollout {
     Map<String, Survey> left = new LinkedHashMap<>(surveys);
     // The leaders may change meanwhile, so each host is chosen only when its turn comes.
     while (!left.values().stream().allMatch(Survey::done)) {
-      String host = Rules.order(left, statusIfAny()).getFirst();
+      String host = order(left, statusIfAny()).getFirst();
       change(target(host), survey(host), secrets);
       left.remove(host);
     }
@@ -216,7 +245,7 @@ public final class Rollout {
     Survey due = survey;
     if (survey.differs()) {
       // A node that has not joined the others yet cannot hand over before its installation.
-      if (survey.upgrades() && target.role().node() && !joining(target)) {
+      if (survey.upgrades() && target.role().node() && !spared(target.id()) && !joining(target)) {
         release(target);
       }
       tell.accept("installing");
@@ -239,6 +268,12 @@ public final class Rollout {
                   tell.accept(line);
                 }
               });
+    }
+    if (spared(target.id())) {
+      if (due.daemonDue() || due.serverDue()) {
+        tell.accept("a restart is due, but can wait: run `understudy cluster apply` later");
+      }
+      return;
     }
     // Only now has the host all that the check of a compose project needs.
     if (due.daemonDue() && survey.differs() && !cluster.engines().isEmpty()) {
@@ -313,9 +348,9 @@ public final class Rollout {
             .orElse(List.of());
     for (Finding finding : findings) {
       String host = finding.subject().replaceFirst("^ZooKeeper on ", "");
-      if (finding.sentence().startsWith("It answers as ")) {
+      if (finding.name().equals("Healthy")) {
         servers.replace(host, Server.SERVES);
-      } else if (finding.sentence().startsWith("The server runs but serves no clients")) {
+      } else if (finding.name().matches("Coordination(Growing|WithoutQuorum)")) {
         servers.replace(host, Server.WAITS);
       }
     }
@@ -347,15 +382,20 @@ public final class Rollout {
       return new Rules.Wait("`sudo understudy cluster doctor` does not run there");
     }
     for (Finding finding : findings) {
-      if (finding.level().equals("error")) {
+      if (finding.level().equals("error") && !awaitsEngine(target, finding)) {
         return new Rules.Wait("the doctor reports " + words(finding));
       }
     }
     findings.stream()
-        .filter(finding -> finding.level().equals("warning"))
+        .filter(finding -> finding.level().matches("warning|error"))
         .forEach(finding -> about(target).accept("the doctor warns of " + words(finding)));
     about(target).accept("the doctor finds no error");
     return new Rules.Go();
+  }
+
+  /** The owner copies the engine's files to a replacement afterwards. */
+  private boolean awaitsEngine(Target target, Finding finding) {
+    return replaced.equals(Optional.of(target.id())) && finding.name().matches("(Engine|State).*");
   }
 
   private static String words(Finding finding) {

@@ -79,19 +79,28 @@ public final class SshShell implements Shell {
   }
 
   /**
-   * Connects to another machine.
+   * How ssh runs on this machine.
    *
-   * @param socket for the one connection that all commands share, in a private folder
+   * @param user whose keys and settings it uses, if root runs it for another user
+   * @param socket for the one connection that all commands share, in a private folder of that user
+   * @param errors a file in a private folder of this program
    */
+  public record Client(Optional<String> user, Path socket, Path errors) {
+    ImmutableList<String> ssh(String... arguments) {
+      ImmutableList.Builder<String> command = ImmutableList.builder();
+      user.ifPresent(name -> command.add("/usr/sbin/runuser", "-u", name, "--"));
+      return command.addAll(SSH).add("-S", socket.toString()).add(arguments).build();
+    }
+  }
+
+  /** Connects to another machine. */
   public static Shell remote(
-      String host, String destination, Path socket, Function<Integer, String> passwords) {
-    String control = socket.toString();
-    Path errors = Path.of(control + ".log");
+      String host, String destination, Client client, Function<Integer, String> passwords) {
+    Path errors = client.errors();
     try {
       // The connection stays in the background, and would keep a pipe open.
       Process first =
-          new ProcessBuilder(
-                  ssh("-M", "-S", control, "-oControlPersist=300", "--", destination, "true"))
+          new ProcessBuilder(client.ssh("-M", "-oControlPersist=300", "--", destination, "true"))
               .redirectOutput(Redirect.DISCARD)
               .redirectError(errors.toFile())
               .start();
@@ -111,14 +120,8 @@ public final class SshShell implements Shell {
       throw Failure.usage("ssh cannot be started: install OpenSSH's client (openssh-client).");
     }
     return new SshShell(
-            host,
-            ssh("-S", control, "--", destination),
-            ssh("-S", control, "-O", "exit", "--", destination))
+            host, client.ssh("--", destination), client.ssh("-O", "exit", "--", destination))
         .open(passwords);
-  }
-
-  private static ImmutableList<String> ssh(String... arguments) {
-    return ImmutableList.<String>builder().addAll(SSH).add(arguments).build();
   }
 
   Shell open(Function<Integer, String> passwords) {

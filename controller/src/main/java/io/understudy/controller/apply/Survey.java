@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * @param fresh no installation has been completed there
  * @param differences in the words of {@code install.sh --check}
  * @param lacksProgram how to get IBKR's program; empty if the host has it or needs none
+ * @param interruptions why it will be cut off from other hosts for a while
  * @param ahead it has newer packages than those that it was offered
  * @param engine what the bundle's check of the engines has found: lines that begin with a kind
  */
@@ -17,6 +18,7 @@ record Survey(
     boolean fresh,
     ImmutableList<String> differences,
     String lacksProgram,
+    ImmutableList<String> interruptions,
     boolean ahead,
     boolean serverDue,
     boolean daemonDue,
@@ -32,6 +34,7 @@ record Survey(
             .filter(line -> line.startsWith("IBKR's gateway program is missing"))
             .findFirst()
             .orElse(""),
+        after("interrupts: ", output.lines()),
         output.contains("kept: package "),
         output.contains("restart due: understudy-zookeeper.service"),
         output.contains("restart due: understudyd.service"),

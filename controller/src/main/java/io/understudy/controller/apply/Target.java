@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 public final class Target {
   private static final String CREDENTIALS = "/etc/understudy/credentials/";
   private static final int DIFFERS = 3;
+  private static final String WRONG_FOLDER = "install.sh: wrong folder: ";
 
   private final String id;
   private final HostRole role;
@@ -46,8 +47,8 @@ public final class Target {
     this.shell = shell;
   }
 
-  /** A finding of the doctor. */
-  record Finding(String level, String subject, String sentence, String remedy) {}
+  /** A finding of the doctor. Its sentence and remedy are only for people. */
+  record Finding(String level, String name, String subject, String sentence, String remedy) {}
 
   /** A secret, which is never printed. */
   static final class Secret {
@@ -99,7 +100,7 @@ public final class Target {
     return shell.run(script, Shell.BRIEF, sums, _ -> {}).status() == 0;
   }
 
-  private static void pipe(OutputStream stream, String... command) throws IOException {
+  static void pipe(OutputStream stream, String... command) throws IOException {
     ProcessBuilder program = new ProcessBuilder(command).redirectError(Redirect.DISCARD);
     // The tar of macOS would add files of its own.
     program.environment().put("COPYFILE_DISABLE", "1");
@@ -132,6 +133,13 @@ public final class Target {
   Survey survey() {
     boolean fresh = shell.run("test -e /etc/understudy/host.json").status() != 0;
     Reply reply = shell.run(script("--check"));
+    if (reply.lastLine().startsWith(WRONG_FOLDER)) {
+      throw new Failure(
+          ExitCode.REFUSED,
+          "WRONG_FOLDER",
+          "No host was changed. %s says: %s."
+              .formatted(id, reply.lastLine().substring(WRONG_FOLDER.length())));
+    }
     if (reply.status() != DIFFERS) {
       require(reply);
     }
@@ -148,7 +156,10 @@ public final class Target {
             line -> {
               // Advice about restarts and the bundle's copy is for an installation by hand.
               if (!line.matches(
-                  "(changed|restart due|engine note|install\\.sh): .*|note: " + PRIVATE + ".*")) {
+                  "(changed|restart due|engine note|interrupts|install\\.sh): .*"
+                      + "|understudy-node: .*: systemctl restart .*|note: "
+                      + PRIVATE
+                      + ".*")) {
                 progress.accept(line);
               }
             });
@@ -177,6 +188,18 @@ public final class Target {
     bash "$bundle/install.sh" "${options[@]}" %5$s
     """
         .formatted(PRIVATE, LARGE, quote(id), quote(operator), options);
+  }
+
+  /** Runs a command on another node, with a secret of this one as its input; returns its status. */
+  public int passSecret(String name, Target other, List<String> command, Consumer<String> lines) {
+    Secret secret = secret(name).orElseThrow(() -> Failure.usage(name + " cannot be read here."));
+    String script =
+        "grep -qs %s /etc/understudy/host.json || { echo 'ssh leads to another machine'; exit 1; }; %s"
+            .formatted(
+                quote("^  \"host\" : \"" + other.id + "\""),
+                String.join(" ", command.stream().map(Shell::quote).toList()));
+    byte[] value = secret.value.getBytes(UTF_8);
+    return other.shell.run(script, Shell.BRIEF, stream -> stream.write(value), lines).status();
   }
 
   Optional<Secret> secret(String name) {
@@ -225,6 +248,7 @@ public final class Target {
         .map(each ->
             new Finding(
                 text(each, "level"),
+                text(each, "finding"),
                 text(each, "subject"),
                 text(each, "sentence"),
                 text(each, "remedy")))

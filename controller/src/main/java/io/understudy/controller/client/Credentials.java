@@ -101,7 +101,8 @@ public final class Credentials {
               + file
               + ": expired on "
               + certificate.getNotAfter().toInstant()
-              + "; render a new bundle and install its certificates");
+              + "; `understudy cluster apply` renews it. To stop trading meanwhile, run `sudo"
+              + " systemctl stop understudyd` on every node");
     }
     if (clock.instant().isBefore(certificate.getNotBefore().toInstant())) {
       throw Failure.usage(

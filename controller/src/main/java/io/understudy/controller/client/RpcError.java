@@ -153,7 +153,10 @@ record RpcError(
   private Optional<String> certificateClause(Context context, Endpoint endpoint) {
     if (causedBy(CertificateExpiredException.class).isPresent()) {
       return Optional.of(
-          "the certificate of " + endpoint + " has expired; install a new bundle there");
+          "the certificate of "
+              + endpoint
+              + " has expired; `understudy cluster apply` renews it, and `sudo systemctl stop"
+              + " understudyd` on every node stops trading");
     }
     if (causedBy(CertPathBuilderException.class).isPresent()
         || causedBy(SignatureException.class).isPresent()) {

@@ -51,7 +51,10 @@ final class WatchLines {
     long up = cluster.getServersList().stream().filter(CoordinationServer::getUp).count();
     String modes =
         cluster.getServersList().stream()
-            .map(server -> server.getServer() + " " + server.getMode())
+            .map(server ->
+                (server.getHost().isEmpty() ? server.getServer() : server.getHost())
+                    + " "
+                    + server.getMode())
             .collect(Collectors.joining(", "));
     String line = "%d of %d up: %s".formatted(up, cluster.getServersCount(), modes);
     return List.of(

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,17 +49,18 @@ final class RolloutTest implements Control {
           .formatted(PASSWORD);
   private static final String DOCTOR =
       """
-      others='It answers as follower.' level=ok
-      [ ! -e "$TOP/a/due/understudy-zookeeper" ] || others='The server runs but serves no clients.'
+      others=Healthy level=ok
+      [ ! -e "$TOP/a/due/understudy-zookeeper" ] || others=CoordinationGrowing
       [ ! -e "$ROOT/ill" ] || level=error
-      say() { echo "{\\"level\\": \\"$level\\", \\"subject\\": \\"ZooKeeper on $1\\", \\"sentence\\": \\"$2\\"}"; }
-      echo "{\\"findings\\": [$(say a 'It answers as leader.'), $(say b "$others"), $(say c "$others")]}"
+      say() { echo "{\\"level\\": \\"$level\\", \\"subject\\": \\"ZooKeeper on $1\\", \\"finding\\": \\"$2\\"}"; }
+      echo "{\\"findings\\": [$(say a Healthy), $(say b "$others"), $(say c "$others")]}"
       """;
   private static final String INSTALL =
       """
       cd "$ROOT"; status=0 secret=etc/understudy/credentials/live-password
       case ${*: -1} in
         --check)
+          [ ! -e foreign ] || { echo 'install.sh: wrong folder: it trusts another authority'; exit 1; }
           [ -e done ] || { echo 'differs: file /etc/understudy/understudyd.yaml'; status=3; }
           cat engine 2>/dev/null
           [[ $HOST == c || -e $secret ]] || echo 'differs: secret live-password' ;;
@@ -80,6 +82,7 @@ final class RolloutTest implements Control {
   private Instant now = Instant.EPOCH;
   private String leader = "a";
   private boolean paused;
+  private Optional<String> replaced = Optional.empty();
   private boolean switchoverWorks = true;
 
   @BeforeEach
@@ -139,6 +142,37 @@ final class RolloutTest implements Control {
   }
 
   @Test
+  void theOthersRefuseAReplacedHostFirstAndRestartNothing() throws Exception {
+    replaced = Optional.of("b");
+    paused = true;
+
+    assertThat(apply().getFirst()).startsWith("c: ").doesNotContain("switch");
+
+    assertThat(steps()).containsExactly("c install", "a install", "b install");
+    assertThat(leader).isEqualTo("a");
+    assertThat(told).anyMatch(line -> line.startsWith("a: a restart is due"));
+  }
+
+  @Test
+  void aForeignFolderIsRefusedBeforeAnyChange() throws Exception {
+    Files.createFile(top.resolve("c/foreign"));
+
+    assertThatThrownBy(this::apply)
+        .hasMessage("No host was changed. c says: it trusts another authority.");
+
+    assertThat(steps()).isEmpty();
+  }
+
+  @Test
+  void aPlanSaysWhenOrdersCanStop() throws Exception {
+    Files.writeString(top.resolve("a/engine"), "interrupts: it gets a new tunnel key\n");
+
+    assertThat(apply().getLast())
+        .startsWith("a: it gets a new")
+        .endsWith("orders can stop meanwhile");
+  }
+
+  @Test
   void aLeaderThatCouldNotHandOverKeepsRunning() throws Exception {
     switchoverWorks = false;
 
@@ -185,6 +219,7 @@ final class RolloutTest implements Control {
             told::add,
             () -> now,
             _ -> now = now.plus(Duration.ofHours(1)));
+    replaced.ifPresent(rollout::replaces);
     List<Shell> shells = new ArrayList<>();
     try {
       for (Host host : cluster.voters()) {

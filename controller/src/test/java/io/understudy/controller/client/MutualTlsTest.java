@@ -41,7 +41,7 @@ final class MutualTlsTest {
   @Test
   void aNodeWithAnExpiredCertificateIsNamed() throws Exception {
     try (TlsNode node = node(Flaw.EXPIRED)) {
-      assertUnreachable(node, "has expired; install a new bundle there");
+      assertUnreachable(node, "has expired; `understudy cluster apply` renews it");
     }
   }
 

@@ -159,7 +159,7 @@ class RenderedNodeTest {
       material = authority.material(cluster);
     }
     provideWhatIsNotInTheBundle();
-    Bundle beta = Renderer.render(cluster, material).get(1);
+    Bundle beta = Renderer.render(cluster, material, "").get(1);
     config = NodeConfig.load(install(beta), _ -> Optional.empty());
   }
 

@@ -11,7 +11,7 @@ session_timeout() { sed -n "s/^$1SessionTimeout=//p" "$2"; } # min|max FILE
 # serving: the hosts whose servers answered and serve. The doctor of a node asks all of them, that of the witness its own.
 serving() {
   { understudy cluster doctor -o json </dev/null 2>/dev/null || true; } | tr '\n' ' ' | { grep -o '{[^{}]*}' || true; } |
-    sed -n '/It answers as \(leader\|follower\)/s/.*"ZooKeeper on \([^"]*\)".*/\1/p'
+    sed -n '/"finding" *: *"Healthy"/s/.*"subject" *: *"ZooKeeper on \([^"]*\)".*/\1/p' | uniq
 }
 
 # grows: this was the only server, and has not yet been restarted to meet the new ones. It then serves although none of them does.

@@ -7,6 +7,7 @@ BUNDLE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 INSTALLED=/etc/understudy/host.json
 CREDENTIALS=/etc/understudy/credentials
 RENEWED=/run/understudy-secrets # What `understudy secret set` has handed to the running daemon.
+FOLDER_COPY=/var/lib/understudy-folder # What `understudy cluster apply` keeps on a node.
 UNITS=/etc/systemd/system
 DROP_IN=$UNITS/understudyd.service.d/credentials.conf
 ALERT_DROP_IN=$UNITS/understudy-alertmanager.service.d/credentials.conf

@@ -18,7 +18,8 @@
 #   --no-start            starts, reloads and applies nothing
 #   --no-packages         installs no packages; they have to be installed already
 #   --adopt               installs the bundle even if the host has another name, or a foreign WireGuard interface of the same name
-#   --force               prefers or removes a tunnel even if not all peers were heard on the remaining one, and changes the session timeout
+#   --force               prefers or removes a tunnel even if not all peers were heard on the remaining one, changes the session timeout, and
+#                         accepts the bundle of a foreign or outdated folder
 #   --force-ssh           applies the firewall's rules even if they may close ssh's port
 #   --force-subnet        installs the bundle even if the tunnel's subnet overlaps a network of this host
 #
@@ -36,6 +37,8 @@ set -Eeuo pipefail
 . "$(dirname "$0")/tunnels.sh"
 # shellcheck source-path=SCRIPTDIR source=ensemble.sh
 . "$(dirname "$0")/ensemble.sh"
+# shellcheck source-path=SCRIPTDIR source=origin.sh
+. "$(dirname "$0")/origin.sh"
 # shellcheck source-path=SCRIPTDIR source=programs.sh
 . "$(dirname "$0")/programs.sh"
 # shellcheck source-path=SCRIPTDIR source=secrets.sh
@@ -530,6 +533,7 @@ read_options "$@"
 check_system
 read_manifest
 check_identity
+check_origin
 choose_firewall
 check_ssh
 check_foreign_tunnels

@@ -58,7 +58,7 @@ describe() {
     *-password) KIND=password WANTED="the password at IBKR" ;;
     *-client-token) WANTED="a token for trading programs" ;;
     *-keys) KIND=web-api-keys WANTED="the file that \`understudy webapi pack\` wrote" ;;
-    *-totp) KIND=totp WANTED="the secret key for one-time codes, 32 letters and digits, or its otpauth:// address" ;;
+    *-totp) KIND=totp WANTED="the secret key for one-time codes, 32 letters and digits, or its otpauth:// address (with IB Key, press Ctrl-C and set second-factor: push in cluster.yaml)" ;;
     *) WANTED="one line" ;;
   esac
 }
@@ -153,6 +153,10 @@ seal_secret() { # NAME
   touch -r "$CREDENTIALS/$1" "$CREDENTIALS/$1.cred"
   rm -f "$CREDENTIALS/$1"
 }
+seal_folder_copy() {
+  (umask 077 && systemd-creds encrypt --name=folder "$FOLDER_COPY/keys.tar" "$FOLDER_COPY/keys.tar.cred")
+  rm -f "$FOLDER_COPY/keys.tar"
+}
 drop_in_text() { # UNIT: all of its credentials again, the sealed ones as such
   local credential name
   printf '# Written by install.sh: some secrets are sealed.\n[Service]\nLoadCredential=\n'
@@ -185,6 +189,7 @@ store_secrets() {
     [ -e "$file" ] || file=$file.cred
     [ "$(stat -c '%a %U:%G' "$file")" = "600 root:root" ] || change "mode of $file" set_mode 0600 root:root "$file"
   done
+  if $sealed && [ -e "$FOLDER_COPY/keys.tar" ]; then change "the copy of the cluster's keys is sealed" seal_folder_copy; fi
   hand_over understudyd.service "$DROP_IN" "$sealed" "${DAEMON_SECRETS[@]}"
   hand_over understudy-alertmanager.service "$ALERT_DROP_IN" "$sealed" "${ALERT_SECRETS[@]}"
 }

@@ -5,7 +5,7 @@
 #   ./uninstall.sh [OPTION...]
 #
 #   --purge           also removes secrets and recorded data: /etc/understudy/credentials, viewer-token, and /var/lib/understudy,
-#                     -zookeeper, -prometheus, -alertmanager, -drills, and -state with engines' state that was copied or set aside
+#                     -zookeeper, -prometheus, -alertmanager, -drills, -folder, and -state with engines' state that was copied or set aside
 #   --keep-packages   leaves Understudy's packages installed
 #
 # If this node serves a gateway, switch over first: stopping it causes a takeover.
@@ -114,7 +114,7 @@ remove_folders() {
 purge() {
   local folder
   [ ! -e "$RENEWED" ] || change "folder $RENEWED is gone" rm -rf "$RENEWED"
-  for folder in "$CREDENTIALS" /etc/understudy/viewer-token /var/lib/understudy /var/lib/understudy-{zookeeper,state} /var/lib/{,private/}understudy-{prometheus,alertmanager,drills}; do
+  for folder in "$CREDENTIALS" "$FOLDER_COPY" /etc/understudy/viewer-token /var/lib/understudy /var/lib/understudy-{zookeeper,state} /var/lib/{,private/}understudy-{prometheus,alertmanager,drills}; do
     [ -e "$folder" ] || continue
     if $PURGE; then change "folder $folder is gone" rm -rf "$folder"; else echo "kept: $folder; --purge removes it"; fi
   done

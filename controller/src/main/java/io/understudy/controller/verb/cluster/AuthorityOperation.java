@@ -13,6 +13,7 @@ import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * One command on the authority's folder: opens it, explains, asks, acts, and reports the next step.
@@ -38,6 +39,17 @@ final class AuthorityOperation {
     } catch (AuthorityException e) {
       throw Failure.usage(e.sentence());
     }
+  }
+
+  static void with(Understudy root, ClusterOptions options, Consumer<Authority> use) {
+    var _ =
+        on(
+            root,
+            options,
+            (authority, cluster) -> {
+              use.accept(authority);
+              return cluster;
+            });
   }
 
   int change(

@@ -1,5 +1,9 @@
 package io.understudy.controller.verb.cluster;
 
+import io.understudy.controller.client.Failure;
+import io.understudy.controller.verb.Environment;
+import io.understudy.controller.verb.Plan;
+import io.understudy.controller.verb.Questions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -21,6 +25,16 @@ final class AuthorityOptions {
 
   boolean yes() {
     return yes;
+  }
+
+  /** Returns only when the plan that was just shown is confirmed. */
+  void confirm(Environment environment) {
+    Questions questions = new Questions(environment);
+    if (!yes && !questions.possible()) {
+      throw Failure.usage(
+          "This must be confirmed, and there is no terminal for a prompt: add --yes.");
+    }
+    questions.confirm(yes ? new Plan.None() : new Plan.YesNo());
   }
 
   boolean dryRun() {

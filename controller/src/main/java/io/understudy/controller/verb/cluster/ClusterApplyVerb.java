@@ -1,12 +1,10 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
-import com.google.common.net.HostAndPort;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
+import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.VoterChange;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
@@ -14,24 +12,21 @@ import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.render.Bundle;
 import io.understudy.bundle.render.BundleException;
 import io.understudy.bundle.render.BundleWriter;
+import io.understudy.controller.apply.NodeCopies;
 import io.understudy.controller.apply.Rollout;
 import io.understudy.controller.apply.Shell;
 import io.understudy.controller.apply.Sources;
-import io.understudy.controller.apply.SshShell;
 import io.understudy.controller.apply.Target;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Environment;
-import io.understudy.controller.verb.Plan;
-import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -54,20 +49,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   private final Understudy root;
 
-  @Mixin private final AuthorityOptions options = new AuthorityOptions();
-
-  @Option(
-      names = "--ssh",
-      paramLabel = "HOST=DESTINATION",
-      description =
-          "How ssh reaches a host (default: the address of its endpoint); may be repeated.")
-  private Map<String, String> destinations = new LinkedHashMap<>();
-
-  @Option(
-      names = "--skip",
-      paramLabel = "HOST",
-      description = "Leave out a host, for example one that is down; may be repeated.")
-  private List<String> skipped = new ArrayList<>();
+  @Mixin private final AuthorityOptions options;
+  @Mixin private final HostAccess access;
 
   @Option(
       names = "--debs",
@@ -87,31 +70,26 @@ final class ClusterApplyVerb implements Callable<Integer> {
       description = "A folder with the secrets that no host has yet; otherwise they are asked for.")
   private @Nullable Path secrets;
 
-  @Option(
-      names = "--ask-each-host",
-      description = "Ask for each host's sudo password, so that no host receives another's.")
-  private boolean askEachHost;
-
-  private Optional<String> sudoPassword = Optional.empty();
-  private String askedFirst = "";
+  /** The host that `cluster replace` has been allowed to replace. */
+  private final Optional<String> replaced;
 
   ClusterApplyVerb(Understudy root) {
+    this(root, new AuthorityOptions(), new HostAccess(root), Optional.empty());
+  }
+
+  ClusterApplyVerb(
+      Understudy root, AuthorityOptions options, HostAccess access, Optional<String> replaced) {
     this.root = root;
+    this.options = options;
+    this.access = access;
+    this.replaced = replaced;
   }
 
   @Override
   public Integer call() throws InterruptedException {
     refuseWrongOptions(options.cluster().read());
-    List<Shell> shells = new ArrayList<>();
-    try {
-      // The path of a socket has to be short, which that of the user's temporary folder may not be.
-      Path scratch = Files.createTempDirectory(Path.of("/tmp"), "understudy-");
-      try (var _ = root.environment().interrupts().onInterrupt(() -> remove(scratch))) {
-        apply(scratch, shells);
-      } finally {
-        shells.forEach(Shell::close);
-        remove(scratch);
-      }
+    try (access) {
+      apply(access.scratch());
     } catch (BundleException e) {
       throw Failure.usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -120,22 +98,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
     return ExitCode.DONE.number();
   }
 
-  private void remove(Path scratch) {
-    try {
-      MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
-    } catch (IOException e) {
-      root.environment().tell(scratch + " could not be removed: remove it yourself.");
-    }
-  }
-
   private void refuseWrongOptions(ClusterFile cluster) {
-    for (String host : Stream.concat(destinations.keySet().stream(), skipped.stream()).toList()) {
-      if (!cluster.hosts().containsKey(host)) {
-        throw Failure.usage(
-            "The cluster has no host %s; it has %s."
-                .formatted(host, String.join(", ", cluster.hosts().keySet())));
-      }
-    }
+    access.requireAmong(cluster.hosts().keySet());
     for (Path program : programs) {
       if (!Files.isRegularFile(program)) {
         throw Failure.usage("--program: there is no file " + program + ".");
@@ -143,8 +107,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
     }
   }
 
-  private void apply(Path scratch, List<Shell> shells)
-      throws IOException, BundleException, InterruptedException {
+  private void apply(Path scratch) throws IOException, BundleException, InterruptedException {
     Path kept = options.cluster().file().resolveSibling("bundles");
     Path out = options.dryRun() ? scratch.resolve("bundles") : kept;
     Sources sources = sources(out);
@@ -172,13 +135,19 @@ final class ClusterApplyVerb implements Callable<Integer> {
             this::tell,
             environment.clock(),
             environment.pause());
+    replaced.ifPresent(rollout::replaces);
+    NodeCopies copies = new NodeCopies(fileOnNode(cluster));
+    int reached = 0;
     for (Bundle bundle : rendered.bundles()) {
       Host host = bundle.host();
-      Optional<Shell> shell = connect(cluster, host, scratch.resolve("s" + shells.size()));
+      Optional<Shell> shell = access.connect(cluster, host);
       if (shell.isPresent()) {
-        shells.add(shell.get());
+        reached++;
         rollout.inspect(new Target(host.id(), host.role(), operatorAt(cluster, host), shell.get()));
-      } else if (skipped.contains(host.id())) {
+        if (host.role().node()) {
+          copies.add(host.id(), shell.get());
+        }
+      } else if (access.skips(host.id())) {
         tell(host.id() + ": left out; it keeps its former keys and settings");
       } else if (!options.dryRun()
           && (!host.device()
@@ -188,12 +157,26 @@ final class ClusterApplyVerb implements Callable<Integer> {
                 .formatted(host.id(), kept.resolve(host.id())));
       }
     }
-    finish(rollout, sources, shells.size());
+    finish(rollout, copies, sources, reached);
   }
 
-  private void finish(Rollout rollout, Sources sources, int hosts)
+  /** The cluster file, if its authority lies beside it, and this machine is a node. */
+  private Optional<Path> fileOnNode(ClusterFile cluster) throws IOException {
+    Path beside = options.cluster().file().resolveSibling("authority");
+    for (Host node : cluster.nodes()) {
+      if (HostAccess.isThisMachine(cluster, node.id())
+          && Files.isDirectory(beside, LinkOption.NOFOLLOW_LINKS)
+          && Files.isSameFile(beside, options.cluster().authority())) {
+        return Optional.of(options.cluster().file());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void finish(Rollout rollout, NodeCopies copies, Sources sources, int hosts)
       throws IOException, InterruptedException {
-    ImmutableList<String> plan = rollout.plan();
+    ImmutableList<String> plan =
+        ImmutableList.<String>builder().addAll(copies.plan()).addAll(rollout.plan()).build();
     String match =
         (hosts == 1 ? "the host matches" : "the " + hosts + " hosts match") + " the cluster file.";
     String text =
@@ -213,7 +196,12 @@ final class ClusterApplyVerb implements Callable<Integer> {
               SetupMachine.local(), new ClusterFolder(options.cluster().file().resolveSibling("")))
           .keepPackages(sources.debs());
     }
+    // First, so that no host is ever ahead of the copies. New nodes get theirs afterwards.
+    var _ = copies.keep();
     rollout.carryOut(this::secret);
+    if (copies.keep()) {
+      AuthorityOperation.with(root, options.cluster(), Authority::recordBackup);
+    }
     if (sources.debsNamed() && !plan.isEmpty()) {
       tell(
           "If this run has upgraded the command line, run it once more: the new version may render other files.");
@@ -223,13 +211,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   private void confirm(String text) {
     root.environment().notes().text(text);
-    if (!options.yes()) {
-      Questions questions = new Questions(root.environment());
-      if (!questions.possible()) {
-        throw Failure.usage(
-            "This must be confirmed, and there is no terminal for a prompt: add --yes.");
-      }
-      questions.confirm(new Plan.YesNo());
+    if (replaced.isEmpty()) {
+      options.confirm(root.environment());
     }
   }
 
@@ -283,36 +266,6 @@ final class ClusterApplyVerb implements Callable<Integer> {
     }
   }
 
-  /** Empty for a device, and for an operator's or a trading host without any known destination. */
-  private Optional<Shell> connect(ClusterFile cluster, Host host, Path socket) throws IOException {
-    String id = host.id();
-    if (host.device() || skipped.contains(id)) {
-      return Optional.empty();
-    }
-    if (!destinations.containsKey(id) && isThisMachine(cluster, id)) {
-      tell(id + ": checking this machine");
-      return Optional.of(SshShell.local(id, attempt -> password(id, attempt)));
-    }
-    return Optional.ofNullable(destinations.get(id))
-        .or(() -> host.endpoint().map(HostAndPort::getHost))
-        .or(() -> host.role().votes() ? Optional.of(id) : Optional.empty())
-        .map(destination -> {
-          tell(id + ": checking with ssh " + destination);
-          return SshShell.remote(id, destination, socket, attempt -> password(id, attempt));
-        });
-  }
-
-  private static boolean isThisMachine(ClusterFile cluster, String id) throws IOException {
-    Path installed = Path.of("/etc/understudy/host.json");
-    if (Files.isReadable(installed)) {
-      List<String> lines = Files.readAllLines(installed);
-      return Stream.of("  \"host\" : \"" + id + "\"", "  \"cluster\" : \"" + cluster.name() + "\"")
-          .allMatch(wanted -> lines.stream().anyMatch(line -> line.startsWith(wanted)));
-    }
-    Path name = Path.of("/proc/sys/kernel/hostname");
-    return Files.isReadable(name) && (Files.readString(name).strip() + ".").startsWith(id + ".");
-  }
-
   /** The operator who is taken to be the user: the one of that name, or the host's only one. */
   private static String operatorAt(ClusterFile cluster, Host host) {
     List<String> names = cluster.operatorsAt(host).stream().map(Operator::name).toList();
@@ -320,32 +273,10 @@ final class ClusterApplyVerb implements Callable<Integer> {
     return names.contains(user) ? user : names.size() == 1 ? names.getFirst() : "";
   }
 
-  /** Asks once, and again for a host that refuses that password. */
-  private String password(String host, int attempt) {
-    if (attempt == 1 && sudoPassword.isPresent()) {
-      return sudoPassword.get();
-    }
-    boolean shared = !askEachHost && sudoPassword.isEmpty();
-    String password =
-        hidden(
-            "%sPassword for sudo on %s%s: "
-                .formatted(
-                    attempt > 1 ? "That did not work. " : "",
-                    host,
-                    shared ? " (also tried on the other hosts)" : ""),
-            "sudo on %s wants a password, and there is no terminal for a prompt: connect as root with --ssh, or allow sudo without one."
-                .formatted(host));
-    if (shared || host.equals(askedFirst)) {
-      askedFirst = host;
-      sudoPassword = Optional.of(password);
-    }
-    return password;
-  }
-
   private String secret(String name) {
     Path folder = secrets;
     if (folder == null && !name.endsWith("-keys")) {
-      return hidden(
+      return access.hidden(
           name + ": ", "No host has the secret " + name + ": name its folder with --secrets.");
     }
     if (folder == null) {
@@ -361,23 +292,6 @@ final class ClusterApplyVerb implements Callable<Integer> {
       throw Failure.usage(
           "The secret " + file + " is missing or cannot be read. No host was changed.");
     }
-  }
-
-  private String hidden(String question, String withoutTerminal) {
-    Environment environment = root.environment();
-    if (!environment.terminal().canAsk()) {
-      throw Failure.usage(withoutTerminal);
-    }
-    environment.err().print(question);
-    environment.err().flush();
-    String answer =
-        environment
-            .terminal()
-            .readSecret()
-            .filter(text -> !text.isEmpty())
-            .orElseThrow(() -> Failure.aborted("No host was changed."));
-    environment.err().println();
-    return answer;
   }
 
   private void tell(String line) {

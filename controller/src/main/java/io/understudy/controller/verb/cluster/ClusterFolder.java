@@ -2,12 +2,18 @@ package io.understudy.controller.verb.cluster;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
 
 /** The folder in which {@code setup} keeps a cluster, and where the other verbs find it. */
 public record ClusterFolder(Path path) {
+  static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
   /** These verbs write a new file, so an existing one is no default for them. */
   private static final Set<String> CREATING = Set.of("init", "import");
 
@@ -17,6 +23,10 @@ public record ClusterFolder(Path path) {
 
   Path file() {
     return path.resolve(ClusterOptions.FILE_DEFAULT);
+  }
+
+  Path authority() {
+    return path.resolve("authority");
   }
 
   Path bundles() {

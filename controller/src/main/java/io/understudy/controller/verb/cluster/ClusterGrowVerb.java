@@ -1,7 +1,6 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.understudy.bundle.cluster.ClusterDraft;
@@ -11,12 +10,9 @@ import io.understudy.bundle.cluster.ClusterGrowth;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Understudy;
-import io.understudy.files.AtomicFile;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
 import io.understudy.settings.SettingsFile;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +31,6 @@ import picocli.CommandLine.Option;
       "It writes them into the cluster file. Keys, records and the login stay."
     })
 final class ClusterGrowVerb implements Callable<Integer> {
-  private static final String PAGE = "runbooks/procedures/one-to-three.md";
-
   private final Understudy root;
 
   @Option(
@@ -86,7 +80,7 @@ final class ClusterGrowVerb implements Callable<Integer> {
 
   private int addDevice(ClusterFile cluster) {
     DeviceAddition addition = DeviceAddition.of(cluster, file, device, address);
-    write(addition.text());
+    ClusterOptions.write(file, addition.text());
     return report(
         "Added %s to %s.\nNext: understudy cluster apply%s"
             .formatted(
@@ -102,21 +96,17 @@ final class ClusterGrowVerb implements Callable<Integer> {
   private int addHosts(ClusterFile cluster) {
     if (cluster.voters().size() > 1) {
       throw Failure.usage(
-          "%s already describes %d voting hosts, and was not changed. To add or replace others, see \"Replace or add a voting host\" in docs/reference/cluster-file.md."
+          "%s already describes %d voting hosts, and was not changed. `understudy cluster replace` replaces one that is lost; to add others, see \"Replace or add a voting host\" in docs/reference/cluster-file.md."
               .formatted(file, cluster.voters().size()));
     }
     ImmutableList<PublicHost> others = hosts("--standby", standbys);
     ImmutableList<PublicHost> votes = hosts("--witness", witnesses);
-    String first = cluster.voters().getFirst().id();
-    write(grown(cluster, others, votes));
+    ClusterOptions.write(file, grown(cluster, others, votes));
     String added =
         Stream.concat(others.stream(), votes.stream())
             .map(PublicHost::id)
             .collect(Collectors.joining(", "));
-    return report(
-        "Added %s to %s.\nNext: understudy cluster apply\nBy hand, install the bundles of %s first, and that of %s last; see %s."
-            .formatted(added, file, added, first, PAGE),
-        added);
+    return report("Added %s to %s.\nNext: understudy cluster apply".formatted(added, file), added);
   }
 
   private int report(String text, String added) {
@@ -162,15 +152,5 @@ final class ClusterGrowVerb implements Callable<Integer> {
       }
     }
     return hosts.build();
-  }
-
-  private void write(String text) {
-    try {
-      AtomicFile.replace(
-          file.toRealPath(), text, ImmutableSet.copyOf(Files.getPosixFilePermissions(file)));
-    } catch (IOException e) {
-      throw Failure.usage(
-          file + " cannot be written: check its folder and your permissions there.");
-    }
   }
 }

@@ -81,6 +81,10 @@ final class ClusterImportVerb implements Callable<Integer> {
       description = "The folder for the secrets, which must not exist yet (default: ./secrets).")
   private Path secrets = Path.of("secrets");
 
+  /** Setup takes the next steps by itself. */
+  @Option(names = "--within-setup", hidden = true)
+  private boolean withinSetup;
+
   ClusterImportVerb(Understudy root) {
     this.root = root;
   }
@@ -176,14 +180,17 @@ final class ClusterImportVerb implements Callable<Integer> {
         .missing()
         .forEach(name ->
             text.append(
-                "Missing: write %s yourself, on one line. Or set it on the node: install.sh asks for it, and so does `sudo understudy secret set %s`.\n"
-                    .formatted(secrets.resolve(name), name)));
+                "Missing: write %s yourself, on one line. Or let `setup` ask for it.\n"
+                    .formatted(secrets.resolve(name))));
     list(text, "Imported, but check these", taken.checks());
     list(text, "Not imported", taken.remarks());
+    if (withinSetup) {
+      return text.toString().stripTrailing();
+    }
     text.append(
         "Next: understudy cluster check%s\n"
             .formatted(out.equals(Path.of(ClusterOptions.FILE_DEFAULT)) ? "" : " " + out));
-    text.append("Later, give the folder to install.sh with --secrets, and remove it.");
+    text.append("Later, give the folder to `understudy cluster apply --secrets`, and remove it.");
     return text.toString();
   }
 

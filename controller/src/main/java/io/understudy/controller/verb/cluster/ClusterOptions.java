@@ -1,9 +1,14 @@
 package io.understudy.controller.verb.cluster;
 
+import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.text.Words;
+import io.understudy.files.AtomicFile;
 import io.understudy.settings.ConfigException;
+import io.understudy.settings.SettingsFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +36,24 @@ final class ClusterOptions {
     return read(file);
   }
 
+  /** As it was written, with its comments. */
+  String text() {
+    try {
+      return SettingsFile.text(file(), "name another with --file");
+    } catch (ConfigException e) {
+      throw Failure.usage(sentence(e));
+    }
+  }
+
+  /** Whether the user has named nothing, and no cluster file is in a usual place. */
+  boolean findsNothing() {
+    return file.equals(Path.of(FILE_DEFAULT)) && authority == null && !Files.exists(file);
+  }
+
+  void use(ClusterFolder folder) {
+    file = folder.file();
+  }
+
   Path file() {
     return file.toAbsolutePath().normalize();
   }
@@ -45,6 +68,17 @@ final class ClusterOptions {
         + e.problems().stream()
             .map(problem -> "\n  " + Words.visible(problem.toString()))
             .collect(Collectors.joining());
+  }
+
+  /** Replaces the text of a cluster file, which keeps its permissions. */
+  static void write(Path file, String text) {
+    try {
+      AtomicFile.replace(
+          file.toRealPath(), text, ImmutableSet.copyOf(Files.getPosixFilePermissions(file)));
+    } catch (IOException e) {
+      throw Failure.usage(
+          file + " cannot be written: check its folder and your permissions there.");
+    }
   }
 
   static ClusterFile read(Path file) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     name = "rotate",
     description = {
       "Replace keys and certificates, one stage at a time.",
-      "After each stage: render, and install the bundles on every host. Hosts of neighbouring"
+      "After each stage: run `understudy cluster apply`. Hosts of neighbouring"
           + " stages can talk, so their order does not matter; hosts two stages apart may not."
     })
 final class ClusterRotateVerb implements Runnable {

@@ -23,6 +23,8 @@ public final class ClusterVerb implements Runnable {
         .addSubcommand(new ClusterImportVerb(root))
         .addSubcommand(new ClusterGrowVerb(root))
         .addSubcommand(new ClusterApplyVerb(root))
+        .addSubcommand(new ClusterRecoverVerb(root))
+        .addSubcommand(new ClusterReplaceVerb(root))
         .addSubcommand(new ClusterRenderVerb(root))
         .addSubcommand(new ClusterDiffVerb(root))
         .addSubcommand(new ClusterQrVerb(root))

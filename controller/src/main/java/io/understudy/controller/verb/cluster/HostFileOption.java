@@ -25,7 +25,7 @@ public final class HostFileOption {
       throw Failure.usage(
           "This is not a host of a cluster: "
               + hostFile
-              + " does not exist (run the install.sh of this host's bundle first).");
+              + " does not exist (install it with `understudy cluster apply` or `setup` first).");
     } catch (IOException e) {
       throw Failure.usage(hostFile + " cannot be read: " + e.getMessage() + ".");
     } catch (IllegalArgumentException e) {
@@ -33,7 +33,7 @@ public final class HostFileOption {
           hostFile
               + " is not a valid host manifest: "
               + e.getMessage()
-              + " (install the bundle again, with an understudy of the same version).");
+              + " (run `understudy cluster apply` with an understudy of the same version).");
     }
   }
 }

@@ -3,7 +3,6 @@ package io.understudy.controller.verb.cluster;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.AuthorityException;
-import io.understudy.bundle.authority.Expiry;
 import io.understudy.bundle.authority.Material;
 import io.understudy.bundle.authority.Preview;
 import io.understudy.bundle.authority.VoterChange;
@@ -16,7 +15,6 @@ import io.understudy.controller.verb.Understudy;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A cluster file with the bundles rendered from it.
@@ -24,8 +22,7 @@ import java.util.stream.Stream;
  * @param made what does not exist yet, of a preview
  * @param refusal why rendering would be refused, of a preview
  * @param authorityIsNew whether its keys and certificates were made just now
- * @param warnings of the cluster file and of expiring certificates, one sentence each; they were
- *     printed
+ * @param warnings of the cluster file, one sentence each; they were printed
  */
 record RenderedCluster(
     ClusterFile cluster,
@@ -46,11 +43,11 @@ record RenderedCluster(
       Material material = authority.material(cluster, voters);
       return new RenderedCluster(
           cluster,
-          Renderer.render(cluster, material),
+          Renderer.render(cluster, material, authority.recordRevision(options.text())),
           ImmutableList.of(),
           Optional.empty(),
           isNew,
-          warned(root, cluster, material));
+          warned(root, cluster));
     } catch (AuthorityException e) {
       throw Failure.usage(e.sentence());
     }
@@ -62,29 +59,25 @@ record RenderedCluster(
     if (!Authority.exists(options.authority())) {
       refuseBeside(options.authority(), out);
       throw Failure.usage(
-          "There are no keys and certificates in %s: name the folder with --authority; understudy cluster render makes it."
+          "There are no keys and certificates in %s: name the folder with --authority, or rebuild it on a node with `understudy cluster recover`. For a new cluster, `understudy cluster render` makes it."
               .formatted(options.authority()));
     }
     try (Authority authority = open(options.authority(), cluster, root.environment().clock())) {
       Preview preview = authority.preview(cluster);
       return new RenderedCluster(
           cluster,
-          Renderer.render(cluster, preview.material()),
+          Renderer.render(cluster, preview.material(), authority.revisions(options.text())),
           preview.made(),
           preview.refusal(),
           false,
-          warned(root, cluster, preview.material()));
+          warned(root, cluster));
     } catch (AuthorityException e) {
       throw Failure.usage(e.sentence());
     }
   }
 
-  private static ImmutableList<String> warned(
-      Understudy root, ClusterFile cluster, Material material) {
-    ImmutableList<Expiry> ending = Expiry.of(material, root.environment().clock().instant());
-    ImmutableList<String> warnings =
-        Stream.concat(cluster.warnings().stream(), ending.stream().map(Expiry::sentence))
-            .collect(ImmutableList.toImmutableList());
+  private static ImmutableList<String> warned(Understudy root, ClusterFile cluster) {
+    ImmutableList<String> warnings = cluster.warnings();
     warnings.forEach(root.environment().notes()::println);
     return warnings;
   }
@@ -99,7 +92,7 @@ record RenderedCluster(
   private static void refuseBeside(Path authority, Path out) {
     if (BundleWriter.hasWritten(out)) {
       throw Failure.usage(
-          "There are bundles in %s, but the keys and certificates that they were made with are not in %s: name the folder with --authority, or restore its backup."
+          "There are bundles in %s, but the keys and certificates that they were made with are not in %s: name the folder with --authority, rebuild it on a node with `understudy cluster recover`, or restore its backup."
               .formatted(out, authority));
     }
   }

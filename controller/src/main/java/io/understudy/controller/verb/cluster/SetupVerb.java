@@ -1,9 +1,11 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.io.MoreFiles;
+import com.google.common.net.InetAddresses;
 import io.understudy.bundle.GitIgnore;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.cluster.ClusterDraft;
+import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
@@ -17,13 +19,13 @@ import io.understudy.controller.webapi.KeyFolder;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -172,9 +174,9 @@ public final class SetupVerb implements Callable<Integer> {
 
   private void refuseMisuse(ClusterFolder folder) {
     boolean installed = machine.has("etc/understudy/host.json");
-    if (installed && !Authority.exists(folder.path().resolve("authority"))) {
+    if (installed && !Authority.exists(folder.authority())) {
       throw Failure.usage(
-          "This machine already belongs to a cluster whose keys are not in %s. Change it from the folder of its cluster.yaml."
+          "This machine already belongs to a cluster whose keys are not in %s. Change it from the folder of its cluster.yaml, or rebuild that with `understudy cluster recover`."
               .formatted(folder.path()));
     }
     if (!Files.exists(folder.file())
@@ -207,7 +209,7 @@ public final class SetupVerb implements Callable<Integer> {
       Driver chosen =
           answer(
               driver,
-              "Driver: client-portal, ib-gateway or web-api",
+              "Driver: ib-gateway for the TWS API, client-portal for REST, or web-api for REST with OAuth keys",
               "client-portal",
               SetupVerb::driverOf);
       machine.requireFitFor(chosen);
@@ -215,9 +217,19 @@ public final class SetupVerb implements Callable<Integer> {
       verb.addAll(List.of("init", "" + folder.file(), "--driver", Format.printConstant(chosen)));
       verb.add("--mode=" + Format.printConstant(trades));
       verb.add("--gateway=" + root.gatewayName().orElse(Format.printConstant(trades)));
-      secondFactor.ifPresent(kind -> verb.add("--second-factor=" + kind));
+      if (chosen != Driver.WEB_API || secondFactor.isPresent()) {
+        verb.add(
+            "--second-factor="
+                + answer(
+                    secondFactor.or(
+                        () -> questions.possible() ? Optional.empty() : Optional.of("totp")),
+                    "Second factor: totp for one-time codes, push for IB Key, operator or none",
+                    "totp",
+                    word -> Format.printConstant(parsed(word, Format.oneOf(SecondFactor.class)))));
+      }
     } else {
       verb.addAll(List.of("import", "--out=" + folder.file(), "--secrets=" + folder.secrets()));
+      verb.add("--within-setup");
       mode.ifPresent(word -> verb.add("--mode=" + word));
       imports.forEach(file -> verb.add(file.toAbsolutePath().toString()));
     }
@@ -228,17 +240,32 @@ public final class SetupVerb implements Callable<Integer> {
                 address,
                 "Public address of this machine, for laptops and phones",
                 machine.publicAddress().orElse(NONE),
-                at -> parsed(at.equals(NONE) ? host : host + "=" + at, ClusterDraft.SINGLE_HOST)));
+                at -> hostAt(host, at)));
     verb.add("--operator=" + SetupMachine.fitted(user, "operator"));
-    Files.createDirectories(
-        folder.path(),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Files.createDirectories(folder.path(), ClusterFolder.PRIVATE);
     if (imports.isEmpty()) {
       quietly(verb.toArray(String[]::new));
     } else {
       // Its report names the settings that have no equivalent.
       execute(root.environment(), verb.toArray(String[]::new));
     }
+  }
+
+  /** A typed word such as "yes" would pass for a host name. */
+  private PublicHost hostAt(String host, String at) {
+    if (at.equals(NONE)) {
+      return parsed(host, ClusterDraft.SINGLE_HOST);
+    }
+    boolean inTunnel =
+        InetAddresses.isInetAddress(at)
+            && !at.contains(":")
+            && ClusterDraft.SUBNET_DEFAULT.hasHost(at);
+    if (inTunnel || (address.isEmpty() && !at.matches(".*[.:].*"))) {
+      throw Failure.usage(
+          "Cannot use '%s' (expected: a public address like 198.51.100.1, a name like alpha.example.org, or none)"
+              .formatted(at));
+    }
+    return parsed(host + "=" + at, ClusterDraft.SINGLE_HOST);
   }
 
   /** The cluster of the folder, if it is one that this run may install. */
@@ -342,6 +369,9 @@ public final class SetupVerb implements Callable<Integer> {
     }
     out.println("Status page: https://%s:%d/".formatted(node, cluster.ports().page()));
     out.println("Settings:    " + folder.file());
+    if (!cluster.alerts().wanted()) {
+      out.println("Alerts:      none, so no one is told of a failure; see docs/operate/alerts.md");
+    }
     out.println(
         healthy
             ? "Next: understudy login --reason \"first day\""

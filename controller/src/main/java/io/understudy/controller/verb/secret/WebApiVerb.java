@@ -130,7 +130,7 @@ public final class WebApiVerb implements Runnable {
 
   @Command(
       name = "pack",
-      description = "Check keys, and write them all into one file, which install.sh asks for.")
+      description = "Check keys, and write them all into one file, which `apply` asks for.")
   int pack(
       @Parameters(paramLabel = "DIR", description = "The directory of the keys.") Path directory,
       @Parameters(paramLabel = "FILE", description = "A new private file, such as live-keys.")

@@ -42,8 +42,7 @@ final class ClusterDoctorVerbTest {
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err())
-        .contains(
-            "This is not a host of a cluster: " + none + " does not exist (run the install.sh");
+        .contains("This is not a host of a cluster: " + none + " does not exist (install it with");
   }
 
   @Test

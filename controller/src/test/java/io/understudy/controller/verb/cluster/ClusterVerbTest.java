@@ -82,7 +82,7 @@ final class ClusterVerbTest {
     assertThat(grown.exitCode()).as(grown.err()).isZero();
     assertThat(grown.out())
         .contains("Added beta, gamma to " + file)
-        .contains("install the bundles of beta, gamma first, and that of alpha last");
+        .contains("Next: understudy cluster apply");
     assertThat(ClusterFile.load(file).hosts().values())
         .extracting(Host::id, Host::role, Host::address)
         .containsExactly(

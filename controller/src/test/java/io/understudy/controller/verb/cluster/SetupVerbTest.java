@@ -11,6 +11,7 @@ import io.understudy.simulator.InstallWebApiKeys;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ class SetupVerbTest {
 
   @Test
   void aRunAfterAFailureAsksAndFetchesNothingTwice() throws Exception {
-    harness.terminal.types("", "paper", "198.51.100.1");
+    harness.terminal.types("?", "", "paper", "push", "yes", "10.77.0.9", "198.51.100.1");
     failing = "install.sh";
     assertThatThrownBy(this::setup).hasMessageContaining("did not finish");
 
@@ -78,9 +79,9 @@ class SetupVerbTest {
             "%1$s/bundles/vps-7/install.sh --debs %1$s/debs --adopt --user anna-b=Anna.B --program %1$s/programs/clientportal.gw.zip"
                 .formatted(folder))
         .endsWith("systemctl start understudyd.service", "understudy cluster doctor");
-    assertThat(folder.resolve("cluster.yaml")).content().contains("198.51.100.1");
+    assertThat(folder.resolve("cluster.yaml")).content().contains("198.51.100.1", "push");
     assertThat(harness.printed())
-        .contains("https://10.77.0.1:4002 (paper)", "Next: understudy login");
+        .contains("https://10.77.0.1:4002 (paper)", "Alerts:      none", "Next: understudy login");
     assertThatThrownBy(() -> setup("--mode", "live")).hasMessageContaining("differ from");
   }
 
@@ -153,6 +154,14 @@ class SetupVerbTest {
 
     assertThat(harness.runAsIs("cluster", "backup").out())
         .contains("cluster: main", "authority/state", "PRIVATE KEY");
+    assertThat(harness.runAsIs("cluster", "backup", "--to=" + top + "/no/folder").exitCode())
+        .isOne();
+    assertThat(doctorSays()).contains(Symptom.AUTHORITY_WITHOUT_BACKUP);
+
+    Path backup = top.resolve("backup.tar");
+    assertThat(harness.runAsIs("cluster", "backup", "--to=" + backup).exitCode()).isZero();
+    assertThat(Files.readString(backup, StandardCharsets.ISO_8859_1))
+        .contains("authority/state", "debs/understudy-node_", "programs/clientportal.gw.zip");
     var _ = render();
     assertThat(doctorSays()).doesNotContain(Symptom.AUTHORITY_WITHOUT_BACKUP);
     assertThat(harness.runAsIs("cluster", "check").err()).doesNotContain("only copy");

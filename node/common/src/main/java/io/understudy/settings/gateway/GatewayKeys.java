@@ -48,7 +48,7 @@ public final class GatewayKeys {
 
   /** Why {@code cluster.yaml} refuses a secret, or the name of its file. */
   public static final String NO_SECRETS =
-      "does not belong in this file, which holds no secrets (remove it; install.sh asks for it on"
+      "does not belong in this file, which holds no secrets (remove it; apply asks for it on"
           + " the nodes)";
 
   /** The name of the tolerance for instrument classes that have none of their own. */
@@ -530,7 +530,7 @@ public final class GatewayKeys {
               "positions.url",
               new Type.Single<>(
                   Format.postgresqlUrl("them in user-file and password-file"),
-                  Format.postgresqlUrl("none; install.sh asks for them on the nodes"),
+                  Format.postgresqlUrl("none; apply asks for them on the nodes"),
                   Map.of("type", "string", "pattern", "^jdbc:postgresql://[^@]+$")),
               "jdbc:postgresql://HOST:PORT/DATABASE, without credentials.")
           .mandatory()
@@ -869,7 +869,7 @@ public final class GatewayKeys {
     return key(
             driver + ".client-token",
             TRUTH,
-            "Whether trading programs need a token, which install.sh asks for.")
+            "Whether trading programs need a token, which `apply` asks for.")
         .inClusterOnly()
         .byDefault(false);
   }

@@ -20,11 +20,13 @@ import java.util.Optional;
  * state                                what was made, how far rotations have come; no secrets
  * lock                                 held by the command that works here
  * backup                               hash of the state when the last backup was taken
+ * revisions                            a line for each state that bundles were made from
  * tunnel/wg0/hosts/HOST.key            WireGuard's private key of a host
  * tunnel/wg0/pairs/HOST.HOST.key       pre-shared key of two hosts
  * api/1/authority.pem                  key and certificate of the API's authority, generation 1
  * api/1/nodes/HOST.pem                 key and certificate of a node
  * api/1/operators/NAME.pem             the same of an operator
+ * api/1/pages/HOST.pem                 what the status page of a node shows to browsers
  * api/1/relays/HOST.pem                what the gateway program of a node shows to trading programs
  * coordination/1/authority.pem         the authority of ZooKeeper's servers and clients
  * coordination/1/clients/HOST.pem      a node towards ZooKeeper
@@ -133,7 +135,7 @@ public final class Authority implements AutoCloseable {
 
   /**
    * Everything that bundles need. Creates what new hosts, pairs and operators lack, revokes what
-   * former ones had, and keeps the rest.
+   * former ones had, renews what is due, and keeps the rest.
    *
    * @throws AuthorityException when a file is missing, damaged or open to others, when a
    *     certificate no longer fits the cluster file, or when other hosts vote than before and that
@@ -169,6 +171,7 @@ public final class Authority implements AutoCloseable {
       ClusterFile file, TunnelStore tunnels, CertificateStore certificates) {
     Instant now = clock.instant();
     State state = stateFile.state();
+    state.authorities().trusted().forEach(generation -> certificates.renew(generation, now));
     ClusterFile cluster = state.admitted(file);
     State after = state.withoutThoseWhoLeft(cluster).with(state.ensemble().of(cluster));
     ImmutableList.Builder<TunnelKeys> keys = ImmutableList.builder();
@@ -187,13 +190,14 @@ public final class Authority implements AutoCloseable {
     Material material =
         new Material(
             keys.build(),
-            trust(Scope.API),
-            trust(Scope.COORDINATION),
+            trust(Scope.API, certificates),
+            trust(Scope.COORDINATION, certificates),
             made.row(CertificateKind.NODE),
             made.row(CertificateKind.CLIENT),
             made.row(CertificateKind.SERVER),
             made.row(CertificateKind.OPERATOR),
             made.row(CertificateKind.RELAY),
+            made.row(CertificateKind.PAGE),
             after.revokedAtApi(),
             after.ensemble().serverIds(),
             after.ensemble().late(),
@@ -246,6 +250,25 @@ public final class Authority implements AutoCloseable {
     rotations.revoke(operator, serial);
   }
 
+  /** Revokes the certificates and tunnel keys of a host, so that it gets new ones. */
+  public void revokeHost(String host) {
+    stateFile.save(stateFile.state().withoutHost(host));
+  }
+
+  /** The text of {@link Revisions} that ends with the present state and that cluster file. */
+  public String revisions(String clusterText) {
+    return Revisions.with(folder.read(Revisions.FILE).orElse(""), stateFile.state(), clusterText);
+  }
+
+  /** As {@link #revisions}, and remembers it, because hosts may get it. */
+  public String recordRevision(String clusterText) {
+    String revisions = revisions(clusterText);
+    if (!folder.read(Revisions.FILE).equals(Optional.of(revisions))) {
+      folder.write(Revisions.FILE, revisions);
+    }
+    return revisions;
+  }
+
   /** Where all rotations stand. */
   public ImmutableList<Progress> progress() {
     return Progress.of(stateFile.state());
@@ -263,7 +286,7 @@ public final class Authority implements AutoCloseable {
     return Hashing.hmacSha256(key).hashUnencodedChars("fingerprints of secrets").toString();
   }
 
-  private String trust(Scope scope) {
+  private String trust(Scope scope, CertificateStore certificates) {
     StringBuilder pem = new StringBuilder();
     for (int generation : stateFile.state().authorities().trusted()) {
       pem.append(

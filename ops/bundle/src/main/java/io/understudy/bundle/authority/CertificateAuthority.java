@@ -1,5 +1,6 @@
 package io.understudy.bundle.authority;
 
+import com.google.common.collect.Comparators;
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -17,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -43,7 +45,15 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  */
 final class CertificateAuthority {
   static final Duration OWN_LIFE = Duration.ofDays(3650);
-  static final Duration LEAF_LIFE = Duration.ofDays(397);
+
+  /** An authority is renewed so long before its end. */
+  private static final Duration OWN_NOTICE = Duration.ofDays(365);
+
+  /** Apple's devices refuse a server certificate that lasts for years, whoever has issued it. */
+  private static final Duration PAGE_LIFE = Duration.ofDays(395);
+
+  /** The rest of a page certificate's life is longer than the month in which the status warns. */
+  private static final Duration PAGE_PERIOD = Duration.ofDays(350);
 
   /** Certificates are valid from shortly before they were issued, for hosts whose clocks differ. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
@@ -59,11 +69,32 @@ final class CertificateAuthority {
   }
 
   static CertificateAuthority create(String cluster, Scope scope, int generation, Instant now) {
+    X500Name name = name(cluster + " " + scope.word() + " " + generation, "authority", cluster);
+    return selfSigned(name, newSerial(), now.minus(CLOCK_TOLERANCE), now, newKeys());
+  }
+
+  /**
+   * The same authority with a later end, once that is due. Name, key and serial number stay, so a
+   * host with either certificate accepts what was issued under the other.
+   */
+  Optional<CertificateAuthority> renewed(Instant now) {
+    X509Certificate former = own.certificate();
+    return now.plus(OWN_NOTICE).isBefore(own.until())
+        ? Optional.empty()
+        : Optional.of(
+            selfSigned(
+                ownName(),
+                former.getSerialNumber(),
+                former.getNotBefore().toInstant(),
+                now,
+                new KeyPair(former.getPublicKey(), own.key())));
+  }
+
+  private static CertificateAuthority selfSigned(
+      X500Name name, BigInteger serial, Instant from, Instant now, KeyPair keys) {
     try {
-      KeyPair keys = newKeys();
-      X500Name name = name(cluster + " " + scope.word() + " " + generation, "authority", cluster);
       X509v3CertificateBuilder builder =
-          builder(name, name, now, now.plus(OWN_LIFE), keys.getPublic());
+          builder(name, name, serial, from, now.plus(OWN_LIFE), keys.getPublic());
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
       builder.addExtension(
           Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -74,19 +105,30 @@ final class CertificateAuthority {
     }
   }
 
-  /** Issues a certificate with a key of its own. It does not outlive the authority. */
+  /**
+   * When a certificate ends that is issued now: with the authority, unless browsers see it. Those
+   * of all pages end on the same day, so the warning of one node holds for the others.
+   */
+  Instant endOf(CertificateKind kind, Instant now) {
+    Instant start = own.certificate().getNotBefore().toInstant();
+    long periods = Math.floorDiv(Duration.between(start, now).toSeconds(), PAGE_PERIOD.toSeconds());
+    return kind == CertificateKind.PAGE
+        ? Comparators.min(
+            start.plus(PAGE_PERIOD.multipliedBy(periods)).plus(PAGE_LIFE), own.until())
+        : own.until();
+  }
+
+  /** Issues a certificate with a key of its own. */
   KeyedCertificate issue(Leaf leaf, Instant now) {
     try {
       KeyPair keys = leaf.kind() == CertificateKind.RELAY ? newRsaKeys() : newKeys();
-      Instant until = now.plus(LEAF_LIFE);
-      X500Name issuer =
-          X500Name.getInstance(own.certificate().getSubjectX500Principal().getEncoded());
       X509v3CertificateBuilder builder =
           builder(
-              issuer,
+              ownName(),
               X500Name.getInstance(subject(leaf).getEncoded()),
-              now,
-              until.isAfter(own.until()) ? own.until() : until,
+              newSerial(),
+              now.minus(CLOCK_TOLERANCE),
+              endOf(leaf.kind(), now),
               keys.getPublic());
       extend(builder, leaf);
       return new KeyedCertificate(signed(builder, own.key()), keys.getPrivate());
@@ -109,6 +151,10 @@ final class CertificateAuthority {
 
   KeyedCertificate own() {
     return own;
+  }
+
+  private X500Name ownName() {
+    return X500Name.getInstance(own.certificate().getSubjectX500Principal().getEncoded());
   }
 
   private void extend(X509v3CertificateBuilder builder, Leaf leaf)
@@ -161,10 +207,18 @@ final class CertificateAuthority {
         .build();
   }
 
-  private static KeyPair newKeys() throws GeneralSecurityException {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-    generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
-    return generator.generateKeyPair();
+  private static BigInteger newSerial() {
+    return new BigInteger(127, RANDOM).add(BigInteger.ONE);
+  }
+
+  private static KeyPair newKeys() {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+      generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("The JDK cannot make an EC P-256 key", e);
+    }
   }
 
   private static KeyPair newRsaKeys() throws GeneralSecurityException {
@@ -174,13 +228,18 @@ final class CertificateAuthority {
   }
 
   private static X509v3CertificateBuilder builder(
-      X500Name issuer, X500Name subject, Instant now, Instant until, PublicKey key)
+      X500Name issuer,
+      X500Name subject,
+      BigInteger serial,
+      Instant from,
+      Instant until,
+      PublicKey key)
       throws GeneralSecurityException, IOException {
     X509v3CertificateBuilder builder =
         new JcaX509v3CertificateBuilder(
             issuer,
-            new BigInteger(127, RANDOM).add(BigInteger.ONE),
-            Date.from(now.minus(CLOCK_TOLERANCE).truncatedTo(ChronoUnit.SECONDS)),
+            serial,
+            Date.from(from.truncatedTo(ChronoUnit.SECONDS)),
             Date.from(until.truncatedTo(ChronoUnit.SECONDS)),
             subject,
             key);

@@ -8,6 +8,8 @@ enum CertificateKind {
   OPERATOR(Scope.API, "operator", "operators", false, true),
   /** The gateway program behind a node's relay, towards trading programs. */
   RELAY(Scope.API, "relay", "relays", true, false),
+  /** A node's status page: the only kind that browsers see. */
+  PAGE(Scope.API, "page", "pages", true, false),
   CLIENT(Scope.COORDINATION, "client", "clients", false, true),
   SERVER(Scope.COORDINATION, "server", "servers", true, true);
 
@@ -58,6 +60,7 @@ enum CertificateKind {
       case NODE -> "node certificate of " + name;
       case OPERATOR -> "operator certificate of " + name;
       case RELAY -> "relay certificate of " + name;
+      case PAGE -> "status page certificate of " + name;
       case CLIENT -> "ZooKeeper client certificate of " + name;
       case SERVER -> "ZooKeeper server certificate of " + name;
     };

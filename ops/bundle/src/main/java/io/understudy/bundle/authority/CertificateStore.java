@@ -26,6 +26,15 @@ final class CertificateStore {
     }
   }
 
+  /** Gives the authorities of that generation a later end, if that is due. */
+  void renew(int generation, Instant now) {
+    for (Scope scope : Scope.values()) {
+      authority(scope, generation)
+          .renewed(now)
+          .ifPresent(made -> folder.write(authorityFile(scope, generation), made.own().pem()));
+    }
+  }
+
   void delete(int generation) {
     for (Scope scope : Scope.values()) {
       folder.delete(folderOf(scope, generation));
@@ -55,7 +64,7 @@ final class CertificateStore {
     }
   }
 
-  /** The stored certificate, checked; a new one if none was ever issued. */
+  /** The stored certificate, checked; a new one if none was issued, or if it would last longer. */
   WithState<Identity> leaf(State state, Leaf leaf, Instant now) {
     int generation = state.authorities().issuing();
     if (state.hasRevoked(generation, leaf.kind(), leaf.name())) {
@@ -74,7 +83,8 @@ final class CertificateStore {
     }
     String remedy = "restore it from a backup, or run `" + remedy(leaf) + "`";
     KeyedCertificate kept = parsed(file, text.get(), remedy);
-    if (!authority(leaf.kind().scope(), generation).issued(kept.certificate())) {
+    CertificateAuthority issuer = authority(leaf.kind().scope(), generation);
+    if (!issuer.issued(kept.certificate())) {
       throw damaged(file, "this authority did not issue its certificate", remedy);
     }
     if (leaf.kind() == CertificateKind.RELAY
@@ -83,7 +93,14 @@ final class CertificateStore {
       return issue(state, leaf, now);
     }
     requireFitting(file, leaf, kept.certificate());
-    return new WithState<>(remembered(state, leaf, kept), kept.identity());
+    State known = remembered(state, leaf, kept);
+    // The end of an operator's rotation would revoke the one that the operator has just been given.
+    boolean rotating =
+        leaf.kind() == CertificateKind.OPERATOR
+            && state.operator(leaf.name()) != OperatorStage.STEADY;
+    return kept.until().isBefore(issuer.endOf(leaf.kind(), now)) && !rotating
+        ? issue(known, leaf, now)
+        : new WithState<>(known, kept.identity());
   }
 
   /** Issues a certificate, in place of a stored one. */

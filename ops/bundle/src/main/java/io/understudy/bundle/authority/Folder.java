@@ -177,8 +177,9 @@ final class Folder implements KeyStorage, AutoCloseable {
     } catch (NoSuchFileException _) {
       throw new AuthorityException(
           path
-              + " does not exist: name the authority's folder with --authority, or restore it from"
-              + " a backup. For a new cluster `understudy cluster render` creates it.");
+              + " does not exist: name the authority's folder with --authority, or rebuild it on"
+              + " a node with `understudy cluster recover`. For a new cluster, `understudy cluster"
+              + " apply` creates it.");
     } catch (IOException e) {
       throw failed("read", path, e);
     }

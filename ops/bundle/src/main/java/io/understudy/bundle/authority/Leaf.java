@@ -31,6 +31,7 @@ record Leaf(
     ImmutableList.Builder<Leaf> leaves = ImmutableList.builder();
     for (Host node : cluster.nodes()) {
       leaves.add(of(cluster, CertificateKind.NODE, node, node.id(), "node"));
+      leaves.add(of(cluster, CertificateKind.PAGE, node, node.id(), "page"));
     }
     for (Operator operator : cluster.operators().values()) {
       String unit = operator.role().name().toLowerCase(Locale.ROOT);

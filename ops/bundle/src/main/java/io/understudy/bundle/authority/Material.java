@@ -22,6 +22,7 @@ import com.google.errorprone.annotations.Immutable;
  *     revoked is missing until a new one is issued
  * @param relays by host id: the gateway program behind a node's relay towards trading programs,
  *     valid for the relays of all nodes; none without such programs
+ * @param pages by host id: a node's status page towards browsers
  * @param revoked serials of revoked certificates of the API, sorted; they include those of nodes
  *     and operators that left the cluster, even if they returned
  * @param serverIds of the ZooKeeper servers by host id, lowest first; a host keeps its own
@@ -40,6 +41,7 @@ public record Material(
     ImmutableMap<String, Identity> coordinationServers,
     ImmutableMap<String, Identity> operators,
     ImmutableMap<String, Identity> relays,
+    ImmutableMap<String, Identity> pages,
     ImmutableList<String> revoked,
     ImmutableMap<String, Integer> serverIds,
     ImmutableSet<String> lateServers,

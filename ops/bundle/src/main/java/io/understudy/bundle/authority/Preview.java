@@ -47,6 +47,7 @@ public record Preview(Material material, ImmutableList<String> made, Optional<St
         material.coordinationServers(),
         material.operators(),
         material.relays(),
+        material.pages(),
         material.revoked(),
         material.serverIds(),
         material.lateServers(),

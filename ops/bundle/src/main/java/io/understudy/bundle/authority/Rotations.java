@@ -73,8 +73,7 @@ final class Rotations {
     }
     return Step.of(
         "The certificate %s of %s is revoked.".formatted(serial, operator),
-        "Run `understudy cluster render` and install the bundles of the nodes at once: each refuses"
-            + " it from then on.");
+        "Run `understudy cluster apply` at once: each node refuses it from then on.");
   }
 
   void revoke(String operator, String named) {
@@ -217,7 +216,7 @@ final class Rotations {
     }
     throw new AuthorityException(
         present
-            ? "%s has no certificate yet: run `understudy cluster render`, which makes it."
+            ? "%s has no certificate yet: run `understudy cluster apply`, which makes it."
                 .formatted(name)
             : "There is no operator %s in the cluster file (expected: one of %s)."
                 .formatted(name, String.join(", ", cluster.operators().keySet())));

@@ -202,6 +202,22 @@ record State(
     return after;
   }
 
+  /** With the certificates of a host revoked, and its tunnel keys forgotten. */
+  State withoutHost(String host) {
+    State after =
+        withRevoked(
+            issued.stream()
+                .filter(each -> each.kind() != CertificateKind.OPERATOR && each.name().equals(host))
+                .map(Issued::serial)
+                .toList());
+    for (String key : tunnelKeys.keySet()) {
+      if ((key.replace(' ', '/') + "/").indexOf("/" + host + "/") > 0) {
+        after = after.withTunnelKey(key, FORGOTTEN);
+      }
+    }
+    return after;
+  }
+
   /** Without the devices of operators whose certificates are revoked. */
   ClusterFile admitted(ClusterFile cluster) {
     return cluster.withoutDevicesOf(name -> operator(name) == OperatorStage.REVOKED);

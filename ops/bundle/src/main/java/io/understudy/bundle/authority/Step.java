@@ -11,8 +11,7 @@ import com.google.errorprone.annotations.Immutable;
  */
 @Immutable
 public record Step(String before, String will, String next) {
-  static final String EVERYWHERE =
-      "Run `understudy cluster render` and install the bundles on every host, in any order";
+  static final String EVERYWHERE = "Run `understudy cluster apply`, which must reach every host";
 
   static Step of(String will, String next) {
     return new Step("", will, next);

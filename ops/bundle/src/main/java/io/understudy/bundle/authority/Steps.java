@@ -82,23 +82,22 @@ final class Steps {
       case ISSUED ->
           Step.of(
               "%s gets a new certificate. The previous one stays valid.".formatted(name),
-              "Run `understudy cluster render`, install the bundle of %s's host or copy the folders of %s's devices, and check that `understudy status` works there. Then run %s again."
-                  .formatted(name, name, again));
+              "Run `understudy cluster apply`, copy the folders of %s's devices, and check that `understudy status` works there. Then run %s again."
+                  .formatted(name, again));
       case STEADY ->
           before == OperatorStage.ISSUED
               ? new Step(
                   "%s already uses the new certificate.".formatted(name),
                   "All previous certificates of %s are revoked.".formatted(name),
-                  "Run `understudy cluster render` and install the bundles of the nodes, which"
-                      + " refuse them from then on.")
+                  "Run `understudy cluster apply`: the nodes refuse them from then on.")
               : Step.of(
                   "%s gets a new certificate. The revoked ones stay revoked.".formatted(name),
-                  "Run `understudy cluster render`, and install the bundle of %s's host or copy the folders of %s's devices."
-                      .formatted(name, name));
+                  "Run `understudy cluster apply`, and copy the folders of %s's devices."
+                      .formatted(name));
       case REVOKED ->
           Step.of(
               "All certificates of %s are revoked, and none is issued.".formatted(name),
-              "Run `understudy cluster render` and install the bundles of the nodes at once: each refuses %1$s and the tunnels of %1$s's devices from then on. For a new certificate run %2$s."
+              "Run `understudy cluster apply` at once: each node refuses %1$s and the tunnels of %1$s's devices from then on. For a new certificate run %2$s."
                   .formatted(name, again));
     };
   }

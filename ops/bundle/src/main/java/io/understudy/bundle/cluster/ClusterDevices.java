@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds what a laptop needs to the text of a cluster file. It edits only entries on one line, as
- * {@link ClusterDraft} writes them. Pure.
+ * Edits endpoints and devices in the text of a cluster file. It adds only to entries on one line,
+ * as {@link ClusterDraft} writes them. Pure.
  */
 public final class ClusterDevices {
   /** Leaves room for hosts before the devices. */
@@ -36,6 +36,17 @@ public final class ClusterDevices {
   public static Optional<String> withEndpoint(String text, String host, HostAndPort endpoint) {
     return entry(text, "hosts", host)
         .map(keys -> inserted(text, keys.end(1), ", endpoint: \"%s\"".formatted(endpoint)));
+  }
+
+  /** The text in which that host has this endpoint in place of its own, in any layout. */
+  public static String moved(String text, Host host, HostAndPort endpoint) {
+    return host.endpoint()
+        .map(former ->
+            text.replaceAll(
+                "(endpoint: *)([\"']?)" + Pattern.quote(former.toString()) + "\\2(?![0-9])",
+                "$1\"" + endpoint + "\""))
+        .or(() -> withEndpoint(text, host.id(), endpoint))
+        .orElse(text);
   }
 
   /** The text in which that operator has the device. */

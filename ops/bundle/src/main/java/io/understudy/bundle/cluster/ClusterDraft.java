@@ -100,7 +100,7 @@ public record ClusterDraft(
         new StringBuilder(
             """
             # An Understudy cluster. `understudy cluster check` reports mistakes in this file,
-            # `understudy cluster render` creates a bundle for each host from it. It contains no secrets.
+            # `understudy cluster apply` brings all hosts to this state. It contains no secrets.
 
             cluster: %s
 

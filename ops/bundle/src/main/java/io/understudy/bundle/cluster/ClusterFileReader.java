@@ -54,7 +54,10 @@ final class ClusterFileReader {
   static ClusterFile load(Path file) throws ConfigException {
     Path absolute = file.toAbsolutePath().normalize();
     String text =
-        SettingsFile.text(absolute, "make one with `understudy cluster init`, or name another");
+        SettingsFile.text(
+            absolute,
+            "on a node of a cluster, `understudy cluster recover` rebuilds its folder; for a new"
+                + " cluster, make one with `understudy cluster init`; or name another");
     return read(absolute.toString(), new Document(text));
   }
 

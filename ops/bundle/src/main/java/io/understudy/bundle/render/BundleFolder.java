@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
  * host.sh tunnels.sh        parts of them
  * ensemble.sh secrets.sh
  * programs.sh monitoring.sh
- * engines.sh
+ * engines.sh origin.sh
  * compose.yaml              starts the host as containers
  * host                      the host's id
  * manifest                  a line for each file: MODE OWNER:GROUP TARGET
@@ -36,6 +36,7 @@ final class BundleFolder {
           "install.sh", "0755",
           "uninstall.sh", "0755",
           "host.sh", "0644",
+          "origin.sh", "0644",
           "tunnels.sh", "0644",
           "ensemble.sh", "0644",
           "programs.sh", "0644",

@@ -43,6 +43,7 @@ final class NodeYaml {
   static ImmutableList<RenderedFile> of(Place place) {
     Identity node = place.identity(place.material().nodes());
     Identity client = place.identity(place.material().coordinationClients());
+    Identity page = place.identity(place.material().pages());
     ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
     if (place.material().relays().containsKey(place.host().id())) {
       Identity relay = place.identity(place.material().relays());
@@ -55,6 +56,8 @@ final class NodeYaml {
             RenderedFile.open(CONFIG, config(place)),
             RenderedFile.open(TLS + "node.crt", node.certificate()),
             RenderedFile.secret(TLS + "node.key", node.key(), USER),
+            RenderedFile.open(TLS + "page.crt", page.certificate()),
+            RenderedFile.secret(TLS + "page.key", page.key(), USER),
             RenderedFile.secret(
                 TLS + "fingerprint.key", place.material().fingerprintKey() + "\n", USER),
             RenderedFile.open(AUTHORITY, place.material().apiTrust()),
@@ -79,6 +82,10 @@ final class NodeYaml {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("cluster", cluster.name());
     tree.put("node", place.host().id());
+    // A single node is never a standby, and need not restart when it gets an endpoint.
+    if (cluster.nodes().size() > 1) {
+      place.host().endpoint().ifPresent(at -> tree.put("public-address", at.getHost()));
+    }
     tree.put("state-directory", STATE);
     tree.put("tunnel-socket", TunnelUnits.SOCKET_PATH);
     tree.put("coordination", coordination(place));
@@ -113,6 +120,12 @@ final class NodeYaml {
     section.put("session-timeout", Place.printed(cluster.sessionTimeout()));
     if (cluster.nodes().size() == 1 && cluster.voters().size() == 1) {
       section.put("alone", true);
+    } else {
+      section.put(
+          "hosts",
+          cluster.voters().stream()
+              .sorted(Comparator.comparing(Host::id))
+              .collect(ImmutableMap.toImmutableMap(Host::id, Host::address)));
     }
     section.put(
         "tls",

@@ -2,6 +2,7 @@ package io.understudy.bundle.render;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.authority.Material;
+import io.understudy.bundle.authority.Revisions;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.doctor.HostManifest;
@@ -17,20 +18,23 @@ public final class Renderer {
    * One bundle for each host, in the file's order, and then for each device of an operator whose
    * certificate is not revoked.
    *
+   * @param revisions the text of {@link Revisions}
    * @throws IllegalArgumentException when the material lacks something of a host
    */
-  public static ImmutableList<Bundle> render(ClusterFile cluster, Material material) {
+  public static ImmutableList<Bundle> render(
+      ClusterFile cluster, Material material, String revisions) {
     ClusterFile admitted =
         cluster.withoutDevicesOf(operator -> !material.operators().containsKey(operator));
     return admitted.hosts().values().stream()
         .map(host -> new Place(admitted, material, host))
-        .map(place -> place.host().device() ? DeviceFiles.of(place) : bundle(place))
+        .map(place -> place.host().device() ? DeviceFiles.of(place) : bundle(place, revisions))
         .collect(ImmutableList.toImmutableList());
   }
 
-  private static Bundle bundle(Place place) {
+  private static Bundle bundle(Place place, String revisions) {
     HostRole role = place.host().role();
     ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
+    files.add(RenderedFile.open(Revisions.TARGET, revisions));
     files.addAll(WireGuardConf.of(place));
     files.addAll(TunnelNames.of(place));
     files.addAll(Firewall.of(place));

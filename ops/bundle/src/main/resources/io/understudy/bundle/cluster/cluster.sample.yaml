@@ -2,9 +2,9 @@
 #
 # A cluster: its hosts, its gateways, and who may command it. This file shows every key with its
 # default; keys marked "required" have none. `understudy cluster check FILE` reports mistakes in a
-# file, `understudy cluster render` creates a bundle for each host from it.
+# file, `understudy cluster apply` installs each host.
 #
-# Durations: 500ms, 6s, 2m, 1h. This file contains no secrets: install.sh asks for user names, passwords,
+# Durations: 500ms, 6s, 2m, 1h. This file contains no secrets: `apply` asks for user names, passwords,
 # shared secrets and tokens on the hosts that need them.
 
 cluster: main                       # required; 1 to 32 of a-z 0-9 -, beginning with a letter
@@ -109,7 +109,7 @@ gateways:
       java-options: [-Xmx128m]
       # The address of IBKR.
       upstream: https://api.ibkr.com
-      # Whether trading programs need a token, which install.sh asks for.
+      # Whether trading programs need a token, which `apply` asks for.
       client-token: false
       # Whether an order with a repeated cOID or Idempotency-Key gets the first result.
       orders-once: false
@@ -244,7 +244,7 @@ gateways:
     #   upstream: https://api.ibkr.com
     #   # Whether signatures cover the query (RFC 5849). Try false if calls for positions get 401.
     #   sign-query: true
-    #   # Whether trading programs need a token, which install.sh asks for.
+    #   # Whether trading programs need a token, which `apply` asks for.
     #   client-token: false
     #   # The address that IBKR sees, for OAuth 2.0. For each node: {NODE: VALUE}. Default: in a
     #   # cluster, the endpoint's IP address.

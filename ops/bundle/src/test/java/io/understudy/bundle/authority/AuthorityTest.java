@@ -3,19 +3,29 @@ package io.understudy.bundle.authority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Maps;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Operator;
+import io.understudy.files.Pem;
 import io.understudy.testing.DefaultTier;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -288,28 +298,93 @@ final class AuthorityTest {
   }
 
   @Test
-  void whatExpiresIsReportedAndNotReplaced() {
-    Material material = create(Clusters.MAIN);
-    assertThat(Expiry.of(material, NOW)).isEmpty();
+  void onlyThePagesCertificatesEndBeforeTheAuthorityAndAreRenewedInTime() {
+    Material first = create(Clusters.MAIN);
+    Instant end = NOW.plus(CertificateAuthority.OWN_LIFE);
+    assertThat(
+            Stream.of(
+                    first.nodes(),
+                    first.relays(),
+                    first.operators(),
+                    first.coordinationClients(),
+                    first.coordinationServers())
+                .flatMap(identities -> identities.values().stream()))
+        .hasSize(11)
+        .allMatch(identity -> identity.until().equals(end));
+    Instant pageEnds = first.pages().values().asList().getFirst().until();
+    assertThat(pageEnds).isBefore(NOW.plus(Duration.ofDays(397)));
+    assertThat(materialAt(NOW.plus(Duration.ofDays(340)))).isEqualTo(first);
 
-    Instant soon = NOW.plus(Duration.ofDays(397 - 44));
-    assertThat(Expiry.of(material, soon))
-        .hasSize(9)
-        .first()
-        .extracting(Expiry::sentence)
-        .isEqualTo(
-            "The node certificate of alpha expires on 2027-08-30: run `understudy cluster rotate"
-                + " certificates`, render, and install the bundles.");
-    Instant late = NOW.plus(Duration.ofDays(398));
-    assertThat(Expiry.of(material, late)).allMatch(Expiry::expired);
-    assertThat(Expiry.of(material, NOW.plus(Duration.ofDays(3650 - 100))))
-        .filteredOn(expiry -> !expiry.expired())
-        .extracting(Expiry::what)
-        .containsExactly("authority of the API", "authority of coordination");
+    Instant warned = pageEnds.minus(Duration.ofDays(30));
+    Material renewed = materialAt(warned);
+    assertThat(renewed.nodes()).isEqualTo(first.nodes());
+    assertThat(renewed.pages().values())
+        .allSatisfy(page ->
+            assertThat(page.until())
+                .isBetween(warned.plus(Duration.ofDays(300)), warned.plus(Duration.ofDays(397))));
+  }
 
-    try (Authority authority = Authority.open(folder, "main", InstantSource.fixed(late))) {
-      assertThat(authority.material(Clusters.MAIN)).isEqualTo(material);
+  @Test
+  void aRenewedAuthorityAndTheFormerOneAcceptEachOthersCertificates() throws Exception {
+    Material first = create(Clusters.MAIN);
+    Instant late = NOW.plus(CertificateAuthority.OWN_LIFE).minus(Duration.ofDays(30));
+
+    Material renewed = materialAt(late);
+
+    assertThat(renewed.nodes().values())
+        .allMatch(node -> node.until().equals(late.plus(CertificateAuthority.OWN_LIFE)));
+    assertThat(certificate(renewed.apiTrust()).getNotAfter())
+        .isAfter(Date.from(late.plus(Duration.ofDays(3000))));
+    for (Material trusting : List.of(first, renewed)) {
+      for (Material showing : List.of(first, renewed)) {
+        PKIXParameters trust =
+            new PKIXParameters(Set.of(new TrustAnchor(certificate(trusting.apiTrust()), null)));
+        trust.setRevocationEnabled(false);
+        trust.setDate(Date.from(late));
+        X509Certificate shown =
+            certificate(showing.nodes().values().asList().getFirst().certificate());
+        CertPathValidator.getInstance("PKIX")
+            .validate(
+                CertificateFactory.getInstance("X.509").generateCertPath(List.of(shown)), trust);
+      }
     }
+    assertThat(materialAt(late)).isEqualTo(renewed);
+  }
+
+  @Test
+  void aRevokedHostGetsNewKeysAndKeepsItsServerId() {
+    Material before = create(Clusters.MAIN);
+    try (Authority authority = Authority.open(folder, "main", InstantSource.fixed(NOW))) {
+      authority.revokeHost("alpha");
+    }
+
+    Material after = material(Clusters.MAIN);
+
+    TunnelKeys was = before.tunnels().getFirst();
+    TunnelKeys is = after.tunnels().getFirst();
+    assertThat(Maps.difference(was.hosts(), is.hosts()).entriesDiffering())
+        .containsOnlyKeys("alpha");
+    assertThat(Maps.difference(was.preSharedKeys(), is.preSharedKeys()).entriesDiffering())
+        .containsOnlyKeys("alpha/beta", "alpha/desk", "alpha/gamma");
+    assertThat(
+            Maps.difference(before.coordinationServers(), after.coordinationServers())
+                .entriesDiffering())
+        .containsOnlyKeys("alpha");
+    assertThat(after.revoked())
+        .contains(before.nodes().values().asList().getFirst().serial())
+        .doesNotContain(after.nodes().values().asList().getFirst().serial());
+    assertThat(after.operators()).isEqualTo(before.operators());
+    assertThat(after.serverIds()).isEqualTo(before.serverIds());
+  }
+
+  private Material materialAt(Instant time) {
+    try (Authority authority = Authority.open(folder, "main", InstantSource.fixed(time))) {
+      return authority.material(Clusters.MAIN);
+    }
+  }
+
+  private static X509Certificate certificate(String pem) {
+    return Pem.certificates(pem.getBytes(StandardCharsets.US_ASCII)).getFirst();
   }
 
   @Test

@@ -40,7 +40,9 @@ final class CertificateAuthorityTest {
         .extracting(leaf -> issue(leaf).certificate().getSubjectX500Principal().getName())
         .containsExactly(
             "CN=alpha,OU=node,O=main",
+            "CN=alpha,OU=page,O=main",
             "CN=beta,OU=node,O=main",
+            "CN=beta,OU=page,O=main",
             "CN=anna,OU=operator,O=main",
             "CN=watch,OU=viewer,O=main",
             "CN=nodes,OU=coordination,O=main",
@@ -75,7 +77,7 @@ final class CertificateAuthorityTest {
           switch (leaf.kind()) {
             case NODE, SERVER -> List.of(server, client);
             case OPERATOR, CLIENT -> List.of(client);
-            case RELAY -> List.of(server);
+            case RELAY, PAGE -> List.of(server);
           };
       assertThat(certificate.getExtendedKeyUsage()).isEqualTo(expected);
       assertThat(certificate.getBasicConstraints()).as("no authority").isEqualTo(-1);
@@ -86,10 +88,10 @@ final class CertificateAuthorityTest {
   }
 
   @Test
-  void aCertificateHoldsForThirteenMonthsAndFromALittleBefore() {
+  void aCertificateHoldsAsLongAsItsAuthorityAndFromALittleBefore() {
     X509Certificate certificate = issue(LEAVES.getFirst()).certificate();
     assertThat(certificate.getNotBefore().toInstant()).isEqualTo(NOW.minus(Duration.ofHours(1)));
-    assertThat(certificate.getNotAfter().toInstant()).isEqualTo(NOW.plus(Duration.ofDays(397)));
+    assertThat(certificate.getNotAfter().toInstant()).isEqualTo(API.own().until());
     assertThat(certificate.getPublicKey()).isInstanceOf(ECPublicKey.class);
     assertThat(((ECPublicKey) certificate.getPublicKey()).getParams().getOrder().bitLength())
         .isEqualTo(256);

@@ -98,7 +98,9 @@ final class MembershipTest {
     }
     assertThat(back.revoked())
         .as("those of the API; coordination knows no list")
-        .containsExactly(Optional.ofNullable(first.nodes().get("delta")).orElseThrow().serial());
+        .containsExactlyInAnyOrder(
+            Optional.ofNullable(first.nodes().get("delta")).orElseThrow().serial(),
+            Optional.ofNullable(first.pages().get("delta")).orElseThrow().serial());
     assertThat(back.serverIds()).isEqualTo(first.serverIds());
     assertThat(material(DELTA_VOTES)).isEqualTo(back);
   }
@@ -159,7 +161,9 @@ final class MembershipTest {
         .extracting(TunnelKeys.HostKey::publicKey)
         .containsOnlyOnce(Preview.MADE_UP);
     assertThat(preview.material().revoked())
-        .containsExactly(Optional.ofNullable(first.nodes().get("beta")).orElseThrow().serial());
+        .containsExactlyInAnyOrder(
+            Optional.ofNullable(first.nodes().get("beta")).orElseThrow().serial(),
+            Optional.ofNullable(first.pages().get("beta")).orElseThrow().serial());
     assertThat(preview.refusal()).hasValueSatisfying(each -> assertThat(each).contains("delta"));
 
     try (Authority authority = Authority.open(folder, "main", CLOCK)) {

@@ -192,6 +192,6 @@ final class ClusterFileTest {
         .isInstanceOf(ConfigException.class)
         .hasMessageEndingWith(
             "nowhere.yaml: 1 problem\n"
-                + "  no such file (make one with `understudy cluster init`, or name another)");
+                + "  no such file (on a node of a cluster, `understudy cluster recover` rebuilds its folder; for a new cluster, make one with `understudy cluster init`; or name another)");
   }
 }

@@ -36,7 +36,7 @@ final class GatewayReaderTest {
           """
           relay: {listen: "10.77.0.1:4001"}    | relay.listen: is derived by render (set relay-port of the gateway instead)
           client-portal: {listen-port: 5001}   | client-portal.listen-port: is derived by render (set program-port of the gateway instead)
-          password-file: /etc/hunter2          | password-file: does not belong in this file, which holds no secrets (remove it; install.sh asks for it on the nodes)
+          password-file: /etc/hunter2          | password-file: does not belong in this file, which holds no secrets (remove it; apply asks for it on the nodes)
           timings: {fence-timeout: 1500ms}     | timings.fence-timeout: 1500ms (expected: at most a quarter of the cluster's session timeout less 100ms to shut the relay, 1400ms)
           timings: {logout-timeout: 600ms}     | timings.kill-grace: 500ms (expected: at most half of fence-timeout and of logout-timeout, 300ms)
           client-portal: {page-timeout: 1m}    | timings.login-timeout: 90s (expected: at least client-portal.page-timeout + pre-submit-delay + the wait for the second factor, 95s)

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BundleWriterTest {
   private static final ImmutableList<Bundle> STEADY =
-      Renderer.render(Clusters.MAIN, Materials.STEADY);
+      Renderer.render(Clusters.MAIN, Materials.STEADY, "");
   private static final ImmutableList<Bundle> ROTATING =
-      Renderer.render(Clusters.MAIN, Materials.ROTATING);
+      Renderer.render(Clusters.MAIN, Materials.ROTATING, "");
 
   @TempDir private Path folder;
 
@@ -92,7 +92,7 @@ class BundleWriterTest {
       Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH));
     }
     ImmutableMap<Path, String> before = contents();
-    assertThat(write(Renderer.render(Clusters.MAIN, Materials.STEADY))).isEmpty();
+    assertThat(write(Renderer.render(Clusters.MAIN, Materials.STEADY, ""))).isEmpty();
     assertThat(contents()).isEqualTo(before);
   }
 

@@ -117,7 +117,7 @@ class ComposeFileTest {
 
   private String together() throws BundleException, IOException {
     BundleWriter.writeTogether(
-        folder, Clusters.MAIN, Renderer.render(Clusters.MAIN, Materials.STEADY));
+        folder, Clusters.MAIN, Renderer.render(Clusters.MAIN, Materials.STEADY, ""));
     return Files.readString(folder.resolve("compose.yaml"));
   }
 }

@@ -183,7 +183,7 @@ final class DevicesTest {
       BundleWriter.write(
           folder.resolve("out"),
           cluster.name(),
-          Renderer.render(cluster, authority.material(cluster)));
+          Renderer.render(cluster, authority.material(cluster), ""));
     }
   }
 

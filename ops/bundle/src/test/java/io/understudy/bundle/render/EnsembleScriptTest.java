@@ -33,17 +33,17 @@ class EnsembleScriptTest {
     Files.writeString(folder.resolve("zoo.cfg"), SERVERS);
   }
 
-  private static String finding(String host, String sentence) {
+  private static String finding(String host, String name) {
     return """
     {
       "level": "ok",
-      "finding": "Healthy",
+      "finding": "%s",
       "subject": "ZooKeeper on %s",
-      "sentence": "%s",
+      "sentence": "Any words.",
       "remedy": ""
     }\
     """
-        .formatted(host, sentence);
+        .formatted(name, host);
   }
 
   private void doctorFinds(String... findings) throws IOException {
@@ -77,10 +77,10 @@ class EnsembleScriptTest {
   @Test
   void aServerIsRestartedWhileAllServe() throws IOException {
     doctorFinds(
-        finding("alpha", "It answers as follower."),
-        finding("alpha", "It grants the session timeout of 6000 ms."),
-        finding("beta", "It answers as follower."),
-        finding("gamma", "It answers as leader."));
+        finding("alpha", "Healthy"),
+        finding("alpha", "Healthy"),
+        finding("beta", "Healthy"),
+        finding("gamma", "Healthy"));
     assertThat(bash("", "serving").output()).isEqualTo("alpha\nbeta\ngamma\n");
     assertThat(mayRestart("")).isEqualTo("yes\n");
   }
@@ -88,9 +88,9 @@ class EnsembleScriptTest {
   @Test
   void whileAnotherIsDownOnlyWhenAPersonSaysSo() throws IOException {
     doctorFinds(
-        finding("alpha", "It answers as follower."),
-        finding("beta", "The server at 10.77.0.2:2281 does not answer: refused."),
-        finding("gamma", "It answers as leader."));
+        finding("alpha", "Healthy"),
+        finding("beta", "CoordinationUnreachable"),
+        finding("gamma", "Healthy"));
     assertThat(mayRestart("")).isEqualTo("no\n");
     assertThat(mayRestart("RESTART_ZOOKEEPER=true")).isEqualTo("yes\n");
   }

@@ -42,7 +42,10 @@ final class Materials {
     ImmutableMap.Builder<String, Identity> clients = ImmutableMap.builder();
     ImmutableMap.Builder<String, Identity> servers = ImmutableMap.builder();
     ImmutableMap.Builder<String, Identity> relays = ImmutableMap.builder();
+    ImmutableMap.Builder<String, Identity> pages = ImmutableMap.builder();
     for (Host host : Clusters.MAIN.nodes()) {
+      pages.put(
+          host.id(), API.issue("CN=" + host.id() + ",OU=page,O=main", host.id(), host.address()));
       nodes.put(
           host.id(), API.issue("CN=" + host.id() + ",OU=node,O=main", host.id(), host.address()));
       relays.put(
@@ -68,6 +71,7 @@ final class Materials {
         servers.buildOrThrow(),
         operators.buildOrThrow(),
         relays.buildOrThrow(),
+        pages.buildOrThrow(),
         ImmutableList.of("1f", "2a"),
         ImmutableMap.of("alpha", 1, "beta", 2, "gamma", 3),
         late,

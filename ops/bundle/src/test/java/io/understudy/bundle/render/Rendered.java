@@ -17,7 +17,7 @@ final class Rendered {
   }
 
   static Bundle bundle(ClusterFile cluster, Material material, Host host) {
-    return Renderer.render(cluster, material).stream()
+    return Renderer.render(cluster, material, "").stream()
         .filter(bundle -> bundle.host().id().equals(host.id()))
         .findFirst()
         .orElseThrow();

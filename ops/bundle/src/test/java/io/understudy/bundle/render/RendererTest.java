@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RendererTest {
   private static final String DRILL_TIMER = "/etc/systemd/system/understudy-drill.timer";
   private static final ImmutableList<Bundle> BUNDLES =
-      Renderer.render(Clusters.MAIN, Materials.ROTATING);
+      Renderer.render(Clusters.MAIN, Materials.ROTATING, "0123456789abcdef 1 1\n");
 
   private static String text(Bundle bundle) {
     return bundle.files().stream().map(RenderedFile::content).collect(toImmutableList()).toString();
@@ -41,7 +41,10 @@ class RendererTest {
 
   private static Stream<String> certificateKeys(Material material, Bundle bundle) {
     return Stream.of(
-            material.nodes(), material.coordinationClients(), material.coordinationServers())
+            material.nodes(),
+            material.pages(),
+            material.coordinationClients(),
+            material.coordinationServers())
         .flatMap(byHost -> byHost.entrySet().stream())
         .filter(entry -> !entry.getKey().equals(bundle.host().id()))
         .map(entry -> entry.getValue().key());
@@ -49,7 +52,8 @@ class RendererTest {
 
   @Test
   void theSameInputGivesTheSameBytes() {
-    assertThat(Renderer.render(Clusters.MAIN, Materials.ROTATING)).isEqualTo(BUNDLES);
+    assertThat(Renderer.render(Clusters.MAIN, Materials.ROTATING, "0123456789abcdef 1 1\n"))
+        .isEqualTo(BUNDLES);
   }
 
   @Test
@@ -131,6 +135,7 @@ class RendererTest {
             "/etc/understudy/firewall.nft",
             "/etc/understudy/host.json",
             "/etc/understudy/own-firewall.sh",
+            "/etc/understudy/revisions",
             "/etc/wireguard/wg0.conf",
             "/var/lib/understudy-zookeeper/myid");
   }
@@ -147,6 +152,7 @@ class RendererTest {
             "/etc/understudy/gate.nft",
             "/etc/understudy/host.json",
             "/etc/understudy/own-firewall.sh",
+            "/etc/understudy/revisions",
             "/etc/understudy/tls/authority.crt",
             "/etc/wireguard/wg0.conf");
   }

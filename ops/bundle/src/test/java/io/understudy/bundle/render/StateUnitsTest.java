@@ -46,7 +46,7 @@ class StateUnitsTest {
   void onlyRootOfTheTwoNodesCanReadAPassword() {
     String password = file(Materials.STEADY, Clusters.BETA, "copies-alpha.password").strip();
 
-    assertThat(Renderer.render(CLUSTER, Materials.STEADY))
+    assertThat(Renderer.render(CLUSTER, Materials.STEADY, ""))
         .flatExtracting(Bundle::files)
         .filteredOn(file -> file.content().contains(password))
         .hasSize(2)

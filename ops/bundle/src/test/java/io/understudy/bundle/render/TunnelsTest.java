@@ -52,7 +52,7 @@ final class TunnelsTest {
         var _ = authority.material(cluster);
         authority.carryOut(new Rotation.TunnelKeySet(), signal, cluster);
       }
-      return Renderer.render(cluster, authority.material(cluster));
+      return Renderer.render(cluster, authority.material(cluster), "");
     }
   }
 

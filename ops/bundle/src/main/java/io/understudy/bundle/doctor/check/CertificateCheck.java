@@ -31,8 +31,8 @@ final class CertificateCheck implements Check {
   private static final Duration ENDING = Duration.ofDays(30);
   private static final int ADDRESS_NAME = 7;
   private static final String RENEW =
-      "understudy cluster rotate certificates, render, and run install.sh";
-  private static final String REINSTALL = "run the bundle's install.sh";
+      "understudy cluster rotate certificates, then understudy cluster apply";
+  private static final String REINSTALL = "understudy cluster apply";
 
   @Override
   public String subject() {
@@ -160,7 +160,10 @@ final class CertificateCheck implements Check {
     }
     if (!now.isBefore(until)) {
       return new Finding(
-          Symptom.CERTIFICATE_EXPIRED, path, "The certificate expired at " + until + ".", RENEW);
+          Symptom.CERTIFICATE_EXPIRED,
+          path,
+          "The certificate expired at " + until + ".",
+          REINSTALL);
     }
     Duration left = Duration.between(now, until);
     if (left.compareTo(ENDING) < 0) {
@@ -168,7 +171,7 @@ final class CertificateCheck implements Check {
           Symptom.CERTIFICATE_ENDING,
           path,
           "The certificate expires in " + left.toDays() + " days, at " + until + ".",
-          RENEW);
+          REINSTALL);
     }
     return Finding.healthy(
         path, "The certificate is valid for another " + left.toDays() + " days.");

@@ -44,7 +44,7 @@ final class CoordinationCheck implements Check {
               Symptom.CHECK_FAILED,
               "ZooKeeper",
               "The bundle names no certificate for calls to the ZooKeeper servers.",
-              "understudy cluster render, and run its install.sh"));
+              "understudy cluster apply"));
     }
     Optional<String> missing = missing(identity.get(), machine);
     if (missing.isPresent()) {
@@ -53,7 +53,7 @@ final class CoordinationCheck implements Check {
               Symptom.TOOL_FAILED,
               "ZooKeeper",
               "The ZooKeeper servers cannot be queried: " + missing.get() + " is missing.",
-              "run the bundle's install.sh"));
+              "understudy cluster apply"));
     }
     Coordination coordination = manifest.coordination();
     Duration wanted = Duration.ofMillis(coordination.sessionTimeoutMillis());
@@ -264,6 +264,6 @@ final class CoordinationCheck implements Check {
         SERVER_FILE,
         "tickTime: %d (expected: %d; the lease relies on a ping between servers every half tick)"
             .formatted(tick, Math.min(TICK_MILLIS_MAX, coordination.tickMillis())),
-        "run the bundle's install.sh; " + RESTART);
+        "understudy cluster apply; " + RESTART);
   }
 }

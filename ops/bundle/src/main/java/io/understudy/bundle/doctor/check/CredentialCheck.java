@@ -66,7 +66,7 @@ final class CredentialCheck implements Check {
               "The credential is missing, and so is its sealed form "
                   + sealed
                   + "; without it understudyd does not start.",
-              "run the bundle's install.sh, which asks for it");
+              "understudy cluster apply, which asks for it");
       case Answer.Unknown<FileFacts> unknown -> Unanswered.file(path, unknown);
     };
   }

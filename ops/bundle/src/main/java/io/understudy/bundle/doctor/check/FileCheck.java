@@ -54,7 +54,7 @@ final class FileCheck implements Check {
                   Symptom.FILE_MISSING,
                   file.target(),
                   "The file is missing.",
-                  "run the bundle's install.sh"));
+                  "understudy cluster apply"));
       case Answer.Unknown<FileFacts> unknown -> List.of(Unanswered.file(file.target(), unknown));
     };
   }

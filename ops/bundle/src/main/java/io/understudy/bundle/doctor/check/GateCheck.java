@@ -32,7 +32,7 @@ final class GateCheck implements Check {
 
   private static final String SUBJECT = "gateway programs";
   private static final String REMEDY =
-      "render the bundle again and run its install.sh; sudo nft -f /etc/understudy/gate.nft shows"
+      "understudy cluster apply; sudo nft -f /etc/understudy/gate.nft shows"
           + " why the rules do not load";
 
   @Override

@@ -21,7 +21,7 @@ public final class LoneKeys {
               authority.toString(),
               "This machine may have the only copy of the authority: no backup is on record since"
                   + " its last change.",
-              "understudy cluster backup | age -p | ssh OTHER-MACHINE 'cat >understudy.tar.age'"));
+              "understudy cluster backup --to OTHER-MACHINE:understudy.tar"));
     }
     return findings.build();
   }

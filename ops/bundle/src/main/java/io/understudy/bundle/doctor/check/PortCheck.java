@@ -109,9 +109,7 @@ final class PortCheck implements Check {
                 capital(expected.program()),
                 toAll ? "all addresses" : socket.address(),
                 expected.address()),
-        "run the bundle's install.sh and restart the service; sudo ss -lntup 'sport = :"
-            + expected.port()
-            + "'");
+        "understudy cluster apply; sudo ss -lntup 'sport = :" + expected.port() + "'");
   }
 
   private static String capital(String words) {

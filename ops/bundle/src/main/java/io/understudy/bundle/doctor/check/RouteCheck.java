@@ -20,7 +20,7 @@ final class RouteCheck implements Check {
 
   /** Taking the interface down instead would cut the daemon off from ZooKeeper. */
   private static final String REMEDY =
-      "run the bundle's install.sh, which repairs routes while the interface stays up";
+      "understudy cluster apply, which repairs routes while the interface stays up";
 
   static ImmutableList<String> command(String address) {
     return ImmutableList.of("ip", "-4", "-o", "route", "get", address);

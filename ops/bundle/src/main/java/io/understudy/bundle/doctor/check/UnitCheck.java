@@ -65,7 +65,7 @@ final class UnitCheck implements Check {
               "systemd does not know the unit, or cannot read it: "
                   + found.map(facts -> facts.property("LoadState")).orElse("no answer")
                   + ".",
-              "run the bundle's install.sh; systemctl status " + unit));
+              "understudy cluster apply; systemctl status " + unit));
     }
     UnitFacts facts = found.get();
     List<Finding> findings = new ArrayList<>();
@@ -101,7 +101,7 @@ final class UnitCheck implements Check {
               Symptom.CORE_DUMPS_ON,
               unit,
               "A crash may write the daemon's memory, with its secrets, to the disk.",
-              "LimitCORE=0 in the unit: run the bundle's install.sh"));
+              "LimitCORE=0 in the unit: understudy cluster apply"));
     }
     return findings.isEmpty()
         ? List.of(Finding.healthy(unit, "It is active and starts at boot."))

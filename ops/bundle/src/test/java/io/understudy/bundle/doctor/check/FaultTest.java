@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each fault on an otherwise healthy node is found, and nothing else. */
@@ -76,6 +77,22 @@ final class FaultTest {
                       });
                 }))
         .toList();
+  }
+
+  /** By these names and subjects, apply and install.sh decide whether a server may restart. */
+  @Test
+  void programsFindEachServerByItsSubject() throws Exception {
+    StagedMachine machine = Healthy.machine(ALPHA);
+    machine.servers.put("beta", Answer.known(new ServerReport("", 0)));
+    machine.servers.remove("gamma");
+
+    assertThat(DoctorTest.examine(ALPHA, machine))
+        .filteredOn(finding -> finding.subject().startsWith("ZooKeeper on "))
+        .extracting(finding -> finding.subject() + ": " + finding.symptom().word())
+        .containsOnly(
+            "ZooKeeper on alpha: Healthy",
+            "ZooKeeper on beta: CoordinationWithoutQuorum",
+            "ZooKeeper on gamma: CoordinationUnreachable");
   }
 
   private static ImmutableList<Fault> tunnel() {

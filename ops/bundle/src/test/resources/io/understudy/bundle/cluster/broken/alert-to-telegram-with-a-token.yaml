@@ -11,4 +11,4 @@ operators:
   anna: {role: operator, host: desk}
 alerts: {telegram: {chat-id: -1001, token: "1:hunter2"}}
 # expected:
-#   alerts.telegram.token (line 12): does not belong in this file, which holds no secrets (remove it; install.sh asks for it on the nodes)
+#   alerts.telegram.token (line 12): does not belong in this file, which holds no secrets (remove it; apply asks for it on the nodes)

@@ -10,5 +10,5 @@ gateways:
 operators:
   anna: {role: operator, host: desk}
 # expected:
-#   gateways.live.username (line 9): does not belong in this file, which holds no secrets (remove it; install.sh asks for it on the nodes)
-#   gateways.live.password (line 9): does not belong in this file, which holds no secrets (remove it; install.sh asks for it on the nodes)
+#   gateways.live.username (line 9): does not belong in this file, which holds no secrets (remove it; apply asks for it on the nodes)
+#   gateways.live.password (line 9): does not belong in this file, which holds no secrets (remove it; apply asks for it on the nodes)

@@ -10,4 +10,4 @@ gateways:
 operators:
   anna: {role: operator, host: desk}
 # expected:
-#   gateways.live.positions.url (line 9): contains credentials (expected: none; install.sh asks for them on the nodes)
+#   gateways.live.positions.url (line 9): contains credentials (expected: none; apply asks for them on the nodes)

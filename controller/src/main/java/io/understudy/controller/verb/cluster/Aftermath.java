@@ -1,0 +1,32 @@
+package io.understudy.controller.verb.cluster;
+
+/** What is left for the owner after a host was replaced. */
+final class Aftermath {
+  private static final String NODE =
+      """
+        - Copy your engine's programs, images, units and settings to NAME. Only a declared state is copied for you.
+        - IBKR has seen no login from this machine. Log in at its website from that address, then try `understudy failover --to NAME`.
+        - Give NAME ssh access to the other hosts, so that it can repair them, and remove the old machine's key there.
+        - Whoever has the old disk has IBKR's secrets, and may have all keys. Unless it is destroyed, change the password and the second factor at IBKR, and store each with `sudo understudy secret set`.
+        - For the same reason, change the tunnel's keys with `understudy cluster rotate wireguard`.
+      """;
+
+  private static final String ANY =
+      """
+        - ZooKeeper still trusts the old certificates: end them with `understudy cluster rotate certificates --authorities`. A rotation has three stages, with `understudy cluster apply` after each.
+      """;
+
+  private static final String SKIPPED =
+      """
+        - Do not let the old machine boot while a skipped host has its former keys: the two could form a majority, and log in.
+      """;
+
+  private Aftermath() {}
+
+  static String of(String name, boolean node, boolean voterSkipped) {
+    String steps = (voterSkipped ? SKIPPED : "") + (node ? NODE : "") + ANY;
+    return ("NAME is replaced. Left to do (runbooks/procedures/lost-host.md):\n" + steps)
+        .replace("NAME", name)
+        .stripTrailing();
+  }
+}
