@@ -32,12 +32,14 @@ index_mirror() {
   done
 }
 
-# rent HOST PASSWORD: a user whose sudo asks for that password, a mirror, and the way to the played IBKR.
+# rent HOST PASSWORD: a user whose sudo asks for that password, ssh with keys alone, a mirror, and the way to the played IBKR.
 rent() {
   local disk trusted=/opt/understudy/runtime/lib/security/cacerts
   disk=$(disk "$1")
   on "$1" useradd --create-home --shell /bin/bash --groups sudo "$LOGIN"
   echo "$LOGIN:$2" | on "$1" chpasswd
+  echo 'PasswordAuthentication no' >"$disk/etc/ssh/sshd_config.d/keys-only.conf"
+  on "$1" systemctl restart ssh
   rm -f "$disk"/etc/apt/sources.list.d/*
   echo 'deb [trusted=yes] file:/srv/debian ./' >"$disk/etc/apt/sources.list"
   index_mirror >"$disk/srv/debian/Packages"
@@ -53,16 +55,40 @@ rent() {
 admit_by_ssh() {
   local from=$1 host
   shift
-  on "$from" runuser --login "$LOGIN" -c "mkdir -m 0700 .ssh && ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519"
+  on "$from" runuser --login "$LOGIN" -c "umask 077 && mkdir -p .ssh && { [ -e .ssh/id_ed25519 ] || ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519; }"
   for host in "$@"; do
-    on "$host" runuser --login "$LOGIN" -c 'umask 077 && mkdir -p .ssh && cat >.ssh/authorized_keys' <"$(disk "$from")/home/$LOGIN/.ssh/id_ed25519.pub"
+    on "$host" runuser --login "$LOGIN" -c 'umask 077 && mkdir -p .ssh && cat >>.ssh/authorized_keys' <"$(disk "$from")/home/$LOGIN/.ssh/id_ed25519.pub"
   done
 }
 
-# offer_packages HOST: in the user's folder `debs`.
+# rent_in_place_of HOST ADDRESS PASSWORD: a bare Debian with another host name and ssh key. The former machine, which has no power, is
+# HOST-old from now on, and keeps its disk and its address.
+rent_in_place_of() {
+  local old=$1-old address
+  address=$(public_address "$1")
+  umount "$(disk "$1")"
+  ip link del "v-$1"
+  ip netns del "$1"
+  mv "$WORLD/$1" "$WORLD/$old"
+  sed -i "/^$1 /s/ $address / $2 /" "$WORLD/hosts"
+  echo "$old stranger $address -" >>"$WORLD/hosts"
+  connect "$old" "$address"
+  mount_disk "$old"
+  write_entrance "$old"
+  connect "$1" "$2"
+  make_disk "$1"
+  sed -i "s/$1\$/new-$1/" "$(disk "$1")"/etc/{hostname,hosts}
+  write_entrance "$1"
+  boot "$1"
+  wait_for_boot "$1"
+  rent "$1" "$3"
+  on "$1" sh -c "hostname new-$1 && rm /etc/ssh/ssh_host_* && ssh-keygen -A >/dev/null && systemctl restart ssh"
+}
+
+# offer_packages HOST FOLDER [FROM]: in that folder of the user.
 offer_packages() {
-  install -D -m 0644 -t "$(disk "$1")/home/$LOGIN/debs" "$PACKAGES"/*.deb
-  on "$1" chown -R "$LOGIN:" "/home/$LOGIN/debs"
+  install -D -m 0644 -t "$(disk "$1")/home/$LOGIN/$2" "${3:-$PACKAGES}"/*.deb
+  on "$1" chown -R "$LOGIN:" "/home/$LOGIN/$2"
 }
 
 # offer_sources HOST: the last commit of this checkout to clone, and this machine's JDK, Maven and Maven repository to build it.

@@ -59,11 +59,12 @@ connect() {
 }
 
 # A disk is the shared root, which is never written to, under what the host changes.
+mount_disk() { mount -t overlay overlay -o "lowerdir=$WORLD/root,upperdir=$WORLD/$1/changes,workdir=$WORLD/$1/work" "$(disk "$1")"; } # HOST
 make_disk() { # HOST
-  local folder=$WORLD/$1 unit disk
+  local unit disk
   disk=$(disk "$1")
-  mkdir -p "$folder"/{changes,work,disk}
-  mount -t overlay overlay -o "lowerdir=$WORLD/root,upperdir=$folder/changes,workdir=$folder/work" "$disk"
+  mkdir -p "$WORLD/$1"/{changes,work,disk}
+  mount_disk "$1"
   : >"$disk/etc/machine-id"
   echo "$1" >"$disk/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$disk/etc/hosts"

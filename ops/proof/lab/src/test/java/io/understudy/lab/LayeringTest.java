@@ -27,7 +27,7 @@ final class LayeringTest {
           .put("trading", ImmutableList.of("process", "cluster"))
           .put("fault", BASE)
           .put("week", ImmutableList.of("process", "cluster", "trading", "fault"))
-          .put("hosts", ImmutableList.of("process", "cluster", "trading", "week"))
+          .put("hosts", ImmutableList.of("process", "cluster", "trading", "fault", "week"))
           .put("runbook", BASE)
           .put("upgrade", BASE)
           .put("alert", BASE)

@@ -59,7 +59,7 @@ public final class ClockAgent {
   }
 
   /** The options that let a JVM's clock follow the file; makes the agent's jar beside it. */
-  static String option(Path file) {
+  public static String option(Path file) {
     Path jar = file.resolveSibling("clock-agent.jar");
     Manifest manifest = new Manifest();
     Attributes attributes = manifest.getMainAttributes();
@@ -85,7 +85,7 @@ public final class ClockAgent {
   }
 
   /** From now on, within moments, the clock is that many seconds fast, or slow. */
-  static void step(Path file, long seconds) {
+  public static void step(Path file, long seconds) {
     PrivateFiles.write(file, Long.toString(seconds));
     Waiting.pause(POLL_PAUSE.multipliedBy(3));
   }

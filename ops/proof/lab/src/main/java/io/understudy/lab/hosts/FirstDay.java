@@ -27,7 +27,8 @@ final class FirstDay {
   /** As {@code ops/lib/first-day.sh} has it. */
   static final String USER = "anna";
 
-  private static final String SUDO_PASSWORD = "password-of-the-lab";
+  static final String FOLDER = "/home/" + USER + "/understudy-cluster";
+  static final String SUDO_PASSWORD = "password-of-the-lab";
   private static final Pattern NAME_TO_TYPE =
       Pattern.compile("Type the name of .*\\((.+)\\) to continue");
   private static final String HOSTS =
@@ -67,7 +68,11 @@ final class FirstDay {
   }
 
   String fromPackages() {
-    var _ = world.plumbing("offer_packages", first().id());
+    return fromPackages(world.packages());
+  }
+
+  String fromPackages(Path packages) {
+    var _ = world.plumbing("offer_packages", first().id(), "debs", packages.toString());
     String line = readme().fromPackages();
     var _ = types("cd ~/debs");
     var _ = types(line);
@@ -120,8 +125,12 @@ final class FirstDay {
 
   /** Types a line that has to succeed. */
   String types(String line) {
+    return types(terminal(), line);
+  }
+
+  String types(Terminal terminal, String line) {
     scene.narrator().typed(line);
-    String shown = terminal().types(LIMIT, line);
+    String shown = terminal.types(LIMIT, line);
     shown.lines().forEach(scene.narrator()::say);
     if (shown.contains(secret("password")) || shown.contains(secret("totp"))) {
       throw new LabException("`" + line + "` showed a secret on the terminal");
@@ -129,13 +138,23 @@ final class FirstDay {
     return shown;
   }
 
+  /** Carries a host's bundle there from the folder on a node, and runs its script. */
+  String byHand(DebianHost from, DebianHost host, String... options) {
+    Path there = host.disk(HostsInstall.BUNDLE);
+    if (Files.exists(there)) {
+      PrivateFiles.deleteTree(there);
+    }
+    HostsInstall.copyTree(from.disk(FOLDER + "/bundles/" + host.id()), there);
+    return HostsInstall.script(host, "install.sh", options);
+  }
+
   Terminal terminal() {
-    return scene.terminal(() ->
-        new Terminal(
-            first(),
-            USER,
-            world.folder().resolve("terminal-" + System.currentTimeMillis()),
-            this::answer));
+    return scene.terminal(() -> newTerminal(first()));
+  }
+
+  Terminal newTerminal(DebianHost host) {
+    return new Terminal(
+        host, USER, world.folder().resolve("terminal-" + System.currentTimeMillis()), this::answer);
   }
 
   /** The command line as the user has it after a login on that node, without any variable. */
@@ -219,6 +238,7 @@ final class FirstDay {
         .put("[y/N]", "y")
         .put("[Y/n]", "")
         .put("Driver: ", "")
+        .put("Second factor: ", "")
         .put("paper or live", "live")
         .put("Public address", first().publicAddress())
         .put("the user name at IBKR", secret("username"))

@@ -9,8 +9,7 @@ import java.time.Duration;
 
 /** A second operator gets a phone, which a Debian with the phone's tunnel plays. */
 final class FirstDayPhone {
-  private static final String FOLDER = "/home/" + FirstDay.USER + "/understudy-cluster";
-  private static final String DEVICE = FOLDER + "/bundles/night.phone";
+  private static final String DEVICE = FirstDay.FOLDER + "/bundles/night.phone";
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private FirstDayPhone() {}
@@ -20,7 +19,7 @@ final class FirstDayPhone {
     var _ =
         day.types(
             "sed -i -e '/^  night:/d' -e '/^operators:/a\\  night: {role: operator, devices: {phone: 10.77.0.31}}' %s/cluster.yaml"
-                .formatted(FOLDER));
+                .formatted(FirstDay.FOLDER));
     var _ = day.types(FirstDayUse.APPLY);
     DebianHost leader = day.settled();
     DebianHost phone = world.stranger();

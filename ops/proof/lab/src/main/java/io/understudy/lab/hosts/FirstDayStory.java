@@ -17,8 +17,14 @@ final class FirstDayStory {
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
               steps("packages", FirstDay::fromPackages),
+              Stream.of(powerCuts("packages")),
               furtherSteps(),
-              steps("clone", FirstDay::fromClone))
+              steps("clone", FirstDay::fromClone),
+              Stream.of(powerCuts("clone")),
+              steps("lost", FirstDay::fromPackages),
+              losses(),
+              steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
+              upgrades())
           .flatMap(Function.identity())
           .collect(ImmutableList.toImmutableList());
 
@@ -57,13 +63,47 @@ final class FirstDayStory {
     String name = NAME + "/" + variant + "/";
     return Stream.of(
         HostStory.vital(name + "hosts", "three rented hosts, and a user", FirstDay::rent),
-        step(name + "install", "the command line, from " + variant, installing),
+        step(name + "install", "the command line", installing),
         step(name + "serve", "the README's lines to a node that serves", FirstDay::serve),
-        step(name + "grow", "its lines to a cluster of three, with one login", FirstDay::grow),
+        step(name + "grow", "its lines to a cluster of three, with one login", FirstDay::grow));
+  }
+
+  private static HostStory powerCuts(String variant) {
+    return step(
+        NAME + "/" + variant + "/power-cuts",
+        "each host loses its power; status, halt and unhalt work on a node that is left",
+        FirstDayUse::powerCuts);
+  }
+
+  private static Stream<HostStory> losses() {
+    String name = NAME + "/lost/";
+    return Stream.of(
+        step(name + "foreign", "apply refuses the folder of a new init", LostHosts::foreignFolder),
+        step(name + "first", "the first host is lost while it leads", LostHosts::first),
         step(
-            name + "power-cuts",
-            "each host loses its power; status, halt and unhalt work on a node that is left",
-            FirstDayUse::powerCuts));
+            name + "standby", "the second host is lost, and with it the folder", LostHosts::second),
+        step(
+            name + "witness",
+            "the witness is lost; the first replace is interrupted",
+            LostHosts::witness),
+        step(name + "secret", "one secret set reaches both nodes", LostHosts::secret),
+        step(
+            name + "old-age",
+            "400 days after its certificates were issued, it trades and halts",
+            OldCertificates::serve));
+  }
+
+  private static Stream<HostStory> upgrades() {
+    String name = NAME + "/upgrade/";
+    return Stream.of(
+        step(
+            name + "by-hand",
+            "a daemon takes over after its packages were upgraded",
+            FirstDayUpgrade::byHand),
+        step(
+            name + "apply",
+            "apply upgrades all hosts while a client trades",
+            FirstDayUpgrade::apply));
   }
 
   /** These do not depend on where the packages came from, so one variant has them. */

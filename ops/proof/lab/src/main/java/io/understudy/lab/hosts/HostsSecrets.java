@@ -70,21 +70,22 @@ final class HostsSecrets {
     DebianHost standby = scene.world().other(leader);
     String daemon = leader.property(UNIT, "MainPID");
     int logins = scene.logins();
+    String setHere = SET + " --skip " + standby.id();
     var _ = leader.shell("cp %s %s".formatted(PASSWORD, KEPT));
     try {
-      String told = leader.shell("echo another | " + SET);
+      String told = leader.shell("echo another | " + setHere);
       if (!told.contains(standby.id())) {
         throw new LabException("secret set does not name the other node: " + told);
       }
       awaitNotReady(scene, standby);
     } finally {
-      var _ = leader.shell("%s <%s; rm %2$s".formatted(SET, KEPT));
+      var _ = leader.shell("%s <%s; rm %2$s".formatted(setHere, KEPT));
     }
     var _ = scene.settled();
     var _ = standby.shell("touch " + PASSWORD);
     awaitNotReady(scene, standby);
     String findings = standby.shell("understudy cluster doctor || true");
-    var _ = standby.shell("%s <%s".formatted(SET, PASSWORD));
+    var _ = standby.shell("%s --skip %s <%s".formatted(SET, leader.id(), PASSWORD));
     var _ = scene.settled();
     if (!findings.contains("CredentialNotInUse")) {
       throw new LabException("The doctor overlooks a password that was edited: " + findings);

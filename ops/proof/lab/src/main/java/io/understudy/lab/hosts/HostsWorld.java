@@ -76,6 +76,11 @@ final class HostsWorld {
     return environment("PACKAGES");
   }
 
+  /** The folder of the last release's packages. */
+  Path formerPackages() {
+    return environment("FORMER_PACKAGES");
+  }
+
   /** Whether the hosts are there. */
   boolean built() {
     return Files.exists(folder.resolve("built"));

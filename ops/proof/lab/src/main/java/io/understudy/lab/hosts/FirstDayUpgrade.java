@@ -1,0 +1,89 @@
+package io.understudy.lab.hosts;
+
+import io.understudy.lab.process.Finished;
+import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.Narrator;
+import io.understudy.lab.trading.TradingLog;
+import java.time.Duration;
+import java.util.List;
+
+/** The user of the first day has installed the last release, and gets this version. */
+final class FirstDayUpgrade {
+  private static final String JAVA = "/opt/understudy/runtime/release";
+
+  private FirstDayUpgrade() {}
+
+  static String byHand(FirstDay day) {
+    HostsWorld world = day.scene().world();
+    DebianHost node = world.host("standby");
+    if (day.settled().equals(node)) {
+      var _ = day.types("understudy failover --reason upgrade");
+    }
+    var _ = day.settled();
+    String daemon = node.property("understudyd", "MainPID");
+    String seen = "stat -c %%i /proc/%s/root%s".formatted(daemon, JAVA);
+    String before = node.shell(seen);
+    String java = node.says("cat", JAVA);
+    var _ = world.plumbing("offer_packages", node.id(), "new");
+    Finished upgraded =
+        node.run(FirstDay.LIMIT, "sh", "-c", "dpkg -i /home/" + FirstDay.USER + "/new/*.deb");
+    if (upgraded.exitCode() != 0 || !node.shell(seen).equals(before)) {
+      throw new LabException("The daemon has not kept its Java: " + upgraded.output());
+    }
+    // Its idle gateway program ends, so that the daemon has to start one.
+    node.shell("for pid in $(pgrep -P %s); do kill -KILL $pid; done".formatted(daemon));
+    var _ = day.settled();
+    var _ = day.types("understudy failover --reason upgrade");
+    if (!day.settled().equals(node) || !node.property("understudyd", "MainPID").equals(daemon)) {
+      throw new LabException("The daemon from before the upgrade does not serve");
+    }
+    return "it started its gateway and logged in; the packages have %s Java"
+        .formatted(node.says("cat", JAVA).equals(java) ? "the same" : "another");
+  }
+
+  static String apply(FirstDay day) {
+    HostsWorld world = day.scene().world();
+    var _ = world.plumbing("offer_packages", day.first().id(), "new");
+    String java = day.first().says("cat", JAVA);
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+    try (NodeClient client = new NodeClient(world, day.first())) {
+      long since = client.awaitAnswer();
+      Finished first =
+          day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --debs ~/new");
+      // The released command line cannot start ssh after it has replaced its own Java.
+      if (first.exitCode() != 0 && day.first().says("cat", JAVA).equals(java)) {
+        throw new LabException("The upgrade failed: " + first.output());
+      }
+      String second = day.types(FirstDayUse.APPLY);
+      if (!second.contains("the authority with all its keys")) {
+        throw new LabException("The plan does not say what is copied: " + second);
+      }
+      var _ = FirstDayUse.again(day);
+      day.expectHealth(world.hosts());
+      LostHosts.expectCopies(world);
+      expectLasting(world.nodes());
+      int switchovers = day.scene().logouts() - logouts;
+      TradingLog log = client.since(since);
+      if (day.scene().logins() - logins != switchovers || switchovers > 2) {
+        throw new LabException(
+            "Expected a planned switchover for each run at most; the broker saw %d logouts and %d logins"
+                .formatted(switchovers, day.scene().logins() - logins));
+      }
+      return "the first run ended with %d; %d planned switchovers, %d answers, longest pause %s"
+          .formatted(
+              first.exitCode(),
+              switchovers,
+              log.answers().size(),
+              Narrator.seconds(log.longestPause()));
+    }
+  }
+
+  private static void expectLasting(List<DebianHost> nodes) {
+    for (DebianHost node : nodes) {
+      node.shell(
+          "for file in /etc/understudy/tls/node.crt /etc/understudy/tls/relay.crt /etc/understudy/tls/coordination.crt /etc/understudy/operators/anna/anna.crt /etc/understudy-zookeeper/server.pem; do openssl x509 -noout -checkend %d -in $file; done"
+              .formatted(Duration.ofDays(3000).toSeconds()));
+    }
+  }
+}
