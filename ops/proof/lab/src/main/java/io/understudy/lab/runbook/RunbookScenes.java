@@ -30,7 +30,6 @@ final class RunbookScenes {
           .put("all-is-well", Scene.cluster(_ -> {}))
           .put("leaders-host-lost", Scene.cluster(world -> world.loseHost("a")))
           .put("leaders-host-lost-while-paused", Scene.cluster(RunbookScenes::loseWhilePaused))
-          .put("witness-lost", Scene.cluster(world -> world.loseServer(RunbookWorld.WITNESS)))
           .put("quorum-lost", Scene.cluster(RunbookScenes::loseQuorum))
           .put("two-hosts-lost", Scene.cluster(RunbookScenes::loseTwoHosts))
           .put("zookeeper-data-lost", Scene.cluster(RunbookScenes::loseData))
