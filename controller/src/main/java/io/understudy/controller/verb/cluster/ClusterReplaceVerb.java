@@ -80,7 +80,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
     Shell machine = connect(after);
     // A machine that has the present key at the present address is the one of an earlier run.
     boolean begun = lost.endpoint().equals(Optional.of(endpoint)) && hasKey(machine, before);
-    if (!begun) {
+    if (!begun && lost.role().node()) {
       refuseLeader(before);
     }
     boolean voterSkipped = after.voters().stream().map(Host::id).anyMatch(access::skips);
