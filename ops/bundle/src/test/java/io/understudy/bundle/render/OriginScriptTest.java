@@ -82,10 +82,10 @@ class OriginScriptTest {
     return Tool.run(
         "bash",
         "-c",
-        "set -Eeuo pipefail\n"
-            + Resource.text("host.sh")
+        Resource.text("host.sh")
             + Resource.text("origin.sh")
             + """
+            set -Eeuo pipefail
             BUNDLE=$1 FORCE=$2 TARGETS=("$1/authority.pem")
             INSTALLED=$1/host.json REVISIONS=$1/revisions REVOKED=$1/revoked ZOO_CFG=$1/zoo.cfg
             check_origin

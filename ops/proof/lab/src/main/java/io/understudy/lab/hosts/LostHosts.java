@@ -80,13 +80,13 @@ final class LostHosts {
         survivor,
         (terminal, command) -> {
           admit(world, survivor);
-          // It is killed when the survivors have the new keys, and the new machine has nothing yet.
+          // It is killed in the midst of changing the first host.
           expect(
               terminal,
-              "sh -c 'echo $$ >pid; exec %s' 2> >(tee >(grep -q '^gamma: installing' && kill -KILL $(cat pid)))"
+              "(f=/etc/understudy/revisions; r=$(cat $f); while [ \"$r\" = \"$(cat $f)\" ]; do sleep 0.1; done; kill -KILL $(cat pid)) & sh -c 'echo $$ >pid; exec %s'"
                   .formatted(command),
               KILLED,
-              "gamma: installing");
+              survivor.id() + ": installing");
           // Root's part of the killed command ends by itself.
           var _ =
               Waiting.until(
