@@ -28,6 +28,7 @@ public final class InstallIbGateway {
       """
       <?xml version="1.0" encoding="UTF-8"?>
       <config>
+        <general applicationName="IB Gateway 10.45" applicationVersion="(.1g) 20260401 10:00:00" />
         <variables>
           <variable name="javaOptions" value="--enable-native-access=ALL-UNNAMED \
       -Djdk.xml.elementAttributeLimit=10000 -Djdk.xml.maxGeneralEntitySizeLimit=0 \

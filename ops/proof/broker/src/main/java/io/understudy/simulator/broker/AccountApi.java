@@ -33,6 +33,9 @@ final class AccountApi {
 
   Optional<HttpResponse> answer(Call call, SsoSession session) {
     List<String> parts = List.of(call.path().substring(1).split("/", -1));
+    if (parts.contains("positions") && faults.active(Fault.Kind.UNREADABLE_POSITIONS)) {
+      return Optional.of(HttpResponse.json(400, Json.object().put("error", "Bad Request")));
+    }
     return switch (parts.getFirst()) {
       case "portfolio" -> portfolio(call, session, parts);
       case "portfolio2" -> portfolio2(call, session.user(), parts);
@@ -247,8 +250,8 @@ final class AccountApi {
   }
 
   /** The first answer of a session is empty, whatever was traded. */
-  private static HttpResponse trades(SsoSession session) {
-    boolean loaded = session.view().askTrades();
+  private HttpResponse trades(SsoSession session) {
+    boolean loaded = session.view().askTrades() && !faults.active(Fault.Kind.UNLISTED_FILLS);
     return HttpResponse.json(200, loaded ? session.user().holdings().listedTrades() : Json.array());
   }
 

@@ -21,6 +21,7 @@ final class AccountView {
   private final Set<Integer> definitions = new HashSet<>();
   private final Set<Integer> placed = new HashSet<>();
   private Optional<String> selected = Optional.empty();
+  private String filters = "";
   private int orderLists;
   private boolean tradesAsked;
 
@@ -51,6 +52,12 @@ final class AccountView {
     placed.add(orderId);
   }
 
+  /** The filters that apply to a list which names these; if sticky, none means the last ones. */
+  String filters(String named, boolean sticky) {
+    filters = sticky && named.isEmpty() ? filters : named;
+    return filters;
+  }
+
   /** Answers one more question for the orders. */
   OrderList nextOrderList(int coldLists) {
     orderLists++;
@@ -71,6 +78,7 @@ final class AccountView {
   void endBrokerage() {
     selected = Optional.empty();
     placed.clear();
+    filters = "";
     orderLists = 0;
     tradesAsked = false;
   }

@@ -394,7 +394,9 @@ public final class Broker implements AutoCloseable {
       judge.clientCalled(session.user().name(), session.source(), path, use, call.at());
     }
     // The gateway program's own calls are beyond anybody's control, so IBKR must tolerate them.
-    if (!call.byItself() && session.questions().interruptedBy(call)) {
+    if (!call.byItself()
+        && !faults.active(Fault.Kind.PATIENT_QUESTIONS)
+        && session.questions().interruptedBy(call)) {
       report.count(Report.Counter.VOIDED_QUESTIONS);
     }
     if (path.equals("/ws") && WebSocket.wanted(call.request())) {

@@ -60,7 +60,7 @@ final class BrokerageSessions {
     User user = asker.user();
     Holder wanted = new Holder.Gateway(asker);
     if (user.holder().isPresent() && !isHeldBy(user, asker)) {
-      if (!compete) {
+      if (!compete || faults.keepsHolder(user)) {
         change(asker, SsoSession.Brokerage.REFUSED);
         return;
       }

@@ -164,6 +164,7 @@ final class DesktopApi {
     answer.put("connected", connected(desktop));
     answer.put("time", now.toEpochMilli()).put("lag", faults.lag().toMillis());
     answer.put("user", user.name()).put("paper", user.paper());
+    faults.labels().forEach(answer.putArray("faults")::add);
     ObjectNode owned = user.holdings().snapshot();
     if (!owned.path("revision").equals(body.path("revision"))) {
       answer.setAll(owned);

@@ -59,7 +59,10 @@ final class Fault {
     ORDER_QUESTION,
     /** Confirming a question also places the orders of the void questions before it. */
     REVIVED_QUESTIONS,
-    /** The list of orders is empty and marked as loaded; of {@code account}, or of all. */
+    /**
+     * The list of orders, in both APIs, is empty and marked as loaded; of {@code account}, or of
+     * all.
+     */
     BLANK_ORDER_LIST,
     /** The list of orders is that of the selected account, whichever one the call names. */
     SELECTED_ORDER_LIST,
@@ -68,6 +71,30 @@ final class Fault {
      * {@code cOID} again.
      */
     FORGETFUL_SESSIONS,
+    /**
+     * While a gateway holds the session, a password gets no answer, and no other login takes it.
+     */
+    UNYIELDING_SESSION,
+    /** Positions cannot be listed. */
+    UNREADABLE_POSITIONS,
+    /** IB Gateway ignores a request for the time within four seconds of the last one. */
+    SLOW_TIME,
+    /** The {@code filters} of a list of orders apply to later lists too, until {@code force}. */
+    STICKY_FILTERS,
+    /** Other calls leave a question about an order open. */
+    PATIENT_QUESTIONS,
+    /** The {@code cOID} of a void question counts as registered. */
+    SPENT_QUESTION_IDS,
+    /** An order of an earlier session cannot be changed. */
+    FOREIGN_ORDERS,
+    /** IB Gateway refuses an order id that is more than 1,000 above the next one. */
+    DENSE_ORDER_IDS,
+    /** A request to cancel all orders cancels none. */
+    NO_CANCEL_ALL,
+    /** The lists of executions are empty. */
+    UNLISTED_FILLS,
+    /** The master client sees only its own executions. */
+    NO_MASTER_CLIENT,
     /** WebSocket connections stay open and say nothing. */
     SILENT_STREAM;
 

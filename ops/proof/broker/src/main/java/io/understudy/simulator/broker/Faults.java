@@ -51,6 +51,18 @@ final class Faults {
         || find(fault -> fault.kind() == Fault.Kind.OUTAGE && !fault.unseen()).isPresent();
   }
 
+  /** Whether the user's session stays with the gateway that has it, alive or not. */
+  boolean keepsHolder(User user) {
+    return activeFor(Fault.Kind.UNYIELDING_SESSION, user.name())
+        && user.holder().filter(Holder.Gateway.class::isInstance).isPresent();
+  }
+
+  /** The kinds in force, for a stand-in that plays a part of them. */
+  List<String> labels() {
+    dropSpent();
+    return faults.stream().map(fault -> fault.kind().label()).toList();
+  }
+
   /** How old a list may be. */
   Duration lag() {
     return find(Fault.Kind.LAGGING_LISTS).map(Fault::delay).orElse(Duration.ZERO);

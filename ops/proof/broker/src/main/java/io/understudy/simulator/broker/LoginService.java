@@ -159,7 +159,9 @@ final class LoginService {
     boolean locked = user != null && user.lockedAt(now);
     report.count(Report.Counter.SUBMISSIONS);
     judge.credentialsSubmitted(name, source, now, locked);
-    if (faults.active(Fault.Kind.LOGIN_HANG) || isWedged(source)) {
+    if (faults.active(Fault.Kind.LOGIN_HANG)
+        || isWedged(source)
+        || (user != null && faults.keepsHolder(user))) {
       report.login(now, name, source, "hung");
       return new Answer.Hang();
     }

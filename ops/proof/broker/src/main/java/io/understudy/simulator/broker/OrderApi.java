@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Placing, changing and cancelling orders. An order rests until the control API fills it.
+ * Placing, changing and cancelling orders. A market order is filled at once; any other rests until
+ * the control API fills it.
  *
  * <p>Guarded by the broker's lock.
  */
@@ -122,12 +124,25 @@ final class OrderApi {
     boolean forced = query.getOrDefault("force", "").equals("true");
     ObjectNode node = Json.object();
     boolean blank = faults.activeForAccount(Fault.Kind.BLANK_ORDER_LIST, account);
+    String filters =
+        session
+            .view()
+            .filters(
+                query.getOrDefault("filters", ""),
+                !forced && faults.active(Fault.Kind.STICKY_FILTERS));
     OrderRows.ofAccount(known(session, faults), account)
         .valueStream()
+        .filter(order -> filters.isEmpty() || passes(order, filters))
         .limit(forced || blank || state == AccountView.OrderList.COLD ? 0 : LISTED_MAX)
         .forEach(node.putArray("orders")::add);
     node.put("snapshot", !forced && state == AccountView.OrderList.LOADED);
     return HttpResponse.json(200, node);
+  }
+
+  /** IBKR's filters name a status in lower case, such as {@code pre_submitted}. */
+  private static boolean passes(JsonNode order, String filters) {
+    return Stream.of(filters.replace("_", "").split(",", -1))
+        .anyMatch(order.path("status").asText()::equalsIgnoreCase);
   }
 
   private HttpResponse place(Call call, SsoSession session, String account) {
@@ -158,6 +173,9 @@ final class OrderApi {
   }
 
   private boolean isRegistered(SsoSession session, String ownId) {
+    if (faults.active(Fault.Kind.SPENT_QUESTION_IDS) && session.questions().wasAbout(ownId)) {
+      return true;
+    }
     return session
         .user()
         .holdings()
@@ -215,6 +233,7 @@ final class OrderApi {
           session.user().name(), session.source(), wanted.path("cOID").asText(), call.at());
       session.view().placed(lastOrderId);
       answers.add(accepted(order));
+      Fills.ifAtMarket(holdings, order, call.at());
     }
     return HttpResponse.json(200, answers);
   }
@@ -226,9 +245,13 @@ final class OrderApi {
         .put("encrypt_message", "1");
   }
 
-  private static HttpResponse change(Call call, SsoSession session, String account, String id) {
+  private HttpResponse change(Call call, SsoSession session, String account, String id) {
     for (JsonNode order : OrderRows.ofAccount(session.user().holdings().orders(), account)) {
       if (order.path("orderId").asText().equals(id) && OrderRows.works(order)) {
+        if (faults.active(Fault.Kind.FOREIGN_ORDERS)
+            && !session.view().hasPlaced(order.path("orderId").asInt())) {
+          break;
+        }
         try {
           OrderRows.change((ObjectNode) order, call.body());
         } catch (BadInputException | NumberFormatException e) {
@@ -267,12 +290,16 @@ final class OrderApi {
   }
 
   /** What was cancelled stays in the list of the day. */
-  private static HttpResponse cancel(Call call, SsoSession session, String account, String id) {
+  private HttpResponse cancel(Call call, SsoSession session, String account, String id) {
     boolean all = id.equals("-1");
     boolean signed = call.request().query().keySet().containsAll(FUTURES_FIELDS);
     int cancelled = 0;
     for (JsonNode order : OrderRows.ofAccount(session.user().holdings().orders(), account)) {
-      if (!(all || order.path("orderId").asText().equals(id)) || !OrderRows.canBeCancelled(order)) {
+      boolean meant =
+          all
+              ? !faults.active(Fault.Kind.NO_CANCEL_ALL)
+              : order.path("orderId").asText().equals(id);
+      if (!meant || !OrderRows.canBeCancelled(order)) {
         continue;
       }
       if (signed || !FUTURES.contains(order.path("secType").asText())) {

@@ -64,6 +64,12 @@ final class OrderQuestions {
     return taken;
   }
 
+  /** Whether a void question was about an order with that {@code cOID}. */
+  boolean wasAbout(String ownId) {
+    return unplaced.stream()
+        .anyMatch(each -> each.orders().findValuesAsText("cOID").contains(ownId));
+  }
+
   boolean isVoid(String id) {
     return voided.contains(id);
   }

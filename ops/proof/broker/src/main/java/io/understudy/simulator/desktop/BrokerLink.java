@@ -18,6 +18,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,7 @@ public final class BrokerLink implements TradingBackend {
   private final String host;
   private volatile int loginPort;
   private volatile String session = "";
+  private volatile List<String> faults = List.of();
   private volatile Book lastBook = Book.EMPTY;
   private volatile Future<?> overdue = CompletableFuture.completedFuture(null);
   private final LaggingLists<Book> past = new LaggingLists<>();
@@ -147,6 +149,7 @@ public final class BrokerLink implements TradingBackend {
       JsonNode synced = reading.get(SILENCE_MAX.toMillis(), TimeUnit.MILLISECONDS);
       Book book = BookReader.read(synced, before);
       lastBook = book;
+      faults = synced.path("faults").valueStream().map(JsonNode::asText).toList();
       past.remember(Instant.now(), Duration.ofMillis(synced.path("lag").asLong()), () -> book);
       return book;
     } catch (TimeoutException | ExecutionException _) {
@@ -160,6 +163,11 @@ public final class BrokerLink implements TradingBackend {
   @Override
   public Book listed(String list, Book present) {
     return past.shown(list, Instant.now()).orElse(present);
+  }
+
+  @Override
+  public boolean plays(String fault) {
+    return faults.contains(fault);
   }
 
   @Override

@@ -146,7 +146,7 @@ final class ConfigurationDialog {
     return column(
         row(new JLabel("Set Auto " + action + " Time (HH:MM)"), field("time", "11:45")),
         either("morning", "AM", "PM"),
-        either("restart", "Auto restart", "Auto logoff"));
+        either("restart", caption("auto-restart", "Auto restart"), "Auto logoff"));
   }
 
   private JCheckBox box(String name, String caption) {

@@ -17,6 +17,7 @@ import javax.swing.SwingUtilities;
  *       WINDOW} at the beginning of a login also holds the login up until a button is pressed
  *   <li>{@code at-login ORDER} carries that out at each later login of this process; {@code
  *       dismiss} ends that, and closes the window that holds a login up
+ *   <li>{@code set NAME VALUE} changes a setting of the scenario
  *   <li>{@code hang} stops the event thread and the API, {@code freeze} the event thread alone;
  *       {@code resume} ends both
  *   <li>{@code exit N}, {@code stubborn}: ends at once; ignores SIGTERM
@@ -73,6 +74,11 @@ final class Orders {
         asking.ifPresent(prompt -> prompt.answer(Prompt.CLOSED));
       }
       case "at-login" -> atLogin.add(order.substring(words.getFirst().length()).strip());
+      case "set" -> {
+        if (!scenario.add(words.toArray(String[]::new))) {
+          System.err.println("Ignored an unknown setting: " + order);
+        }
+      }
       case "freeze" -> freeze();
       case "hang" -> {
         freeze();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What the windows do. A scenario is a text file; {@code #} begins a comment.
@@ -69,6 +70,8 @@ final class Scenario {
     DOWNLOAD_OPEN_ORDERS("no"),
     /** The "Master API client ID" until the configuration dialog sets another one. */
     MASTER_CLIENT(""),
+    /** The text of notice 2172, which each client of the API gets when it connects. */
+    VERSION_WARNING(""),
     /** How many API clients may be connected. */
     API_CLIENTS("32");
 
@@ -96,7 +99,7 @@ final class Scenario {
 
   record Timed(Duration after, String order) {}
 
-  private final Map<Setting, String> settings = new EnumMap<>(Setting.class);
+  private final Map<Setting, String> settings = new ConcurrentHashMap<>();
   private final Map<Moment, List<Timed>> orders = new EnumMap<>(Moment.class);
 
   private Scenario() {}
@@ -122,7 +125,8 @@ final class Scenario {
     return scenario;
   }
 
-  private boolean add(String[] words) {
+  /** Takes the three parts of a line; returns whether it is one of a scenario. */
+  boolean add(String[] words) {
     if (words.length < 3) {
       return false;
     }

@@ -132,6 +132,7 @@ final class SessionSteps {
               OrderIds.in(folder.orderIds(user)));
       ApiConfiguration.apply(saved, scenario, opened);
       opened.setFault(fault);
+      opened.setVersionWarning(scenario.get(Setting.VERSION_WARNING));
       api = Optional.of(opened);
     } catch (IOException e) {
       System.err.println("The API's port cannot be opened: " + e.getMessage());

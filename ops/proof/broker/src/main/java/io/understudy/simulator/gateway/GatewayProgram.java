@@ -26,6 +26,9 @@ import javax.net.ssl.SSLContext;
  * it, an unknown key of conf.yaml does, and SIGTERM ends it without a logout.
  */
 public final class GatewayProgram implements AutoCloseable {
+  /** In the form of the real program. A file {@code dist/version.txt} names another one. */
+  private static final String VERSION = "5ea1".repeat(10) + " Mon, 24 Apr 2023 15:41:53 -0400";
+
   private final GatewayConfig config;
   private final GatewayServer server;
   private final PresenceLink presence;
@@ -61,7 +64,9 @@ public final class GatewayProgram implements AutoCloseable {
       Path conf = confFile(workingDirectory, arguments);
       GatewayOptions options = GatewayOptions.read(workingDirectory);
       GatewayProgram program = start(workingDirectory, GatewayConfig.read(conf), options);
-      System.out.println("version: simulator");
+      Path version = workingDirectory.resolve("dist/version.txt");
+      System.out.println(
+          "version: " + (Files.exists(version) ? Files.readString(version).strip() : VERSION));
       System.out.println("Open " + program.address() + " to login");
       System.out.flush();
     } catch (IOException | ConfigException e) {

@@ -102,7 +102,8 @@ final class ApiClient {
       error(-1, 321, Notices.READ_ONLY);
       return true;
     }
-    if (server.fault() == ApiFault.NO_LISTS && id.equals("61")) {
+    if ((server.fault() == ApiFault.NO_LISTS || server.plays("unreadable-positions"))
+        && id.equals("61")) {
       error(-1, 2151, Notices.NO_POSITIONS);
       return true;
     }
@@ -169,6 +170,9 @@ final class ApiClient {
     error(-1, 2104, "Market data farm connection is OK:usfarm");
     error(-1, 2106, "HMDS data farm connection is OK:ushmds");
     error(-1, 2158, "Sec-def data farm connection is OK:secdefnj");
+    if (!server.versionWarning().isEmpty()) {
+      error(-1, 2172, server.versionWarning());
+    }
     if (!book.connected()) {
       error(-1, 1100, Notices.LOST);
     }
@@ -178,14 +182,17 @@ final class ApiClient {
   /** Users of ib_insync report that the program ignores a second request within a second. */
   private void time() throws IOException {
     if (server.fault() != ApiFault.NO_TIME && System.nanoTime() - timeAgainAt >= 0) {
-      timeAgainAt = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+      timeAgainAt =
+          System.nanoTime() + Duration.ofSeconds(server.plays("slow-time") ? 4 : 1).toNanos();
       send(messages.time(server.read("").time()));
     }
   }
 
   private void openOrders(Book book, boolean all) {
     for (Book.Order order : book.orders()) {
-      if (order.isListed() && (all || order.clientId() == clientId)) {
+      if (order.isListed()
+          && (all || order.clientId() == clientId)
+          && !server.plays("blank-order-list")) {
         openOrder(order, Optional.empty());
       }
     }
@@ -212,6 +219,7 @@ final class ApiClient {
     Book book = server.list("reqExecutions");
     for (Book.Execution execution : book.executions()) {
       book.order(execution.permId())
+          .filter(_ -> !server.plays("unlisted-fills"))
           .filter(order -> server.shows(order, clientId) && filter.admits(order, execution))
           .ifPresent(order -> {
             send(messages.execution(request, order, execution));

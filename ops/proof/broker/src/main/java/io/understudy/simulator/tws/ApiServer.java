@@ -53,6 +53,7 @@ public final class ApiServer implements AutoCloseable {
   private volatile boolean readOnly;
   private volatile OrderPolicy policy = OrderPolicy.NONE;
   private volatile ApiFault fault = ApiFault.NONE;
+  private volatile String versionWarning = "";
   private volatile boolean wedged;
   private final AtomicBoolean answerToLose = new AtomicBoolean();
   private volatile long lostSaid = System.nanoTime();
@@ -92,6 +93,15 @@ public final class ApiServer implements AutoCloseable {
   public void setFault(ApiFault wanted) {
     fault = wanted;
     wedged = false;
+  }
+
+  /** Each client that connects from now on gets this text as notice 2172, unless it is empty. */
+  public void setVersionWarning(String text) {
+    versionWarning = text;
+  }
+
+  String versionWarning() {
+    return versionWarning;
   }
 
   /** The next order, change or cancellation is carried out, and its client gets no answer. */
@@ -137,7 +147,12 @@ public final class ApiServer implements AutoCloseable {
 
   /** Orders that no API client placed count as those of client 0. */
   boolean shows(Book.Order order, int clientId) {
-    return order.clientId() == clientId || masterClient.equals(OptionalInt.of(clientId));
+    return order.clientId() == clientId
+        || (masterClient.equals(OptionalInt.of(clientId)) && !plays("no-master-client"));
+  }
+
+  boolean plays(String brokersFault) {
+    return desk.plays(brokersFault);
   }
 
   /** The connected clients that learn what happens to the order. */

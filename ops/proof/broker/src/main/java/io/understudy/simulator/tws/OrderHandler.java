@@ -33,6 +33,9 @@ final class OrderHandler {
   /** The permanent ids of the orders that this run has placed or seen working. */
   private final Map<Key, Integer> known = new HashMap<>();
 
+  /** Those that it has placed. */
+  private final Set<Key> placed = new HashSet<>();
+
   /** Orders that IBKR knows nothing of; they end with the program. */
   private final Map<Key, OrderRequest> untransmitted = new LinkedHashMap<>();
 
@@ -59,6 +62,8 @@ final class OrderHandler {
     if (existing.filter(order -> order.status().equals("Filled")).isPresent()) {
       client.error(id, 104, "Cannot modify a filled order.");
     } else if (existing.map(order -> !order.works()).orElseGet(() -> isSpent(key))) {
+      client.error(id, 103, "Duplicate order id");
+    } else if (existing.isPresent() ? isForeign(key) : isFarAhead(key)) {
       client.error(id, 103, "Duplicate order id");
     } else if (lacksParent(request)) {
       client.error(id, 135, "Can't find order with id = " + request.parentId());
@@ -129,6 +134,14 @@ final class OrderHandler {
         && !known.containsKey(parent);
   }
 
+  private boolean isForeign(Key key) {
+    return desk.plays("foreign-orders") && !placed.contains(key);
+  }
+
+  private boolean isFarAhead(Key key) {
+    return desk.plays("dense-order-ids") && key.orderId() - ids.next(key.clientId()) > 1_000;
+  }
+
   private boolean isSpent(Key key) {
     return key.orderId() < ids.next(key.clientId()) && !untransmitted.containsKey(key);
   }
@@ -162,6 +175,7 @@ final class OrderHandler {
     try {
       int permId = desk.place(order);
       known.put(key, permId);
+      placed.add(key);
       desk.read("").order(permId).map(Book.Order::fresh).ifPresent(this::tellOrder);
     } catch (IOException e) {
       rejected(client, order, e);
@@ -215,7 +229,7 @@ final class OrderHandler {
   void cancelAll() throws IOException {
     untransmitted.clear();
     for (Book.Order order : server.read("reqGlobalCancel").orders()) {
-      if (order.isListed()) {
+      if (order.isListed() && !desk.plays("no-cancel-all")) {
         var _ = desk.cancel(order.permId());
       }
     }

@@ -16,6 +16,11 @@ public interface TradingBackend {
     return present;
   }
 
+  /** Whether the broker's fault of that kind was in force at the last reading. */
+  default boolean plays(String fault) {
+    return false;
+  }
+
   /**
    * Places an order; returns IBKR's number for it.
    *
