@@ -138,6 +138,11 @@ final class StatusTable {
             "last change",
             gateway.hasLastTransition() ? transition(gateway.getLastTransition()) : "none yet"));
     lines.add(Map.entry("takeover", takeover(gateway)));
+    gateway.getCellsList().stream()
+        .filter(cell -> !cell.getProgramVersion().isEmpty())
+        .map(cell -> cell.getProgramVersion() + " on " + cell.getNode())
+        .reduce((first, second) -> first + ", " + second)
+        .ifPresent(text -> lines.add(Map.entry("program", text)));
     EngineLines.engines(gateway, cluster.getAt(), canvas)
         .forEach(text -> lines.add(Map.entry("engine", text)));
     EngineLines.state(gateway, cluster.getAt(), canvas)

@@ -47,6 +47,10 @@ enum WindowKind {
   /** Left open: the daemon ends the program before so long a wait. */
   TOO_MANY_ATTEMPTS(window -> window.says("Too many failed login attempts"), Answer.report()),
   PASSKEY_REQUIRED(window -> window.says("Required PassKey is not supported"), Answer.report()),
+  /** Whether it comes at the start or after a submission is not known. */
+  VERSION_REFUSED(
+      window -> window.says("is no longer supported") && window.says("version"),
+      Answer.press("OK")),
   /** Its button starts a browser, which asks the user's authenticator. */
   PASSKEY_PAGE(
       window -> isSecondFactor(window) && window.button("Authenticate", "Authenticate >") != null,
@@ -120,10 +124,7 @@ enum WindowKind {
               || window.says("password has expired"),
       Answer.press("OK", "Continue", "Acknowledge", "Close")),
   VERSION_NOTICE(
-      window ->
-          (window.says("is no longer supported") && window.says("version"))
-              || window.says("minimum supported version")
-              || window.says("will be desupported on"),
+      window -> window.says("minimum supported version") || window.says("will be desupported on"),
       Answer.press("OK")),
   NEWER_VERSION(
       window -> window.isTitled("Newer Version") || window.text().contains("Newer Version"),

@@ -173,7 +173,7 @@ final class KnownWindows {
               "simulation",
               NOTHING,
               "OK"),
-          row("IBKR 9", "This version is no longer supported", "version-notice", "OK", "OK"),
+          row("IBKR 9", "This version is no longer supported", "version-refused", "OK", "OK"),
           row("Enter export filename", "?", "log-export", NOTHING, "Open"),
           row("Starting application...", "", "connecting", NOTHING),
           row("Something else", "?", "unknown", NOTHING, "OK", "Yes", "Close"));

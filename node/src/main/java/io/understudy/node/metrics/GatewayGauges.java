@@ -7,6 +7,7 @@ import io.understudy.node.core.failover.NodeRecord.CellRecord;
 import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.GatewayId;
@@ -138,6 +139,9 @@ final class GatewayGauges {
     cell(MeterName.LAST_LOGIN_HERE, tags, cell -> seconds(cell.access().lastLogin()));
     cell(MeterName.SETTINGS_DIFFER, tags, cell -> number(!cell.recorded().settings().isEmpty()));
     cell(MeterName.WINDOW_OPEN, tags, cell -> number(cell.recorded().openWindow().isPresent()));
+    for (String subject : new String[] {Deadline.VERSION, Deadline.PASSWORD}) {
+      cell(MeterName.IBKR_DEADLINE, tags.and("subject", subject), cell -> deadline(cell, subject));
+    }
     cell(MeterName.STANDBY_UNTRIED, tags, cell -> number(cell.access().untried()));
     gauge(
         MeterName.LOGIN_CODE_REQUESTED,
@@ -150,6 +154,16 @@ final class GatewayGauges {
             number(
                 settings.maintenance().stream()
                     .anyMatch(window -> window.contains(clock.instant()))));
+  }
+
+  private static double deadline(CellRecord cell, String subject) {
+    return cell.recorded().program().stream()
+        .flatMap(program -> program.deadlines().stream())
+        .filter(each -> each.subject().equals(subject))
+        .mapToDouble(
+            each -> each.date().isEmpty() ? Double.POSITIVE_INFINITY : seconds(each.date()))
+        .min()
+        .orElse(0);
   }
 
   private void registerLedger() {

@@ -155,6 +155,12 @@ public enum MeterName {
       "",
       by("gateway"),
       "1 while a window of IB Gateway may block orders"),
+  IBKR_DEADLINE(
+      "understudy.ibkr.deadline.timestamp",
+      Kind.GAUGE,
+      "seconds",
+      by("gateway", "subject"),
+      "When IBKR ends the version or the password; +Inf if it names no date, 0 without a warning"),
   SHUT_OUT_UNTIL(
       "understudy.shut.out.until.timestamp",
       Kind.GAUGE,

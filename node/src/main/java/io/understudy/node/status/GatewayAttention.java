@@ -44,6 +44,10 @@ final class GatewayAttention {
             flow(gateway, OrderFlow.of(view, status)),
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
             logins(gateway, commands, status.at()),
+            gateway.getCellsList().stream()
+                .flatMap(cell ->
+                    cell.getDeadlinesList().stream()
+                        .map(each -> DeadlineAttention.of(cell, each, status.at()))),
             EngineAttention.of(view),
             gateway.getCellsList().stream()
                 .filter(Cell::hasOpenWindow)

@@ -131,7 +131,8 @@ final class FromStored {
             : Optional.empty(),
         message.getSettingsDifferences(),
         message.getSettingsRemarks(),
-        message.hasOpenWindow() ? Optional.of(message.getOpenWindow()) : Optional.empty());
+        message.hasOpenWindow() ? Optional.of(message.getOpenWindow()) : Optional.empty(),
+        ProgramMessages.report(message));
   }
 
   private static RelayRecord relay(Cell message) {

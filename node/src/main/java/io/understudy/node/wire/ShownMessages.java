@@ -70,6 +70,7 @@ public final class ShownMessages {
         .setSettingsDifferences(results.settings())
         .setSettingsRemarks(results.remarks());
     results.openWindow().ifPresent(cell::setOpenWindow);
+    results.program().ifPresent(program -> ProgramMessages.add(cell, program));
     for (TermResults.Compared compared : results.comparisons()) {
       ComparisonResult.Builder message =
           cell.addComparisonsBuilder()

@@ -53,6 +53,7 @@ final class ToStored {
     StoredNode.Builder message = node.toBuilder();
     for (Cell.Builder cell : message.getCellsBuilderList()) {
       cell.clearGatewayDetail();
+      cell.getDeadlinesBuilderList().forEach(deadline -> deadline.clearWords());
       cell.getWhyBuilder().setSentence(Sentence.cut(cell.getWhy().getSentence(), SHORT));
       cell.getComparisonsBuilderList().stream()
           .filter(result -> result.hasFailure())

@@ -12,6 +12,8 @@ import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.ProgramReport;
+import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.Reason;
@@ -98,6 +100,34 @@ class AttentionTest {
                 + " hold up orders: `understudy gateway windows live` shows it");
     Cluster shown = ClusterView.of(cluster.status(), ImmutableMap.of());
     assertThat(shown.getGateways(0).getVerdict().getDegraded()).isTrue();
+  }
+
+  @Test
+  void aDeadlineOfIbkrIsCriticalOnlyInItsLastWeek() {
+    announce(Deadline.VERSION, "", Optional.of(cluster.now().plus(Duration.ofDays(8))));
+    assertThat(said())
+        .containsExactly(
+            "WARNING gateway live: IBKR ends support for the version of IB Gateway on a on"
+                + " 2026-11-28: download the current installer, and run `understudy cluster apply"
+                + " --program FILE`");
+
+    announce(Deadline.PASSWORD, "", Optional.of(cluster.now().plus(Duration.ofDays(6))));
+    assertThat(said())
+        .singleElement()
+        .asString()
+        .startsWith("CRITICAL")
+        .contains("password expires on 2026-11-26");
+    Cluster shown = ClusterView.of(cluster.status(), ImmutableMap.of());
+    assertThat(shown.getGateways(0).getVerdict().getDegraded()).isFalse();
+
+    announce(Deadline.VERSION, "Upgrade soon", Optional.empty());
+    assertThat(said()).singleElement().asString().startsWith("WARNING").contains("Upgrade soon");
+  }
+
+  private void announce(String subject, String words, Optional<Instant> date) {
+    ProgramReport report =
+        new ProgramReport("10.45", ImmutableList.of(new Deadline(subject, words, date)));
+    cluster.results(A, TermResults.NONE.withProgram(report.ifAny()));
   }
 
   @Test

@@ -24,6 +24,8 @@ import io.understudy.node.core.failover.RelayRecord;
 import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.ProgramReport;
+import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Custody;
@@ -591,6 +593,13 @@ final class StoredRecordsTest {
         new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30), true),
         TermResults.claimedFor("r0")
             .withOpenWindow(Optional.of("Order Preview"))
+            .withProgram(
+                new ProgramReport(
+                        "10.45",
+                        ImmutableList.of(
+                            new Deadline(Deadline.VERSION, "soon", Optional.of(AT)),
+                            new Deadline(Deadline.PASSWORD, "", Optional.empty())))
+                    .ifAny())
             .compared("r1", report)
             .notCompared("r2", new TermResults.Failure(AT, "no such file"))
             .ifAny(),

@@ -599,6 +599,28 @@ groups:
           description: Everything works until then. It is not replaced automatically.
           now: *now
           runbook_url: runbooks/alerts/CertificateExpiring.md
+      - alert: IbkrDeadline
+        expr: max by (cluster, gateway, node, subject) (understudy_ibkr_deadline_timestamp_seconds) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            IBKR ends the {{ $labels.subject }} that node {{ $labels.node }} uses for gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} on
+            {{ $value | humanizeTimestamp | reReplaceAll " .*" "" | reReplaceAll "[+]Inf" "an unknown date" }}
+          description: Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy.
+          now: *now
+          runbook_url: runbooks/alerts/IbkrDeadline.md
+      - alert: IbkrDeadline
+        expr: (max by (cluster, gateway, node, subject) (understudy_ibkr_deadline_timestamp_seconds) > 0) < time() + 7 * 86400
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            IBKR ends the {{ $labels.subject }} that node {{ $labels.node }} uses for gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} on
+            {{ $value | humanizeTimestamp | reReplaceAll " .*" "" | reReplaceAll "[+]Inf" "an unknown date" }}
+          description: Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy.
+          now: *now
+          runbook_url: runbooks/alerts/IbkrDeadline.md
       # On a witness, the file systems on the path to ZooKeeper's data count.
       - alert: DiskFilling
         expr: >-

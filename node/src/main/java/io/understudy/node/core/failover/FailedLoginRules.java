@@ -37,7 +37,7 @@ final class FailedLoginRules {
       case LOCKED_OUT, WRONG_MODE, FACTOR_UNSUPPORTED, MESSAGES_UNREAD ->
           needOperator(cell, result);
       case SESSION_LEFT -> CompetingRules.found(cell, result.detail());
-      case CREDENTIALS_REFUSED, CODE_REFUSED, SUBMITTED, SESSION_RETAKEN ->
+      case CREDENTIALS_REFUSED, CODE_REFUSED, VERSION_REFUSED, SUBMITTED, SESSION_RETAKEN ->
           prepareAt(cell, tries.failed(0, result.detail()), soon);
       case NO_ANSWER, FORM_RETURNED -> {
         // The program may hang: the next login gets a new one.

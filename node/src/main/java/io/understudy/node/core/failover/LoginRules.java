@@ -47,6 +47,9 @@ final class LoginRules {
     if (!cell.due(stage.notBefore()) || !cell.mayAct() || cell.freshRecords().isEmpty()) {
       return;
     }
+    if (VersionRules.handsBack(cell, stage.tries().lastFailure())) {
+      return;
+    }
     if (!stage.started()) {
       cell.explain("StartingGateway", "starting the gateway");
       EffectId start = cell.effect(id -> new Effect.StartGateway(id, cell.gateway()));

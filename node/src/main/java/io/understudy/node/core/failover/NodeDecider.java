@@ -276,6 +276,7 @@ public final class NodeDecider {
         cell.results()
             .withSettings(status.settings().differences(), status.settings().remarks())
             .withOpenWindow(status.openWindow())
+            .withProgram(VersionRules.report(cell))
             .ifAny(),
         Optional.of(ProhibitionRules.compliance(cell, pass)),
         EnginePass.of(cell).map(EngineReport::record));

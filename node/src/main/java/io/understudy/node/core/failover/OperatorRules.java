@@ -27,6 +27,10 @@ final class OperatorRules {
     if (stage.cause() == Stage.OperatorCause.SECRET_OUTDATED && SecretRules.leftToAnother(cell)) {
       return;
     }
+    if (stage.cause() == Stage.OperatorCause.LOGIN_NOT_POSSIBLE
+        && VersionRules.handsBack(cell, cell.reason().sentence())) {
+      return;
+    }
     boolean acted =
         switch (stage.cause()) {
           case LOGINS_LOCKED -> unlocked(cell);

@@ -2,6 +2,7 @@ package io.understudy.node.core.failover;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param settings how the gateway program's settings differ from the declared ones; may be empty
  * @param remarks on settings that are not declared; may be empty
  * @param openWindow the title of a window of that program that can hold up orders
+ * @param program its version, and the deadlines that IBKR has announced
  */
 @Immutable
 public record TermResults(
@@ -25,7 +27,8 @@ public record TermResults(
     Optional<Failure> failure,
     String settings,
     String remarks,
-    Optional<String> openWindow) {
+    Optional<String> openWindow,
+    Optional<ProgramReport> program) {
   public static final TermResults NONE = claimedFor("");
 
   /** Few, because they are written with each renewal of the lease. */
@@ -53,15 +56,26 @@ public record TermResults(
 
   public static TermResults claimedFor(String switchover) {
     return new TermResults(
-        switchover, ImmutableList.of(), Optional.empty(), "", "", Optional.empty());
+        switchover,
+        ImmutableList.of(),
+        Optional.empty(),
+        "",
+        "",
+        Optional.empty(),
+        Optional.empty());
   }
 
   public TermResults withSettings(String differences, String undeclared) {
-    return new TermResults(switchover, comparisons, failure, differences, undeclared, openWindow);
+    return new TermResults(
+        switchover, comparisons, failure, differences, undeclared, openWindow, program);
   }
 
   public TermResults withOpenWindow(Optional<String> title) {
-    return new TermResults(switchover, comparisons, failure, settings, remarks, title);
+    return new TermResults(switchover, comparisons, failure, settings, remarks, title, program);
+  }
+
+  public TermResults withProgram(Optional<ProgramReport> value) {
+    return new TermResults(switchover, comparisons, failure, settings, remarks, openWindow, value);
   }
 
   public Optional<Compared> comparison(String requestId) {
@@ -72,13 +86,13 @@ public record TermResults(
   public TermResults compared(String requestId, ReconciliationReport report) {
     Compared result = new Compared(requestId, report.differing(), Optional.empty());
     return new TermResults(
-        switchover, with(result), Optional.empty(), settings, remarks, openWindow);
+        switchover, with(result), Optional.empty(), settings, remarks, openWindow, program);
   }
 
   public TermResults notCompared(String requestId, Failure why) {
     Compared result = new Compared(requestId, 0, Optional.of(why.sentence()));
     return new TermResults(
-        switchover, with(result), Optional.of(why), settings, remarks, openWindow);
+        switchover, with(result), Optional.of(why), settings, remarks, openWindow, program);
   }
 
   /** A request keeps its first result, so every reader gets the same answer. */

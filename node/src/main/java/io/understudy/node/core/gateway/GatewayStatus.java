@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param reach what the driver's probe says of IBKR, if this check included that probe
  * @param settings whether the program's own settings are the declared ones
  * @param openWindow the title of a window that can hold up orders; no decision depends on it
+ * @param program empty for a driver without a program, and before the program's first start
  */
 @Immutable
 public record GatewayStatus(
@@ -29,7 +30,8 @@ public record GatewayStatus(
     Optional<Instant> shutOutUntil,
     Reach reach,
     SettingsCheck settings,
-    Optional<String> openWindow) {
+    Optional<String> openWindow,
+    Optional<ProgramReport> program) {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
           ProcessState.UNKNOWN,
@@ -57,22 +59,52 @@ public record GatewayStatus(
         shutOutUntil,
         Reach.UNKNOWN,
         SettingsCheck.AGREES,
+        Optional.empty(),
         Optional.empty());
   }
 
   public GatewayStatus with(Reach value) {
     return new GatewayStatus(
-        process, session, detail, brokerClockOffset, shutOutUntil, value, settings, openWindow);
+        process,
+        session,
+        detail,
+        brokerClockOffset,
+        shutOutUntil,
+        value,
+        settings,
+        openWindow,
+        program);
   }
 
   public GatewayStatus with(SettingsCheck value) {
     return new GatewayStatus(
-        process, session, detail, brokerClockOffset, shutOutUntil, reach, value, openWindow);
+        process,
+        session,
+        detail,
+        brokerClockOffset,
+        shutOutUntil,
+        reach,
+        value,
+        openWindow,
+        program);
   }
 
   public GatewayStatus withOpenWindow(Optional<String> title) {
     return new GatewayStatus(
-        process, session, detail, brokerClockOffset, shutOutUntil, reach, settings, title);
+        process, session, detail, brokerClockOffset, shutOutUntil, reach, settings, title, program);
+  }
+
+  public GatewayStatus with(ProgramReport value) {
+    return new GatewayStatus(
+        process,
+        session,
+        detail,
+        brokerClockOffset,
+        shutOutUntil,
+        reach,
+        settings,
+        openWindow,
+        value.ifAny());
   }
 
   public static GatewayStatus of(ProcessState process, SessionState session, String detail) {

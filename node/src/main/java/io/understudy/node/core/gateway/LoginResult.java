@@ -50,6 +50,8 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
     WRONG_MODE(Verdict.REFUSED),
     /** The page asks for a factor that cannot be automated. */
     FACTOR_UNSUPPORTED(Verdict.REFUSED),
+    /** IBKR no longer accepts this version of its program, which the driver never starts again. */
+    VERSION_REFUSED(Verdict.REFUSED),
     /** The form was submitted and nothing conclusive came back. */
     NO_ANSWER(Verdict.UNKNOWN),
     /** The password was submitted, and IBKR answered with a fault of its own. */

@@ -195,6 +195,10 @@ public final class ClientPortalDriver implements GatewayDriver {
 
   @Override
   public GatewayStatus probe() {
+    return probeProgram().with(host.report());
+  }
+
+  private GatewayStatus probeProgram() {
     Optional<Running> present = host.running();
     if (present.isEmpty()) {
       return host.hasOrphan()

@@ -1,6 +1,8 @@
 package io.understudy.node.driver.clientportal;
 
+import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.ProgramCertificate;
+import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Reply;
 import io.understudy.node.program.AbortSignal;
@@ -13,12 +15,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Launches and stops the Client Portal Gateway, and provides its certificate. */
 final class ClientPortalHost extends ProgramHost<ClientPortalHost.Running> {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPortalHost.class);
+
+  /** The program prints a commit and the time of its build: "version: a27e… Mon, 24 Apr 2023 …". */
+  private static final Pattern VERSION =
+      Pattern.compile("^version: (\\w{1,8})\\w* \\w+,( \\d\\d? \\w{3} \\d{4})");
 
   record Running(ChildProgram process, GatewayCertificate certificate, GatewayCalls calls)
       implements Program {}
@@ -29,6 +37,8 @@ final class ClientPortalHost extends ProgramHost<ClientPortalHost.Running> {
 
   /** The certificate of the last start, or the one that a start would use. */
   private volatile Optional<ProgramCertificate.Pair> shown = Optional.empty();
+
+  private volatile String version = "";
 
   ClientPortalHost(ClientPortalSettings settings, RunDirectory directory, IbkrLimits limits) {
     super(
@@ -91,6 +101,18 @@ final class ClientPortalHost extends ProgramHost<ClientPortalHost.Running> {
     return GatewayCertificate.in(directory.certificate(), now, work::isAborted);
   }
 
+  /** Of the last program that was started. */
+  ProgramReport report() {
+    return new ProgramReport(version, ImmutableList.of());
+  }
+
+  private void noteVersion(String line) {
+    Matcher found = VERSION.matcher(line);
+    if (found.find()) {
+      version = found.group(1) + " of" + found.group(2);
+    }
+  }
+
   /** Starts the program and returns when it answers with our certificate. */
   Running start(AbortSignal.Work work) throws DriverException {
     return start(work, settings.upstream().authDelay());
@@ -105,7 +127,7 @@ final class ClientPortalHost extends ProgramHost<ClientPortalHost.Running> {
     requireNoFence(work);
     Running started =
         new Running(
-            GatewayProcess.start(settings, directory),
+            GatewayProcess.start(settings, directory, this::noteVersion),
             certificate,
             new GatewayCalls(settings, certificate, limits));
     adopt(

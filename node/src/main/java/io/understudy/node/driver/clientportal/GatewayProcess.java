@@ -6,6 +6,7 @@ import io.understudy.node.program.ChildProgram;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.spi.DriverException;
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /**
  * The gateway program as our child: java started directly, because its script would leave the JVM
@@ -17,7 +18,8 @@ final class GatewayProcess {
   private GatewayProcess() {}
 
   /** Starts the program in its prepared directory and records its pid. Does not wait for it. */
-  static ChildProgram start(ClientPortalSettings settings, RunDirectory directory)
+  static ChildProgram start(
+      ClientPortalSettings settings, RunDirectory directory, Consumer<String> output)
       throws DriverException {
     ChildProgram started;
     try {
@@ -27,7 +29,7 @@ final class GatewayProcess {
               command(settings, directory),
               ImmutableMap.of(),
               directory.run(),
-              _ -> {});
+              output);
     } catch (IOException e) {
       throw DriverException.permanentError(
           "The gateway program could not be started with "

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +65,7 @@ final class AgentLink implements AutoCloseable {
   private final GatewayId gateway;
   private final ServerSocketChannel server;
   private final Supplier<Right> right;
+  private final Consumer<ShownWindow> listener;
   private final AtomicLong requests = new AtomicLong();
   private final Map<String, Reply> replies = new ConcurrentHashMap<>();
 
@@ -80,20 +82,26 @@ final class AgentLink implements AutoCloseable {
   /** The stamp of the agent's last request for the lease. */
   private volatile String stamp = "";
 
-  private AgentLink(GatewayId gateway, ServerSocketChannel server, Supplier<Right> right) {
+  private AgentLink(
+      GatewayId gateway,
+      ServerSocketChannel server,
+      Supplier<Right> right,
+      Consumer<ShownWindow> listener) {
     this.gateway = gateway;
     this.server = server;
     this.right = right;
+    this.listener = listener;
   }
 
-  /** Listens for the one agent of a program that is started next. */
-  static AgentLink listen(GatewayId gateway, Path socket, Supplier<Right> right)
+  /** Listens for the one agent of a program that is started next; the listener gets each window. */
+  static AgentLink listen(
+      GatewayId gateway, Path socket, Supplier<Right> right, Consumer<ShownWindow> listener)
       throws DriverException {
     try {
       Files.deleteIfExists(socket);
       ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
       server.bind(UnixDomainSocketAddress.of(socket), 1);
-      AgentLink link = new AgentLink(gateway, server, right);
+      AgentLink link = new AgentLink(gateway, server, right, listener);
       var _ = Thread.ofPlatform().daemon().name("agent-" + gateway).start(link::read);
       return link;
     } catch (IOException e) {
@@ -310,6 +318,7 @@ final class AgentLink implements AutoCloseable {
   }
 
   private void show(ShownWindow window) {
+    listener.accept(window);
     ShownWindow before;
     synchronized (showing) {
       // Last, because it is the newest.
@@ -332,7 +341,7 @@ final class AgentLink implements AutoCloseable {
    */
   private void log(ShownWindow window) {
     switch (window.kind()) {
-      case PASSWORD_NOTICE, VERSION_NOTICE ->
+      case PASSWORD_NOTICE, VERSION_NOTICE, VERSION_REFUSED ->
           LOG.warn("Found a warning in IB Gateway gateway={} window={}", gateway, window.words());
       case APP_LOCKED,
           LOGIN_MESSAGES,

@@ -123,6 +123,11 @@ final class ApiSession {
     }
   }
 
+  /** Asks nothing: the program warns each new connection by itself. */
+  synchronized Optional<String> versionWarning() {
+    return Optional.ofNullable(client).flatMap(TwsClient::versionWarning);
+  }
+
   /** The time by IBKR's clock, which the program follows; ours if it does not answer. */
   Instant time(InstantSource ours) {
     try {

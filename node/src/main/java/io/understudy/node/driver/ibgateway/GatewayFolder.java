@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  *   display.key     who may connect to the display
  *   closing         until when the program may close after the daemon's death; written by the agent
  *   api-port        the port that the program's own settings name, as far as we have set it
+ *   refused         the installation whose version IBKR has refused
  *   declared-KEY    the operator's file has or once had that key
  *   diagnosis/      pictures of logins that went wrong
  *   settings/       the program's own, kept: it also holds its logs
@@ -48,6 +49,8 @@ final class GatewayFolder {
   /** The program writes this file into a folder for each username. */
   private static final String RESTART = "autorestart";
 
+  private static final String API_PORT = "api-port";
+  private static final String REFUSED = "refused";
   private static final String DECLARED = "declared-";
   private static final Pattern PEER = Pattern.compile("(?m)^Peer=([\\w.-]{1,253}):(\\d{1,5})\\s*$");
   private static final Pattern ZONE = Pattern.compile("(?m)^TimeZone=(\\S+)");
@@ -162,25 +165,37 @@ final class GatewayFolder {
     }
   }
 
-  private Path apiPort() {
-    return base.resolve("api-port");
-  }
-
   /** Whether the program was last seen with its API on that port: its settings keep it. */
   boolean hasPort(int port) {
+    return notes(API_PORT, Integer.toString(port));
+  }
+
+  void keepPort(int port) {
+    note(API_PORT, Integer.toString(port));
+  }
+
+  boolean isRefused(String installation) {
+    return notes(REFUSED, installation);
+  }
+
+  void keepRefused(String installation) {
+    note(REFUSED, installation);
+  }
+
+  private boolean notes(String file, String value) {
     try {
-      return Files.readString(apiPort()).strip().equals(Integer.toString(port));
+      return Files.readString(base.resolve(file)).strip().equals(value);
     } catch (IOException _) {
-      // No such file: the program has the port that it was installed with.
+      // Nothing was noted.
       return false;
     }
   }
 
-  void keepPort(int port) {
+  private void note(String file, String value) {
     try {
-      PrivateFiles.write(apiPort(), port + "\n");
+      PrivateFiles.write(base.resolve(file), value + "\n");
     } catch (IOException _) {
-      // The next login sets the port again.
+      // The next login finds it out again.
     }
   }
 

@@ -179,6 +179,7 @@ final class GatewayLogin {
           agent
               .find(ShownWindow.Kind.TOO_MANY_ATTEMPTS)
               .flatMap(window -> refusals.of(window, /* codeSubmitted= */ false, clock.instant()))
+              .or(this::refusedVersion)
               .or(this::pollApi)
               .or(this::unreadMessages)
               .or(this::lock);
@@ -239,6 +240,10 @@ final class GatewayLogin {
   private State submit() throws LoginAbandoned {
     actions.progress("Submitting the credentials");
     int mark = agent.mark();
+    Optional<LoginResult> refused = refusedVersion();
+    if (refused.isPresent()) {
+      return new Ended(refused.get());
+    }
     actions.requireEntitled();
     // Nothing below may throw LoginAbandoned: in this state it means that nothing was submitted.
     onSubmit.run();
@@ -309,6 +314,14 @@ final class GatewayLogin {
   }
 
   // ---- checks that several states use
+
+  /** Before a submission, it spends no budget. */
+  private Optional<LoginResult> refusedVersion() {
+    return agent.since(0).stream()
+        .filter(window -> window.kind() == ShownWindow.Kind.VERSION_REFUSED)
+        .findFirst()
+        .map(_ -> LoginResult.of(Kind.LOCAL_FAILURE, Announcements.REFUSAL));
+  }
 
   private Optional<LoginResult> pollApi() {
     return apiCheck.poll(prompts.retaken());

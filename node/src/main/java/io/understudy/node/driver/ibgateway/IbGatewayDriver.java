@@ -11,6 +11,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.login.LoginPermit;
@@ -92,6 +93,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   private final InstantSource clock;
   private final LeaseGuard guard;
   private final GatewayFolder folder;
+  private final Announcements announcements;
   private final IbGatewayHost host;
   private final ApiSession api;
   private final Diagnosis diagnosis;
@@ -149,7 +151,9 @@ public final class IbGatewayDriver implements GatewayDriver {
     this.clock = clock;
     this.guard = guard;
     this.folder = new GatewayFolder(settings.stateDirectory(), settings.gateway());
-    this.host = new IbGatewayHost(settings, folder, this::right);
+    this.announcements =
+        new Announcements(folder, clock, () -> mayHoldSession && !loggingIn && !used);
+    this.host = new IbGatewayHost(settings, folder, this::right, announcements);
     this.windows = new OperatorWindows(settings, folder, host, this::stage);
     this.diagnosis = new Diagnosis(folder.diagnosis());
     this.api = new ApiSession(settings, TextClient::connect);
@@ -306,9 +310,11 @@ public final class IbGatewayDriver implements GatewayDriver {
   @Override
   public GatewayStatus probe() {
     GatewayStatus seen = probeProgram();
+    api.versionWarning().ifPresent(words -> announcements.warn(Deadline.VERSION, words));
     return new GatewayStatus(
             seen.process(), seen.session(), seen.detail(), clockCheck.offset(), seen.shutOutUntil())
         .with(checkSettings(seen))
+        .with(announcements.report())
         .withOpenWindow(windows.holdingOrders());
   }
 
@@ -361,6 +367,10 @@ public final class IbGatewayDriver implements GatewayDriver {
     }
     if (!program.agent().isAlive()) {
       return starting("IB Gateway is running, but its windows do not respond");
+    }
+    if (!mayHoldSession && announcements.isRefused()) {
+      // The next start ends it, and fails with the same words.
+      return GatewayStatus.of(ProcessState.UNKNOWN, SessionState.LOGGED_OUT, Announcements.REFUSAL);
     }
     if (!mayHoldSession) {
       return program.agent().find(ShownWindow.Kind.LOGIN_FORM).isPresent()
@@ -539,6 +549,7 @@ public final class IbGatewayDriver implements GatewayDriver {
   private void submitting() {
     mayHoldSession = true;
     wholeLogin = clock.instant();
+    announcements.submitting();
   }
 
   private LoginResult describe(Running program, LoginResult result) {
@@ -585,6 +596,7 @@ public final class IbGatewayDriver implements GatewayDriver {
         host.living()
             .filter(program ->
                 program.agent().isAlive()
+                    && !announcements.isRefused()
                     && program.agent().find(ShownWindow.Kind.LOGIN_FORM).isPresent());
     return present.isPresent() && !mayHoldSession && !used ? present.get() : startFresh(work);
   }

@@ -29,8 +29,13 @@ final class IbGatewayHost extends ProgramHost<IbGatewayHost.Running> {
   private final IbGatewaySettings settings;
   private final GatewayFolder folder;
   private final Supplier<AgentLink.Right> right;
+  private final Announcements announcements;
 
-  IbGatewayHost(IbGatewaySettings settings, GatewayFolder folder, Supplier<AgentLink.Right> right) {
+  IbGatewayHost(
+      IbGatewaySettings settings,
+      GatewayFolder folder,
+      Supplier<AgentLink.Right> right,
+      Announcements announcements) {
     super(
         new Settings(
             "IB Gateway",
@@ -41,6 +46,7 @@ final class IbGatewayHost extends ProgramHost<IbGatewayHost.Running> {
     this.settings = settings;
     this.folder = folder;
     this.right = right;
+    this.announcements = announcements;
   }
 
   /** Starts display and program, and returns when the login form is there. */
@@ -68,6 +74,7 @@ final class IbGatewayHost extends ProgramHost<IbGatewayHost.Running> {
     prepareStart();
     InstalledGateway installed =
         InstalledGateway.find(settings.program().directory(), settings.program().java());
+    announcements.starting(installed);
     Path jar =
         settings.program().agent().isPresent()
             ? settings.program().agent().get()
@@ -75,7 +82,8 @@ final class IbGatewayHost extends ProgramHost<IbGatewayHost.Running> {
     folder.prepare(settings.program().zone());
     GatewayJava java = GatewayJava.ask(installed.java(), folder.settings(), work::isAborted);
     requireNoFence(work);
-    AgentLink agent = AgentLink.listen(settings.gateway(), folder.socket(), right);
+    AgentLink agent =
+        AgentLink.listen(settings.gateway(), folder.socket(), right, announcements::see);
     Running started;
     try {
       started = launch(command(installed, java, jar, options), agent);
@@ -88,7 +96,7 @@ final class IbGatewayHost extends ProgramHost<IbGatewayHost.Running> {
         "Started IB Gateway gateway={} pid={} version={} java={}",
         settings.gateway(),
         started.process().pid(),
-        installed.directory().getFileName(),
+        installed.version(),
         java.version());
     return started;
   }
@@ -159,7 +167,10 @@ final class IbGatewayHost extends ProgramHost<IbGatewayHost.Running> {
     awaitReady(
         started,
         work,
-        _ -> agent.find(ShownWindow.Kind.LOGIN_FORM).isPresent(),
+        _ -> {
+          announcements.requireAccepted();
+          return agent.find(ShownWindow.Kind.LOGIN_FORM).isPresent();
+        },
         "show its login form",
         () ->
             agent

@@ -15,9 +15,16 @@ import java.util.stream.Stream;
  * .install4j}, and its {@link LauncherOptions}.
  *
  * @param classPath all that the program needs, in the order of names
+ * @param version empty if the installation does not tell
+ * @param identity differs after each installation, whatever the version
  */
 record InstalledGateway(
-    Path directory, Path java, ImmutableList<String> options, String classPath) {
+    Path directory,
+    Path java,
+    ImmutableList<String> options,
+    String classPath,
+    String version,
+    String identity) {
   private static final String JARS = "jars";
 
   /** The installer's own folder names the Java that it has installed. */
@@ -38,7 +45,9 @@ record InstalledGateway(
           directory,
           java.isPresent() ? java.get() : installedJava(directory),
           LauncherOptions.of(directory),
-          classPath(directory));
+          classPath(directory),
+          LauncherOptions.version(directory),
+          directory.toRealPath() + " " + Files.getLastModifiedTime(directory.resolve(JARS)));
     } catch (IOException e) {
       throw DriverException.permanentError(
           "IB Gateway in " + directory + " cannot be read: " + e.getMessage(), e);

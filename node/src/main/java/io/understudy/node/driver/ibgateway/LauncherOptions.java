@@ -1,5 +1,6 @@
 package io.understudy.node.driver.ibgateway;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.spi.DriverException;
 import java.io.IOException;
@@ -19,6 +20,10 @@ final class LauncherOptions {
   private static final int FILE_BYTES_MAX = 4 << 20;
   private static final Pattern VARIABLE =
       Pattern.compile("<variable\\s+name=\"javaOptions\"\\s+value=\"([^\"]*+)\"");
+  private static final Pattern VERSION =
+      Pattern.compile(
+          "applicationName=\"[^\"\\d]*+([\\d.]{3,9})\"(?:[^>]{0,999}?applicationVersion=\"\\(([\\w.]{1,9})\\))?");
+  private static final String PARAMETERS = ".install4j/i4jparams.conf";
   private static final Pattern WORD = Pattern.compile("(?:[^\\s\"]++|\"[^\"]*+\")++");
 
   private LauncherOptions() {}
@@ -26,7 +31,7 @@ final class LauncherOptions {
   /** The installer's options, then those of the file that users edit. Either may be missing. */
   static ImmutableList<String> of(Path directory) throws IOException, DriverException {
     return Stream.concat(
-            installers(text(directory.resolve(".install4j/i4jparams.conf"))),
+            installers(text(directory.resolve(PARAMETERS))),
             text(directory.resolve("ibgateway.vmoptions"))
                 .lines()
                 .map(String::strip)
@@ -34,6 +39,12 @@ final class LauncherOptions {
         // With it the program logs in by itself, which needs a permit.
         .filter(option -> !option.startsWith("-Drestart="))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** The installer splits "10.50.1h" into a name "IB Gateway 10.50" and a version "(.1h) DATE". */
+  static String version(Path directory) throws IOException, DriverException {
+    Matcher found = VERSION.matcher(text(directory.resolve(PARAMETERS)));
+    return found.find() ? found.group(1) + Strings.nullToEmpty(found.group(2)) : "";
   }
 
   private static Stream<String> installers(String xml) {

@@ -54,6 +54,8 @@ final class LoginRefusals {
                   "IBKR asks for a passkey, which this IB Gateway cannot use: install the current"
                       + " version for amd64 and set second-factor: passkey, or use the driver"
                       + " web-api"));
+      case VERSION_REFUSED ->
+          Optional.of(LoginResult.of(Kind.VERSION_REFUSED, Announcements.REFUSAL));
       case SECURITY_CARD -> Optional.of(unsupported("a security card"));
       case API_UNSUPPORTED ->
           Optional.of(

@@ -46,6 +46,7 @@ record ShownWindow(String id, Kind kind, String title, String text, ImmutableLis
     API_UNSUPPORTED,
     PASSWORD_NOTICE,
     VERSION_NOTICE,
+    VERSION_REFUSED,
     HANDOFF,
     ADVISOR_WARNING,
     BLIND_TRADING,

@@ -23,6 +23,8 @@ public record Notice(long request, int code, String text) {
     READ_ONLY,
     /** Another client uses the client id, or did until a moment ago. */
     DUPLICATE_CLIENT_ID,
+    /** IBKR will stop accepting this version of the gateway; sent to each new connection. */
+    VERSION_WARNING,
     /** Nothing to be done, e.g. the state of a farm of market data. */
     INFORMATIONAL,
     /** Any other code: an error of a request or of the gateway. */
@@ -37,6 +39,7 @@ public record Notice(long request, int code, String text) {
       case REQUEST_REFUSED ->
           text.toLowerCase(Locale.ROOT).contains("read-only") ? Kind.READ_ONLY : Kind.ERROR;
       case 326 -> Kind.DUPLICATE_CLIENT_ID;
+      case 2172 -> Kind.VERSION_WARNING;
       default -> code >= 2100 && code < 2200 ? Kind.INFORMATIONAL : Kind.ERROR;
     };
   }
@@ -45,7 +48,12 @@ public record Notice(long request, int code, String text) {
   boolean refuses(long asked) {
     return switch (kind()) {
       case READ_ONLY, ERROR -> request == asked && (asked != NO_REQUEST || code == REQUEST_REFUSED);
-      case CONNECTION_LOST, CONNECTION_RESTORED, DUPLICATE_CLIENT_ID, INFORMATIONAL -> false;
+      case CONNECTION_LOST,
+          CONNECTION_RESTORED,
+          DUPLICATE_CLIENT_ID,
+          VERSION_WARNING,
+          INFORMATIONAL ->
+          false;
     };
   }
 }

@@ -11,14 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +22,6 @@ import java.util.function.BooleanSupplier;
 
 /** The client for the text form of the protocol, server versions 100 to 187. */
 public final class TextClient implements TwsClient {
-  private static final int NOTICES_MAX = 100;
   private static final int ENTRIES_MAX = 50_000;
   private static final int COMPLETED_ORDERS_FROM_VERSION = 150;
 
@@ -39,7 +34,7 @@ public final class TextClient implements TwsClient {
   /** Positions and orders come without the number of their request: one list at a time. */
   private final Semaphore turn = new Semaphore(1, true);
 
-  private final BlockingQueue<Notice> notices = new ArrayBlockingQueue<>(NOTICES_MAX);
+  private volatile Optional<String> versionWarning = Optional.empty();
   private volatile ImmutableSet<String> accounts = ImmutableSet.of();
   private volatile OptionalLong nextOrderId = OptionalLong.empty();
   private volatile boolean brokerConnected = true;
@@ -274,10 +269,8 @@ public final class TextClient implements TwsClient {
   }
 
   @Override
-  public ImmutableList<Notice> notices() {
-    List<Notice> taken = new ArrayList<>();
-    var _ = notices.drainTo(taken);
-    return ImmutableList.copyOf(taken);
+  public Optional<String> versionWarning() {
+    return versionWarning;
   }
 
   @Override
@@ -323,10 +316,8 @@ public final class TextClient implements TwsClient {
     switch (notice.kind()) {
       case CONNECTION_LOST -> brokerConnected = false;
       case CONNECTION_RESTORED -> brokerConnected = true;
+      case VERSION_WARNING -> versionWarning = Optional.of(notice.text());
       case READ_ONLY, DUPLICATE_CLIENT_ID, INFORMATIONAL, ERROR -> {}
-    }
-    while (!notices.offer(notice)) {
-      var _ = notices.poll();
     }
   }
 

@@ -8,6 +8,7 @@ import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
@@ -92,8 +93,8 @@ public interface TwsClient extends AutoCloseable {
    */
   ImmutableList<AccountValue> accountSummary(ImmutableList<String> tags) throws DriverException;
 
-  /** The notices since the last call; only the newest ones if that was long ago. */
-  ImmutableList<Notice> notices();
+  /** IBKR's last warning on this connection that it will stop accepting the gateway's version. */
+  Optional<String> versionWarning();
 
   /**
    * False from the notice that the gateway has lost IBKR to the one that it is back. That a client

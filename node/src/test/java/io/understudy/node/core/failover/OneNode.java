@@ -17,6 +17,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.leadership.Directives;
@@ -482,6 +483,10 @@ final class OneNode implements CoordinationDriver.Listener {
 
   void engineIs(EngineStatus.Activity activity, EngineStatus.Health health) {
     engine = new EngineStatus(activity, health, "");
+  }
+
+  void programIs(String version) {
+    gateway = gateway.with(new ProgramReport(version, ImmutableList.of()));
   }
 
   void settingsAre(SettingsCheck check) {

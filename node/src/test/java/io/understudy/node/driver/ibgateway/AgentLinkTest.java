@@ -31,7 +31,7 @@ class AgentLinkTest {
     logger.addAppender(log);
     Path socket = directory.resolve("agent.socket");
     AgentLink.Right none = new AgentLink.Right(0, Duration.ZERO, Duration.ZERO);
-    try (AgentLink _ = AgentLink.listen(new GatewayId("live"), socket, () -> none);
+    try (AgentLink _ = AgentLink.listen(new GatewayId("live"), socket, () -> none, _ -> {});
         SocketChannel agent = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       String lines =
           """

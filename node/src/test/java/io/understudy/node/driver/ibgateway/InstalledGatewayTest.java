@@ -36,6 +36,16 @@ class InstalledGatewayTest {
   }
 
   @Test
+  void readsTheVersionIfTheInstallerHasNotedIt() throws Exception {
+    assertThat(InstalledGateway.find(directory, Optional.empty()).version()).isEmpty();
+
+    Files.writeString(
+        directory.resolve("ibgateway/1050/.install4j/i4jparams.conf"),
+        "<general applicationName=\"IB Gateway 10.50\" applicationVersion=\"(.1h) 20261116 16:02:08\">");
+    assertThat(InstalledGateway.find(directory, Optional.empty()).version()).isEqualTo("10.50.1h");
+  }
+
+  @Test
   void findsTheOnlyVersionWithItsJavaAndOptions() throws Exception {
     InstalledGateway found = InstalledGateway.find(directory, Optional.empty());
 

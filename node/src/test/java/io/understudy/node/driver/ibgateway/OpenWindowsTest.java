@@ -104,6 +104,44 @@ class OpenWindowsTest {
     }
   }
 
+  @Test
+  void deadlinesOfIbkrAreReportedAndTheSessionGoesOn() throws Exception {
+    start(
+        "set version-warning It will be desupported on 20261215.", "at main show password-notice");
+    logIn();
+
+    await("both warnings").until(() -> driver.probe().program().orElseThrow().deadlines().size() == 2);
+    GatewayStatus status = driver.probe();
+    assertThat(status.usable()).isTrue();
+    assertThat(status.program().orElseThrow().version()).isEqualTo("10.45.1g");
+    assertThat(status.program().orElseThrow().deadlines())
+        .allMatch(each -> each.date().isPresent())
+        .asString()
+        .contains("2026-12-15");
+  }
+
+  @Test
+  void aVersionThatIsRefusedAtItsStartGetsNoPassword() {
+    assertThatThrownBy(() -> start("at start ask unsupported", "at start exit 1"))
+        .isInstanceOf(DriverException.class);
+
+    assertThatThrownBy(driver::start).hasMessage(Announcements.REFUSAL);
+    assertThat(tryLogin())
+        .isEqualTo(LoginResult.of(LoginResult.Kind.LOCAL_FAILURE, Announcements.REFUSAL));
+    assertThat(played.report().path("submissions").asInt()).isZero();
+  }
+
+  @Test
+  void aVersionThatIsRefusedAfterASubmissionGetsNoSecondOne() throws Exception {
+    start("at login ask unsupported", "at login freeze");
+
+    assertThat(tryLogin())
+        .isEqualTo(LoginResult.of(LoginResult.Kind.VERSION_REFUSED, Announcements.REFUSAL));
+    assertThat(tryLogin().kind()).isEqualTo(LoginResult.Kind.LOCAL_FAILURE);
+    assertThatThrownBy(driver::start).hasMessage(Announcements.REFUSAL);
+    assertThat(played.report().path("submissions").asInt()).isLessThanOrEqualTo(1);
+  }
+
   /** By the stand-in's own log, as "WINDOW got: BUTTON". */
   private List<String> answers() throws IOException {
     return Files.readAllLines(directory.resolve("ib-gateway/live/settings/launcher.log")).stream()

@@ -279,11 +279,12 @@ final class TwsClientTest {
   }
 
   @Test
-  void followsTheConnectionToTheBrokerAndKeepsTheNewestNotices() throws Exception {
+  void followsTheConnectionToTheBrokerAndKeepsAWarningAboutTheVersion() throws Exception {
     byte[] lost = Recording.frame(Recording.load("tws-166-notices").messages().getFirst());
     PlayedTws.Play play =
         (request, out) -> {
-          for (int i = 0; i < 200 && request.startsWith("49|"); i++) {
+          if (request.startsWith("49|")) {
+            out.write(Recording.frame("4|2|-1|2172|It will be desupported on 20261215.||"));
             out.write(lost);
           }
           out.write(ORDERS.answer(request));
@@ -293,12 +294,7 @@ final class TwsClientTest {
       assertThat(client.isBrokerConnected()).isTrue();
       var _ = client.currentTime();
       assertThat(client.isBrokerConnected()).isFalse();
-      assertThat(client.notices())
-          .hasSize(100)
-          .last()
-          .extracting(Notice::text)
-          .isEqualTo("Connectivity between IBKR and Trader Workstation has been lost.");
-      assertThat(client.notices()).isEmpty();
+      assertThat(client.versionWarning()).contains("It will be desupported on 20261215.");
     }
   }
 

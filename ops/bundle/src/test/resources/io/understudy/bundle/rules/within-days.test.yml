@@ -104,6 +104,54 @@ tests:
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/CertificateExpiring.md"
 
+  # A version that ends in a week and an hour, a password without a date, and a node without a warning. Then logins bring no warning.
+  - interval: 5m
+    input_series:
+      - {series: 'understudy_ibkr_deadline_timestamp_seconds{cluster="main", gateway="live", node="alpha", subject="version"}', values: '608400x24 0x24'}
+      - {series: 'understudy_ibkr_deadline_timestamp_seconds{cluster="main", gateway="live", node="alpha", subject="password"}', values: 'Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf 0x28'}
+      - {series: 'understudy_ibkr_deadline_timestamp_seconds{cluster="main", gateway="live", node="beta", subject="version"}', values: '0x48'}
+    alert_rule_test:
+      - alertname: IbkrDeadline
+        eval_time: 0m
+      - alertname: IbkrDeadline
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, subject: version, severity: warning}
+            exp_annotations:
+              summary: "IBKR ends the version that node alpha uses for gateway live of cluster main on 1970-01-08"
+              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/IbkrDeadline.md"
+          - exp_labels: {cluster: main, gateway: live, node: alpha, subject: password, severity: warning}
+            exp_annotations:
+              summary: "IBKR ends the password that node alpha uses for gateway live of cluster main on an unknown date"
+              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/IbkrDeadline.md"
+      - alertname: IbkrDeadline
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, node: alpha, subject: version, severity: warning}
+            exp_annotations:
+              summary: "IBKR ends the version that node alpha uses for gateway live of cluster main on 1970-01-08"
+              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/IbkrDeadline.md"
+          - exp_labels: {cluster: main, gateway: live, node: alpha, subject: version, severity: critical}
+            exp_annotations:
+              summary: "IBKR ends the version that node alpha uses for gateway live of cluster main on 1970-01-08"
+              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/IbkrDeadline.md"
+          - exp_labels: {cluster: main, gateway: live, node: alpha, subject: password, severity: warning}
+            exp_annotations:
+              summary: "IBKR ends the password that node alpha uses for gateway live of cluster main on an unknown date"
+              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/IbkrDeadline.md"
+      - alertname: IbkrDeadline
+        eval_time: 3h
+
   # A new certificate ends the alert.
   - interval: 10m
     input_series:
