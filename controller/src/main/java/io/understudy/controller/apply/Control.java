@@ -1,11 +1,16 @@
 package io.understudy.controller.apply;
 
 import io.understudy.v1.Cluster;
+import io.understudy.v1.HistoryEntry;
+import java.util.List;
 
 /** The running cluster, as an operator reaches it. */
 public interface Control {
   /** Throws a {@link io.understudy.controller.client.Failure} if no node answers. */
   Cluster status();
+
+  /** The gateway's last entries, newest first. Throws like {@link #status}. */
+  List<HistoryEntry> history(String gateway);
 
   /** A planned switchover; whether it reached its goal. */
   boolean switchOver(String gateway, String to);

@@ -3,6 +3,7 @@ package io.understudy.controller.apply;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.TradingEngine;
@@ -10,6 +11,7 @@ import io.understudy.controller.apply.Rules.Server;
 import io.understudy.controller.apply.Rules.Verdict;
 import io.understudy.controller.apply.Target.Finding;
 import io.understudy.controller.apply.Target.Secret;
+import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.client.Pause;
 import io.understudy.v1.Cluster;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -41,6 +44,9 @@ public final class Rollout {
   private final Pause pause;
   private final Map<String, Target> targets = new LinkedHashMap<>();
   private final Map<String, Survey> surveys = new LinkedHashMap<>();
+
+  /** The nodes that have the named download of IBKR's program. */
+  private final Set<String> renewed = new TreeSet<>();
 
   public Rollout(
       ClusterFile cluster,
@@ -73,6 +79,9 @@ public final class Rollout {
     }
     targets.put(target.id(), target);
     surveys.put(target.id(), survey);
+    if (target.role().node() && !survey.fresh() && !survey.replacesProgram()) {
+      renewed.add(target.id());
+    }
   }
 
   /** A line for each host that has work, in their order. Refuses a run that could not end. */
@@ -165,6 +174,12 @@ public final class Rollout {
       String host = Rules.order(left, statusIfAny()).getFirst();
       change(target(host), survey(host), secrets);
       left.remove(host);
+      if (target(host).role().node()) {
+        renewed.add(host);
+      }
+      if (survey(host).replacesProgram() && cluster.nodes().size() == 1) {
+        awaitService(host, true);
+      }
     }
     // A node that was left out may have the state.
     if (cluster.nodes().stream().allMatch(node -> targets.containsKey(node.id()))) {
@@ -216,8 +231,13 @@ public final class Rollout {
     Survey due = survey;
     if (survey.differs()) {
       // A node that has not joined the others yet cannot hand over before its installation.
-      if (survey.upgrades() && target.role().node() && !joining(target)) {
+      if ((survey.upgrades() || survey.replacesProgram())
+          && target.role().node()
+          && !joining(target)) {
         release(target);
+      }
+      if (survey.replacesProgram() && !renewed.isEmpty() && isLastWithFormerProgram(target.id())) {
+        awaitService(target.id(), false);
       }
       tell.accept("installing");
       if (!survey.lacksProgram().isEmpty()) {
@@ -279,12 +299,45 @@ public final class Rollout {
       about(target).accept("switching %s over to %s".formatted(gateway, to));
       if (!control.switchOver(gateway, to)
           && !Rules.awaitsRestartOf(target.id(), new Rules.Switch(gateway, to), statusIfAny())) {
+        if (survey(target.id()).replacesProgram() && renewed.contains(to)) {
+          throw goBack(target.id(), gateway, to);
+        }
         throw Target.stopped(
             target.id(),
             "the switchover of %s to %s did not reach its goal; see `understudy status`"
                 .formatted(gateway, to));
       }
     }
+  }
+
+  private boolean isLastWithFormerProgram(String host) {
+    return surveys.keySet().stream()
+        .noneMatch(other ->
+            !other.equals(host) && !renewed.contains(other) && survey(other).replacesProgram());
+  }
+
+  private void awaitService(String host, boolean mayRest) throws InterruptedException {
+    Set<String> gateways =
+        Maps.filterValues(cluster.gateways(), each -> sources.replaced().contains(each.driver()))
+            .keySet();
+    var _ = await(host, () -> ProgramRules.served(renewed, gateways, mayRest, statusIfAny()));
+  }
+
+  /** Returns once a node serves again, after the new program has failed to. */
+  private Failure goBack(String host, String gateway, String tried) throws InterruptedException {
+    String failure =
+        "%s did not serve %s with IBKR's new program: %s"
+            .formatted(tried, gateway, ProgramRules.failure(tried, control.history(gateway)));
+    Supplier<Verdict> back = () -> ProgramRules.back(host, gateway, failure, statusIfAny());
+    boolean serves = await(host, back) instanceof Rules.Go || control.switchOver(gateway, host);
+    return new Failure(
+        ExitCode.DEGRADED,
+        "APPLY_STOPPED",
+        "%s. %s keeps the former program, and %s. Run `understudy cluster apply --program FILE` with another download, or with the former one to go back."
+            .formatted(
+                failure,
+                host,
+                serves ? "orders pass again" : "does not serve either; see `understudy status`"));
   }
 
   private Verdict daemonRestart(Target target) {

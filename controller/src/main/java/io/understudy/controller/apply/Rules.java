@@ -145,8 +145,11 @@ final class Rules {
     return ready.isPresent()
         ? new Switch(gateway.getId(), ready.get().getNode())
         : new Wait(
-            "no node is ready to take %s over from %s; `understudy status` says why"
-                .formatted(gateway.getId(), host));
+            "no node is ready to take %s over from %s; `understudy status` says why%s"
+                .formatted(
+                    gateway.getId(),
+                    host,
+                    ProgramRules.whyNot(gateway, node -> !node.equals(host))));
   }
 
   /**
@@ -206,7 +209,7 @@ final class Rules {
     return cell(gateway.getLeader(), gateway).getEngine().getCondition().equals("needs_operator");
   }
 
-  private static Cell cell(String host, Gateway gateway) {
+  static Cell cell(String host, Gateway gateway) {
     return gateway.getCellsList().stream()
         .filter(cell -> cell.getNode().equals(host))
         .findFirst()
@@ -221,8 +224,12 @@ final class Rules {
     StringBuilder text = new StringBuilder();
     if (survey.differs()) {
       List<String> all =
-          survey.differences().stream().map(each -> each.replaceFirst("^file /\\S*/", "")).toList();
-      text.append(survey.lacksProgram().isEmpty() ? "change " : "install IBKR's program; change ")
+          survey.differences().stream()
+              .filter(each -> !each.startsWith("replacement for"))
+              .map(each -> each.replaceFirst("^file /\\S*/", ""))
+              .toList();
+      text.append(survey.replacesProgram() ? "replace IBKR's program; " : "")
+          .append(survey.lacksProgram().isEmpty() ? "change " : "install IBKR's program; change ")
           .append(
               all.isEmpty()
                   ? "nothing else"
@@ -235,7 +242,11 @@ final class Rules {
       return text.toString();
     }
     if (nodes == 1) {
-      return text + ", also the daemon: no order passes until it has logged in again";
+      return text
+          + ", also the daemon: no order passes until it has logged in again"
+          + (survey.replacesProgram()
+              ? ". If the new program cannot log in, there is no other node with the former one"
+              : "");
     }
     text.append(", also the daemon");
     for (Gateway gateway : ledBy(host, status)) {

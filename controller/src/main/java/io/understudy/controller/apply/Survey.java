@@ -77,11 +77,17 @@ record Survey(
             .anyMatch(each -> each.matches("packages .*understudy-(node|runtime)_.*"));
   }
 
+  boolean replacesProgram() {
+    return !fresh
+        && differences.stream().anyMatch(each -> each.startsWith("replacement for IBKR's program"));
+  }
+
   /** A forecast for the plan; install.sh decides. */
   boolean restartsDaemon() {
     return !fresh
         && (daemonDue
             || upgrades()
+            || replacesProgram()
             || differences.stream()
                 .anyMatch(each ->
                     each.matches("file .*/(understudyd\\.(yaml|service)|engine-[^/]*\\.conf)")));

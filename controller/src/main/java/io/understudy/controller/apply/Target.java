@@ -84,6 +84,10 @@ public final class Target {
       progress.accept("copying the packages");
       send(needed, "debs");
     }
+    if (role.node() && !sources.replaced().isEmpty()) {
+      progress.accept("copying IBKR's download");
+      send(sources.programs(), "named");
+    }
   }
 
   /** Two builds of a snapshot have one version. Without dpkg-deb here, only the host can tell. */
@@ -171,7 +175,8 @@ public final class Target {
       options+=(--user "$operator=$SUDO_USER")
     fi
     [ ! -d %2$s/debs ] || options+=(--debs %2$s/debs)
-    for file in %2$s/programs/*; do [ ! -e "$file" ] || options+=(--program "$file"); done
+    for file in %2$s/programs/*; do [ ! -e "$file" ] || options+=(--keep-programs --program "$file"); done
+    for file in %2$s/named/*; do [ ! -e "$file" ] || options+=(--program "$file"); done
     [ ! -d %1$s/.secrets ] || options+=(--secrets %1$s/.secrets)
     trap 'rm -rf %1$s/.secrets' EXIT
     bash "$bundle/install.sh" "${options[@]}" %5$s

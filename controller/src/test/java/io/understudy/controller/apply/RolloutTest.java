@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.settings.ConfigException;
+import io.understudy.settings.gateway.Driver;
 import io.understudy.testing.SystemTier;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Directives;
 import io.understudy.v1.Gateway;
+import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +64,7 @@ final class RolloutTest implements Control {
       case ${*: -1} in
         --check)
           [ -e done ] || { echo 'differs: file /etc/understudy/understudyd.yaml'; status=3; }
+          [[ ! -e old || $* != *named/new.sh* ]] || { echo "differs: replacement for IBKR's program in /opt/x"; status=3; }
           cat engine 2>/dev/null
           [[ $HOST == c || -e $secret ]] || echo 'differs: secret live-password' ;;
         --restart-zookeeper) echo "$HOST server" >>"$TOP/steps"; rm due/understudy-zookeeper ;;
@@ -67,6 +72,7 @@ final class RolloutTest implements Control {
         *)
           [ ! -e full ] || { echo 'install.sh: the disk is full'; exit 4; }
           echo "$HOST install" >>"$TOP/steps"
+          [ ! -e old ] || { rm old; touch due/understudyd; echo 'restart due: understudyd.service'; exit; }
           [[ $* != *--secrets* ]] || cp "${*: -1}/live-password" "$secret"
           [ ! -e etc/understudy/host.json ] || touch due/understudy-zookeeper due/understudyd
           touch done etc/understudy/host.json ;;
@@ -80,7 +86,10 @@ final class RolloutTest implements Control {
   private Instant now = Instant.EPOCH;
   private String leader = "a";
   private boolean paused;
+  private boolean loggedOut;
   private boolean switchoverWorks = true;
+  private Phase phase = Phase.PHASE_SERVING;
+  private ImmutableList<Path> named = ImmutableList.of();
 
   @BeforeEach
   void oneMachineAndTwoEmptyOnes() throws IOException {
@@ -166,6 +175,52 @@ final class RolloutTest implements Control {
   }
 
   @Test
+  void theLeadersProgramIsReplacedOnlyAfterTheNewOneHasServed() throws Exception {
+    bothNodesHaveAnOldProgram();
+
+    assertThat(apply()).allMatch(line -> line.contains("replace IBKR's program")).hasSize(2);
+
+    assertThat(steps()).containsExactly("b install", "b daemon", "a install", "a daemon");
+    assertThat(told)
+        .containsSubsequence(
+            "b: restarting the daemon", "a: switching live over to b", "a: installing");
+  }
+
+  @Test
+  void aProgramThatCannotLogInNeverReachesTheLeader() throws Exception {
+    bothNodesHaveAnOldProgram();
+    switchoverWorks = false;
+    assertThatThrownBy(this::apply)
+        .hasMessageStartingWith(
+            "b did not serve live with IBKR's new program: it has crashed. a keeps the former"
+                + " program, and orders pass again.");
+
+    // Neither does a later run replace it, whoever leads then.
+    leader = "b";
+    phase = Phase.PHASE_LOGGING_IN;
+    assertThatThrownBy(this::apply).hasMessageContaining("IBKR's new program on b does not serve");
+    loggedOut = true;
+    assertThatThrownBy(this::apply).hasMessageContaining("must serve first");
+
+    assertThat(steps()).containsExactly("b install", "b daemon");
+  }
+
+  private void bothNodesHaveAnOldProgram() throws IOException {
+    named = ImmutableList.of(Files.writeString(top.resolve("new.sh"), "#!"));
+    for (String file :
+        List.of(
+            "a/old",
+            "b/old",
+            "a/done",
+            "b/done",
+            "c/done",
+            "b/etc/understudy/host.json",
+            "b/etc/understudy/credentials/live-password")) {
+      Files.createFile(top.resolve(file));
+    }
+  }
+
+  @Test
   void aWrongPasswordASecondRunAndAHangingCommandAreReported() {
     assertThatThrownBy(() -> open("a", "wrong")).hasMessageContaining("a: sudo refused");
     try (Shell shell = open("a", PASSWORD)) {
@@ -180,7 +235,12 @@ final class RolloutTest implements Control {
     Rollout rollout =
         new Rollout(
             cluster,
-            new Sources(top.resolve("bundles"), ImmutableList.of(), false, ImmutableList.of()),
+            new Sources(
+                top.resolve("bundles"),
+                ImmutableList.of(),
+                false,
+                named,
+                named.isEmpty() ? ImmutableSet.of() : ImmutableSet.of(Driver.CLIENT_PORTAL)),
             this,
             told::add,
             () -> now,
@@ -213,9 +273,21 @@ final class RolloutTest implements Control {
             Gateway.newBuilder()
                 .setId("live")
                 .setLeader(leader)
-                .setDirectives(Directives.newBuilder().setPaused(paused))
-                .addCells(Cell.newBuilder().setNode("b").setReady(true)))
+                .setDirectives(Directives.newBuilder().setPaused(paused).setLoggedOut(loggedOut))
+                .addCells(Cell.newBuilder().setNode(leader).setPhase(phase))
+                .addCells(Cell.newBuilder().setNode(leader.equals("a") ? "b" : "a").setReady(true)))
         .build();
+  }
+
+  @Override
+  public List<HistoryEntry> history(String gateway) {
+    return List.of(
+        HistoryEntry.newBuilder().setNode("a").setKind("Login").setSentence("SUBMITTED").build(),
+        HistoryEntry.newBuilder()
+            .setNode("b")
+            .setKind("Ceded")
+            .setSentence("handing over to node a: it has crashed")
+            .build());
   }
 
   @Override

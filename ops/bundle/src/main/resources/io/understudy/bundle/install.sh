@@ -6,8 +6,9 @@
 #
 #   --check               only reports what differs
 #   --debs DIR            folder of Understudy's packages (default: debs in the bundle or beside it)
-#   --program FILE        IBKR's download (clientportal.gw.zip, or IB Gateway's installer), which is installed if the host
-#                         lacks that program; may be repeated
+#   --program FILE        IBKR's download (clientportal.gw.zip, or IB Gateway's installer); may be repeated. If the host has
+#                         that program from another download, this one takes its place at the next --restart
+#   --keep-programs       installs only those of --program that the host lacks
 #   --secrets DIR         folder of the secrets, one file each, named like `live-password`; without it
 #                         each is asked for. Secrets that the host already has are kept
 #   --seal                encrypts the secrets for this host alone (systemd-creds)
@@ -61,6 +62,7 @@ read_options() {
       -h | --help) usage; exit 0 ;;
       --check) CHECK=true ;;
       --seal) SEAL=true ;;
+      --keep-programs) KEEP_PROGRAMS=true ;;
       --restart) RESTART=true ;;
       --restart-zookeeper) RESTART_ZOOKEEPER=true ;;
       --no-start) START=false ;;
@@ -490,6 +492,7 @@ run_units() {
   for unit in "$BUNDLE/files$UNITS"/understudy-state-*.socket; do run_unit "${unit##*/}" true; done
   run_unit understudy-tunnel.socket true
   run_engine_sockets
+  exchange_programs
   run_unit understudyd.service $RESTART /etc/understudy/understudyd.yaml "$DROP_IN" "${secrets[@]}" "${declared[@]}" "$program" "$runtime"
   run_unit understudy-drill.timer true
   run_monitoring
@@ -509,7 +512,10 @@ report() {
   tell_unusable_positions
   tell_engine_problems
   for unit in "${DUE[@]}"; do
-    if [ "$unit" = understudy-zookeeper.service ] && grows; then
+    if [ "$unit" = program ]; then
+      echo "restart due: understudyd.service still runs IBKR's former program. Run install.sh --restart on the standby, switch over, and only then on the former leader"
+      continue
+    elif [ "$unit" = understudy-zookeeper.service ] && grows; then
       echo "restart due: $unit still runs alone. When \`understudy cluster doctor\` says that the new servers run but serve no clients, they wait for this one: run install.sh --restart-zookeeper"
       continue
     elif [ "$unit" = understudy-zookeeper.service ]; then

@@ -1,5 +1,11 @@
 # shellcheck shell=bash
 # For install.sh beside it: the programs that an operator must install on a node. Sourced, not run.
+#
+# A program's folder records the download that it was installed from. Another download goes into a folder of its own, DIRECTORY.understudy-DIGEST,
+# which is never renamed, because IBKR's installer writes its path into files. The link DIRECTORY.understudy-next names it until the daemon
+# is stopped, and then becomes DIRECTORY.
+
+DOWNLOAD_RECORD=.understudy-download KEEP_PROGRAMS=false
 
 parts_of() { # INDEX of a gateway program
   awk -F'"' -v wanted="$1" '/"parts" :/ { inside = count++ == wanted && !/]/; next } /]/ { inside = 0 } inside { print $2 }' "$BUNDLE/files$INSTALLED"
@@ -21,12 +27,21 @@ lacking_part() { # INDEX DIRECTORY
     has_part "$2" "$part" || { echo "$part"; return 0; }
   done
 }
-# programs_to_install: the index of each gateway program that the host lacks and --program has.
+digest_of() { sha256sum <"$1" | cut -d' ' -f1; } # FILE
+is_from() { [ "$(cat "$1/$DOWNLOAD_RECORD" 2>/dev/null)" = "$(digest_of "$2")" ]; } # DIRECTORY FILE
+program_directories() { json_texts "$BUNDLE/files$INSTALLED" directory | sed 's|/*$||'; }
+wants_download() { # INDEX DIRECTORY
+  local file coming=$2
+  file=$(download_for "$1")
+  [ ! -L "$2.understudy-next" ] || coming=$2.understudy-next
+  [ -n "$file" ] && { [ -n "$(lacking_part "$1" "$2")" ] || { ! $KEEP_PROGRAMS && ! is_from "$coming" "$file"; }; }
+}
+# programs_to_install: the index of each gateway program that --program has, and that the host lacks or has from another download.
 programs_to_install() {
   local i directories
-  mapfile -t directories < <(json_texts "$BUNDLE/files$INSTALLED" directory)
+  mapfile -t directories < <(program_directories)
   for i in "${!directories[@]}"; do
-    if [[ -n $(lacking_part "$i" "${directories[i]}") && -n $(download_for "$i") ]]; then echo "$i"; fi
+    if wants_download "$i" "${directories[i]}"; then echo "$i"; fi
   done
 }
 unpacks_program() {
@@ -57,15 +72,64 @@ run_installer() { # INDEX DIRECTORY FILE
   fi
   [ ! -e "$2/ibgateway" ] || [ -d "$2/ibgateway" ] || mv "$2/ibgateway" "$2/ibgateway.disabled"
 }
+install_program() { # INDEX DIRECTORY FILE
+  if [ "$(parts_of "$1")" = jars ]; then run_installer "$@"; else unpack_program "$@"; fi
+  digest_of "$3" >"$2/$DOWNLOAD_RECORD"
+}
+prepare_replacement() { # INDEX DIRECTORY FILE
+  local folder
+  folder=$2.understudy-$(digest_of "$3" | cut -c1-12)
+  if ! is_from "$folder" "$3"; then
+    # What an interrupted run has left.
+    rm -rf "$folder"
+    install_program "$1" "$folder" "$3"
+  fi
+  ln -sfT "${folder##*/}" "$2.understudy-next"
+}
 install_programs() {
-  local i directories how
-  mapfile -t directories < <(json_texts "$BUNDLE/files$INSTALLED" directory)
+  local i directories
+  mapfile -t directories < <(program_directories)
   for i in $(programs_to_install); do
     # Gateways may share a program.
-    [ -n "$(lacking_part "$i" "${directories[i]}")" ] || continue
-    if [ "$(parts_of "$i")" = jars ]; then how=run_installer; else how=unpack_program; fi
-    change "IBKR's program in ${directories[i]}" "$how" "$i" "${directories[i]}" "$(download_for "$i")"
+    wants_download "$i" "${directories[i]}" || continue
+    if [ -n "$(lacking_part "$i" "${directories[i]}")" ]; then
+      change "IBKR's program in ${directories[i]}" install_program "$i" "${directories[i]}" "$(download_for "$i")"
+    else
+      change "replacement for IBKR's program in ${directories[i]}" prepare_replacement "$i" "${directories[i]}" "$(download_for "$i")"
+    fi
   done
+}
+# The former program stays. One that was installed in DIRECTORY itself may have no download, so it is never removed.
+exchange_program() { # DIRECTORY
+  local former folder
+  former=$(realpath -m "$1")
+  [[ -L $1 || ! -e $1 ]] || mv -T --backup=numbered "$1" "$1.previous" || return
+  mv -fT "$1.understudy-next" "$1" || return
+  for folder in "$1".understudy-????????????; do
+    [[ $folder -ef $1 || $folder -ef $former ]] || rm -rf "$folder"
+  done
+}
+daemon_runs() { [[ $(systemctl is-active understudyd.service 2>/dev/null || true) =~ ^(active|activating|deactivating|reloading)$ ]]; }
+exchange_while_stopped() { # DIRECTORY...
+  local directory status=0 ran=false
+  if daemon_runs; then ran=true; systemctl stop understudyd.service; fi
+  for directory; do exchange_program "$directory" || status=$?; done
+  ! $ran || systemctl start understudyd.service
+  return "$status"
+}
+# No file changes under a running program, so the exchange waits for --restart.
+exchange_programs() {
+  local directory due=()
+  for directory in $(program_directories | sort -u); do
+    [ ! -L "$directory.understudy-next" ] || due+=("$directory")
+  done
+  if [ ${#due[@]} -eq 0 ]; then
+    return 0
+  elif ! daemon_runs || { $RESTART && $START; }; then
+    change "the replacement takes the place of ${due[*]}" exchange_while_stopped "${due[@]}"
+  else
+    DUE+=(program)
+  fi
 }
 # IBKR alone may distribute its programs, so an operator installs them. Without them understudyd does not start.
 missing_gateway_programs() {

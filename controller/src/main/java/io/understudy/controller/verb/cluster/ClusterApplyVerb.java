@@ -1,6 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
@@ -25,6 +26,7 @@ import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Plan;
 import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
+import io.understudy.settings.gateway.Driver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +80,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
   @Option(
       names = "--program",
       paramLabel = "FILE",
-      description = "IBKR's download (default: those in programs, beside the file).")
+      description =
+          "IBKR's download, which replaces the program on all nodes. Without it, a new node gets the one in programs, beside the file.")
   private List<Path> programs = new ArrayList<>();
 
   @Option(
@@ -92,6 +95,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
       description = "Ask for each host's sudo password, so that no host receives another's.")
   private boolean askEachHost;
 
+  private final Map<Driver, Path> replacements = new LinkedHashMap<>();
   private Optional<String> sudoPassword = Optional.empty();
   private String askedFirst = "";
 
@@ -139,6 +143,13 @@ final class ClusterApplyVerb implements Callable<Integer> {
     for (Path program : programs) {
       if (!Files.isRegularFile(program)) {
         throw Failure.usage("--program: there is no file " + program + ".");
+      }
+      Driver driver = SetupSupplies.driverOf(program);
+      if (cluster.gateways().values().stream().noneMatch(gateway -> gateway.driver() == driver)
+          || replacements.put(driver, program) != null) {
+        throw Failure.usage(
+            "--program: %s is for no gateway of this cluster, or is a second download of one program."
+                .formatted(program));
       }
     }
   }
@@ -207,13 +218,18 @@ final class ClusterApplyVerb implements Callable<Integer> {
     if (!plan.isEmpty()) {
       confirm(text);
     }
+    SetupSupplies supplies =
+        new SetupSupplies(
+            SetupMachine.local(), new ClusterFolder(options.cluster().file().resolveSibling("")));
     if (sources.debsNamed()) {
       // For the run that continues this one, and for hosts that are added later.
-      new SetupSupplies(
-              SetupMachine.local(), new ClusterFolder(options.cluster().file().resolveSibling("")))
-          .keepPackages(sources.debs());
+      supplies.keepPackages(sources.debs());
     }
     rollout.carryOut(this::secret);
+    // Only now: after a failure, the folder still has the way back.
+    for (Map.Entry<Driver, Path> named : replacements.entrySet()) {
+      supplies.keepProgram(named.getKey(), named.getValue());
+    }
     if (sources.debsNamed() && !plan.isEmpty()) {
       tell(
           "If this run has upgraded the command line, run it once more: the new version may render other files.");
@@ -268,7 +284,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
         named != null,
         programs.isEmpty()
             ? files(file.resolveSibling("programs"), ".*\\.(zip|sh)")
-            : ImmutableList.copyOf(programs));
+            : ImmutableList.copyOf(programs),
+        ImmutableSet.copyOf(replacements.keySet()));
   }
 
   private static ImmutableList<Path> files(Path folder, String names) throws IOException {

@@ -6,6 +6,7 @@ import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.v1.Cluster;
+import io.understudy.v1.HistoryEntry;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +24,13 @@ record OperatorControl(Understudy root, String cluster) implements Control {
                 .formatted(status.getName(), cluster));
       }
       return status;
+    }
+  }
+
+  @Override
+  public List<HistoryEntry> history(String gateway) {
+    try (ClusterClient client = root.connect()) {
+      return client.history(client.snapshot(), gateway, 0);
     }
   }
 

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,20 +71,60 @@ record SetupSupplies(SetupMachine machine, ClusterFolder folder) {
     if (driver != Driver.CLIENT_PORTAL && driver != Driver.IB_GATEWAY) {
       return Optional.empty();
     }
-    String address =
-        driver == Driver.CLIENT_PORTAL
-            ? IBKR + "portal/clientportal.gw.zip"
-            : IBKR
-                + "installers/ibgateway/stable-standalone/ibgateway-stable-standalone-linux-"
-                + (machine.arm() ? "arm.sh" : "x64.sh");
-    Path file = folder.programs().resolve(address.substring(address.lastIndexOf('/') + 1));
+    Path file = kept(driver);
     if (given.isPresent()) {
       requireProgram(given.get(), file, "--program: " + given.get());
       copy(given.get(), file);
     } else if (!Files.exists(file)) {
-      download(address, file);
+      download(address(driver), file);
     }
     return Optional.of(file);
+  }
+
+  /** Whose download that is. */
+  static Driver driverOf(Path download) {
+    try {
+      if (isScript(download)) {
+        return Driver.IB_GATEWAY;
+      }
+      if (isZip(download)) {
+        return Driver.CLIENT_PORTAL;
+      }
+    } catch (IOException _) {
+      throw Failure.usage("--program: " + download + " cannot be read.");
+    }
+    throw Failure.usage(
+        "--program: %s is neither IB Gateway's installer nor a whole clientportal.gw.zip. Download it again."
+            .formatted(download));
+  }
+
+  /** IBKR gives each version the same name, so the former download moves to {@code previous}. */
+  void keepProgram(Driver driver, Path download) throws IOException {
+    Path file = kept(driver);
+    Path previous = folder.programs().resolve("previous");
+    try (AtomicFile copy = begin(file)) {
+      Files.copy(download, copy.draft());
+      for (Path former : list(folder.programs(), driver == Driver.IB_GATEWAY ? "*.sh" : "*.zip")) {
+        if (Files.mismatch(former, copy.draft()) >= 0) {
+          Files.createDirectories(previous);
+          Files.move(
+              former, previous.resolve(former.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        }
+      }
+      copy.commit();
+    }
+  }
+
+  private String address(Driver driver) {
+    return driver == Driver.CLIENT_PORTAL
+        ? IBKR + "portal/clientportal.gw.zip"
+        : IBKR
+            + "installers/ibgateway/stable-standalone/ibgateway-stable-standalone-linux-"
+            + (machine.arm() ? "arm.sh" : "x64.sh");
+  }
+
+  private Path kept(Driver driver) {
+    return folder.programs().resolve(address(driver).replaceFirst(".*/", ""));
   }
 
   private void download(String address, Path file) throws IOException, InterruptedException {

@@ -322,6 +322,9 @@ public final class SetupVerb implements Callable<Integer> {
       command.addAll(List.of("--user", operator + "=" + user));
     }
     download.ifPresent(file -> command.addAll(List.of("--program", file.toString())));
+    if (download.isPresent() && program.isEmpty()) {
+      command.add("--keep-programs");
+    }
     boolean imported = secrets.isEmpty() && Files.isDirectory(folder.secrets());
     (imported ? Optional.of(folder.secrets()) : secrets)
         .ifPresent(from -> command.addAll(List.of("--secrets", "" + from.toAbsolutePath())));

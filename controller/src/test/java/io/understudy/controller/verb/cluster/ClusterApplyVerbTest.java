@@ -6,6 +6,7 @@ import io.understudy.controller.Harness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,5 +38,32 @@ final class ClusterApplyVerbTest {
     }
     assertThat(top.resolve("debs").toFile().list())
         .containsExactlyInAnyOrder(named.toFile().list());
+  }
+
+  @Test
+  void aNamedDownloadIsKeptAndSoIsTheFormerOne(@TempDir Path top) throws IOException {
+    String file = top.resolve("cluster.yaml").toString();
+    Path programs = top.resolve("programs");
+
+    try (Harness harness = new Harness(top)) {
+      var _ =
+          harness.runAsIs(
+              "cluster", "init", file, "--single=alpha", "--operator=anna", "--driver=ib-gateway");
+      Function<Path, Harness.Run> apply =
+          download ->
+              harness.runAsIs(
+                  "cluster", "apply", "--file=" + file, "--skip=alpha", "--program=" + download);
+      Path download = top.resolve("download");
+      assertThat(apply.apply(Files.writeString(download, "<html>")).err()).contains("is neither");
+      assertThat(apply.apply(Files.writeString(download, "#!old")).exitCode()).isZero();
+      assertThat(apply.apply(Files.writeString(download, "#!new")).exitCode()).isZero();
+
+      Path former =
+          programs.resolve("previous").resolve(programs.resolve("previous").toFile().list()[0]);
+      assertThat(former).hasContent("#!old");
+      assertThat(apply.apply(former).exitCode()).isZero();
+      assertThat(programs.resolve(former.getFileName())).hasContent("#!old");
+      assertThat(former).hasContent("#!new");
+    }
   }
 }

@@ -75,7 +75,7 @@ class SetupVerbTest {
     assertThat(ran)
         .contains(
             "chown -hR -- Anna.B: " + folder,
-            "%1$s/bundles/vps-7/install.sh --debs %1$s/debs --adopt --user anna-b=Anna.B --program %1$s/programs/clientportal.gw.zip"
+            "%1$s/bundles/vps-7/install.sh --debs %1$s/debs --adopt --user anna-b=Anna.B --program %1$s/programs/clientportal.gw.zip --keep-programs"
                 .formatted(folder))
         .endsWith("systemctl start understudyd.service", "understudy cluster doctor");
     assertThat(folder.resolve("cluster.yaml")).content().contains("198.51.100.1");

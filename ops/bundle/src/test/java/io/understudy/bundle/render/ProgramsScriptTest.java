@@ -113,6 +113,49 @@ final class ProgramsScriptTest {
   }
 
   @Test
+  void anotherDownloadTakesThePlaceOfAProgramOnlyWhileTheDaemonIsStopped() throws IOException {
+    Path program = folder.resolve("gateway");
+    describe("%s, ib-gateway: {program: %s}".formatted(Clusters.IB_GATEWAY, program));
+    Path version = Files.writeString(program.resolve("version"), "by hand");
+
+    assertThat(replace("one", "KEEP_PROGRAMS=true RESTART=true")).isEmpty();
+    assertThat(replace("one", "RESTART=false")).endsWith("due: program\n");
+    assertThat(replace("broken", "RESTART=true"))
+        .contains("did not install")
+        .doesNotContain("stop");
+    assertThat(version).hasContent("by hand");
+
+    assertThat(replace("one", "RESTART=true")).startsWith("stop with by hand\nstart with one\n");
+    assertThat(replace("one", "RESTART=true")).isEmpty();
+    assertThat(replace("two", "RESTART=true")).contains("stop with one\nstart with two\n");
+    assertThat(replace("one", "RESTART=true")).contains("start with one").doesNotContain("working");
+    assertThat(replace("three", "RESTART=true")).contains("start with three");
+
+    assertThat(Files.readString(program.resolve("folder")).strip())
+        .isEqualTo("" + program.toRealPath());
+    assertThat(folder.resolve("gateway.previous/version")).hasContent("by hand");
+    assertThat(folder.toFile().list())
+        .filteredOn(name -> name.startsWith("gateway.understudy-"))
+        .hasSize(2);
+  }
+
+  /** What install.sh says and does to a running daemon, with an installer of that version. */
+  private String replace(String version, String options) throws IOException {
+    Path installer =
+        Files.writeString(
+            folder.resolve("installer.sh"),
+            "#!/bin/sh\nmkdir -p $3/jars; echo $3 >$3/folder; echo %s >$3/version; [ %1$s != broken ]"
+                .formatted(version));
+    return run("""
+    systemctl() { if [ $1 = is-active ]; then echo active; else echo "$1 with $(cat %s/gateway/version)"; fi; }
+    PROGRAMS=(%s) DUE=() %s; install_programs; exchange_programs
+    [ ${#DUE[@]} -eq 0 ] || echo "due: ${DUE[*]}"
+    """
+            .formatted(folder, installer, options))
+        .output();
+  }
+
+  @Test
   void ubuntuIsAdmittedWithoutChromium() throws IOException {
     String check = define("check_system") + "check_root() { :; }; START=false; check_system";
     Files.writeString(folder.resolve("os-release"), "ID=ubuntu\nVERSION_ID=\"24.04\"\n");
