@@ -65,6 +65,7 @@ make_packages() {
 root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES$MIRRORED" | cut -d' ' -f1).tar"; }
 
 with_windows() { ROOT_PACKAGES+=,$WINDOW_PACKAGES; }
+with_programs() { ROOT_PACKAGES+=,$WINDOW_PACKAGES,unzip; }
 with_engine() { ROOT_PACKAGES+=,$ENGINE_PACKAGES; }
 with_first_day() { ROOT_PACKAGES+=,$FIRST_DAY_PACKAGES MIRRORED=$FIRST_DAY_MIRRORED; }
 

@@ -24,11 +24,17 @@ final class IbGatewayProgram implements GatewayProgram {
       at start lose-clicks save 1
       """;
 
-  /** That installer with the scenario of {@link LabSettings.Desktop#DEMANDING}. */
-  static ImmutableList<String> demanding(ImmutableList<String> installer, Path labDirectory) {
+  /** That installer with the scenario that makes the stand-in behave so. */
+  static ImmutableList<String> behaving(
+      LabSettings.Desktop desktop, ImmutableList<String> installer, Path labDirectory) {
+    if (desktop == LabSettings.Desktop.QUICK) {
+      return installer;
+    }
     Path scenario = labDirectory.resolve("ib-gateway.scenario");
     try {
-      Files.writeString(scenario, DEMANDING);
+      Files.writeString(
+          scenario,
+          desktop == LabSettings.Desktop.DEMANDING ? DEMANDING : "set restart-timer yes\n");
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + scenario, e);
     }

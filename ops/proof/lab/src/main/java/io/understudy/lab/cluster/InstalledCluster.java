@@ -100,6 +100,9 @@ final class InstalledCluster {
       if (settings.windows() == LabSettings.Windows.NONE) {
         gateway.remove("maintenance-region");
       }
+      if (settings.account() == LabSettings.Account.PAPER) {
+        gateway.set("mode", "paper");
+      }
       gateway.set(driver.program().brokerKey(), broker.toString());
       gateway.set("positions.source", "json-file");
       gateway.set("positions.path", positions);

@@ -18,6 +18,7 @@ public final class LabPositions {
   private static final JsonMapper JSON = new JsonMapper();
   public static final int AAPL = 265598;
   private static final int ES = 495512563;
+  private static final String SECOND_PAPER_ACCOUNT = "DU7654322";
   private static final int EXPECTED_SHARES = 100;
   private static final int OUTDATED_SHARES = 63;
   private static final int FIRST_OF_MANY = 100_000_000;
@@ -26,26 +27,38 @@ public final class LabPositions {
 
   /** The broker's users file: one user for each gateway. */
   public static String users(LabSecrets secrets, int gateways) {
+    return users(secrets, gateways, LabSettings.Account.LIVE);
+  }
+
+  static String users(LabSecrets secrets, int gateways, LabSettings.Account kind) {
     ObjectNode file = JSON.createObjectNode();
     ArrayNode users = file.putArray("users");
     for (int i = 0; i < gateways; i++) {
-      users.add(user(LabCluster.user(i), secrets));
+      users.add(user(LabCluster.user(i), secrets, kind));
     }
     return file.toPrettyString();
   }
 
-  private static ObjectNode user(String name, LabSecrets secrets) {
+  private static ObjectNode user(String name, LabSecrets secrets, LabSettings.Account kind) {
+    boolean paper = kind == LabSettings.Account.PAPER;
     ObjectNode user = JSON.createObjectNode();
-    user.put("name", name).put("password", secrets.password()).put("paper", false);
-    user.putArray("accounts").add(LabCluster.ACCOUNT);
+    user.put("name", name).put("password", secrets.password()).put("paper", paper);
+    ArrayNode accounts = user.putArray("accounts").add(number(kind));
+    if (paper) {
+      accounts.add(SECOND_PAPER_ACCOUNT);
+    }
     ObjectNode secondFactor = user.putObject("secondFactor");
     secrets
         .totpSecret()
         .ifPresentOrElse(
             secret -> secondFactor.put("kind", "totp").put("secret", secret),
             () -> secondFactor.put("kind", "none"));
-    user.putObject("positions").set(LabCluster.ACCOUNT, atBroker(EXPECTED_SHARES));
+    user.putObject("positions").set(number(kind), atBroker(EXPECTED_SHARES));
     return user;
+  }
+
+  private static String number(LabSettings.Account kind) {
+    return (kind == LabSettings.Account.PAPER ? "D" : "") + LabCluster.ACCOUNT;
   }
 
   /** The account at the broker, with the expected number of shares or another one. */
@@ -99,6 +112,10 @@ public final class LabPositions {
   /** The trading engine's own books. */
   public static String expected() {
     return expected(EXPECTED_SHARES);
+  }
+
+  static String expected(LabSettings.Account kind) {
+    return expected().replace(LabCluster.ACCOUNT, number(kind));
   }
 
   /** Books that were right a week ago, with their time. */

@@ -38,6 +38,7 @@ public record LabSettings(
     Books books,
     Windows windows,
     Desktop desktop,
+    Account account,
     ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
   /** Long enough to keep the lead on a busy machine. */
@@ -68,6 +69,8 @@ public record LabSettings(
   public enum DrillMeans {
     /** Their own. */
     OWN,
+    /** Also a supervisor that restarts them. */
+    SUPERVISOR,
     /** Also a socket each, behind which its tunnel is cut, and a supervisor that restarts it. */
     ALL
   }
@@ -99,7 +102,16 @@ public record LabSettings(
   public enum Desktop {
     QUICK,
     /** It restarts slowly and loses a click. Its order precautions are declared as bypassed. */
-    DEMANDING
+    DEMANDING,
+    /** It restarts at the time that its settings name. */
+    PUNCTUAL
+  }
+
+  /** What the user has at the broker. */
+  public enum Account {
+    LIVE,
+    /** Two paper accounts. */
+    PAPER
   }
 
   /** How the nodes are started. */
@@ -126,6 +138,30 @@ public record LabSettings(
         ImmutableList.of(),
         Optional.empty(),
         Shortcuts.NONE);
+  }
+
+  /** The same for {@code ops/paper-check}. A paper login is reported to need no second factor. */
+  public static LabSettings onPaper(Driver driver) {
+    LabSettings usual = asInstalled(driver);
+    return new LabSettings(
+        usual.nodes,
+        usual.witness,
+        usual.broker,
+        SecondFactor.NONE,
+        usual.sessionTimeout,
+        usual.timing,
+        usual.ensembleLeader,
+        usual.reach,
+        usual.start,
+        usual.drivers,
+        DrillMeans.SUPERVISOR,
+        usual.shortcuts,
+        usual.books,
+        usual.windows,
+        Desktop.PUNCTUAL,
+        Account.PAPER,
+        usual.switchedOn,
+        usual.daemonOptions);
   }
 
   /** The same with the Client Portal Gateway, and with shortcuts. */
@@ -193,6 +229,7 @@ public record LabSettings(
         Books.SHARED,
         Windows.NONE,
         Desktop.QUICK,
+        Account.LIVE,
         ImmutableList.of(),
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));
   }

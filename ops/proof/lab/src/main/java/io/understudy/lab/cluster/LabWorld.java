@@ -68,7 +68,8 @@ public final class LabWorld {
             new SecureRandom());
     for (Host node : settings.nodes()) {
       if (node.equals(settings.nodes().getFirst())) {
-        PrivateFiles.write(expectedPositions(node.name()), LabPositions.expected());
+        PrivateFiles.write(
+            expectedPositions(node.name()), LabPositions.expected(settings.account()));
       } else if (settings.books() != LabSettings.Books.SHARED) {
         LabPositions.writeOutdated(expectedPositions(node.name()));
       }
@@ -80,7 +81,7 @@ public final class LabWorld {
             settings.broker(),
             daemons,
             directory,
-            LabPositions.users(secrets, settings.gateways()));
+            LabPositions.users(secrets, settings.gateways(), settings.account()));
     List<LabProcess> installers =
         settings.nodes().stream()
             .flatMap(host ->
@@ -280,8 +281,8 @@ public final class LabWorld {
   private LabProcess installGateway(String node, Driver driver, Installation simulator) {
     ImmutableList<String> installer =
         driver.program().installer(gatewayProgram(node, driver), node, broker);
-    if (driver == Driver.IB_GATEWAY && settings.desktop() == LabSettings.Desktop.DEMANDING) {
-      installer = IbGatewayProgram.demanding(installer, directory);
+    if (driver == Driver.IB_GATEWAY) {
+      installer = IbGatewayProgram.behaving(settings.desktop(), installer, directory);
     }
     ImmutableList<String> command =
         JavaCommand.of()

@@ -40,7 +40,7 @@ final class NodeConfigFile {
   private static void relocateNode(YamlTree config, LabWorld world, LabNode.Endpoints endpoints) {
     String node = endpoints.id();
     switch (world.settings().drillMeans()) {
-      case OWN -> config.remove("tunnel-socket");
+      case OWN, SUPERVISOR -> config.remove("tunnel-socket");
       case ALL -> config.set("tunnel-socket", LabWorld.tunnelSocket(world.directory(), node));
     }
     config.set("coordination.connect", world.zookeeperConnectString(node));

@@ -34,7 +34,7 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
 
   void apply(YamlTree config) {
     config.set(InstalledCluster.SESSION_TIMEOUT, seconds(sessionTimeout));
-    if (settings.drillMeans() == LabSettings.DrillMeans.ALL) {
+    if (settings.drillMeans() != LabSettings.DrillMeans.OWN) {
       config.set("supervision", "other");
     }
     for (int i = 0; i < settings.gateways(); i++) {

@@ -77,7 +77,7 @@ public final class SimulatedBroker {
     }
   }
 
-  URI uri() {
+  public URI uri() {
     return uri;
   }
 

@@ -14,6 +14,7 @@ import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.LoopbackRun;
 import io.understudy.lab.process.Narrator;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.trading.TakeoverFigures;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -32,6 +33,9 @@ public final class Demo implements Callable<Integer> {
 
   @Option(names = "--keep", description = "Leave the cluster running until Ctrl-C.")
   private boolean keep;
+
+  @Option(names = "--paper", description = "No story: a cluster for ops/paper-check, until Ctrl-C.")
+  private boolean paper;
 
   @Option(names = "--json", description = "Print the figures as one last line of JSON.")
   private boolean json;
@@ -53,6 +57,9 @@ public final class Demo implements Callable<Integer> {
   @Override
   public Integer call() {
     Narrator narrator = new Narrator(out);
+    if (paper) {
+      return LoopbackRun.of(out, this::keepOnPaper);
+    }
     return LoopbackRun.of(
         out, (processes, directory) -> summary(narrator, tell(processes, directory, narrator)));
   }
@@ -67,10 +74,21 @@ public final class Demo implements Callable<Integer> {
       Story.Figures figures = Story.tell(cluster, narrator);
       if (keep) {
         figures.differences().lines().forEach(narrator::say);
-        waitForInterrupt(cluster);
+        sayHowToUse(cluster);
+        waitForInterrupt();
       }
       stop(narrator, cluster);
       return figures;
+    }
+  }
+
+  private void keepOnPaper(LabProcesses processes, LabDirectory directory) {
+    try (LabCluster cluster =
+        LabCluster.start(
+            processes, Installation.find(), directory.path(), LabSettings.onPaper(driver))) {
+      PaperCluster.prepare(cluster);
+      sayHowToUse(cluster);
+      PaperCluster.supervise(cluster);
     }
   }
 
@@ -91,7 +109,12 @@ public final class Demo implements Callable<Integer> {
     }
   }
 
-  private void waitForInterrupt(LabCluster cluster) {
+  private void sayHowToUse(LabCluster cluster) {
+    // For ops/paper-check --as.
+    var _ =
+        PrivateFiles.write(
+            cluster.commandLine().contexts().resolveSibling("simulated-broker"),
+            cluster.broker().uri() + "\n");
     out.println();
     out.println("The cluster keeps running. In another terminal:");
     out.println("  export UNDERSTUDY_CONFIG=" + cluster.commandLine().contexts());
@@ -106,6 +129,9 @@ public final class Demo implements Callable<Integer> {
             + cluster.viewerTokenFile());
     out.println("Stop it with Ctrl-C here, or with: kill " + ProcessHandle.current().pid());
     out.flush();
+  }
+
+  private static void waitForInterrupt() {
     try {
       new CountDownLatch(1).await();
     } catch (InterruptedException e) {

@@ -98,6 +98,7 @@ final class ScenarioWorld implements AutoCloseable {
         LabSettings.Books.SHARED,
         LabSettings.Windows.NONE,
         LabSettings.Desktop.QUICK,
+        LabSettings.Account.LIVE,
         scenario.switchedOn(),
         scenario.stepsClocks() ? clocks(directory) : ImmutableMap.of());
   }

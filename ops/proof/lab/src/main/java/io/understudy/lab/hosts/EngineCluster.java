@@ -19,8 +19,6 @@ final class EngineCluster {
   private static final String FIRST_FILE = "without-engine.yaml";
 
   private static final String IB_GATEWAY = "ib-gateway";
-  private static final String DESK = "/root/cluster";
-  private static final Duration APPLY_LIMIT = Duration.ofMinutes(15);
 
   private EngineCluster() {}
 
@@ -93,22 +91,8 @@ final class EngineCluster {
   /** As docs/connect/engine.md has it: an edit, and one command on the operator's host. */
   static String declare(HostsScene scene, String lines) {
     HostsWorld world = scene.world();
-    DebianHost desk = world.host("operator");
     render(world, lines);
-    var _ = desk.shell("rm -rf " + DESK);
-    HostsInstall.copyTree(world.cluster(), desk.disk(DESK));
-    String key =
-        desk.shell(
-            "mkdir -p /root/.ssh; cd /root/.ssh; [ -e id_ed25519 ] || ssh-keygen -q -t ed25519 -N '' -f id_ed25519; cat id_ed25519.pub");
-    for (DebianHost host : world.hosts().stream().filter(DebianHost::votes).toList()) {
-      var _ =
-          host.shell("mkdir -p /root/.ssh; echo '%s' >/root/.ssh/authorized_keys".formatted(key));
-      var _ =
-          desk.shell(
-              "ssh-keyscan -T 30 %s >>/root/.ssh/known_hosts".formatted(host.publicAddress()));
-    }
-    Finished applied =
-        desk.run(APPLY_LIMIT, "env", "--chdir=" + DESK, "understudy", "cluster", "apply", "--yes");
+    Finished applied = OperatorDesk.prepare(world).apply();
     var _ = PrivateFiles.write(world.folder().resolve("apply.log"), applied.output());
     if (applied.exitCode() != 0 || applied.output().contains("understudy engine start")) {
       throw new LabException(

@@ -73,7 +73,7 @@ final class EveryDriver {
   }
 
   /** IB Gateway brings a Java that shows windows. Its stand-in has that of this machine. */
-  static void installIbGateway(HostsWorld world, DebianHost host, String name) {
+  static void installJava(DebianHost host) {
     Path java = Path.of(System.getProperty("java.home"));
     if (!Files.exists(java.resolve("lib/libawt_xawt.so"))) {
       throw new LabException(java + " shows no windows; install a JDK that is not headless");
@@ -83,6 +83,10 @@ final class EveryDriver {
     for (String part : ImmutableList.of("bin", "conf", "lib")) {
       HostsInstall.copyFollowingLinks(java.resolve(part), copy);
     }
+  }
+
+  static void installIbGateway(HostsWorld world, DebianHost host, String name) {
+    installJava(host);
     world.simulates(
         "InstallIbGateway",
         host.disk("/opt/ibgateway").toString(),

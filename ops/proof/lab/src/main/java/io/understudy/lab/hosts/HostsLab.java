@@ -48,6 +48,9 @@ public final class HostsLab implements Callable<Integer> {
       for (HostStory step : EngineStory.STEPS) {
         System.out.printf("%-34s %s%n", step.name(), step.purpose());
       }
+      for (HostStory step : ProgramStory.STEPS) {
+        System.out.printf("%-34s %s%n", step.name(), step.purpose());
+      }
       for (HostStory step : FirstDayStory.STEPS) {
         System.out.printf("%-34s %s%n", step.name(), step.purpose());
       }
@@ -95,6 +98,9 @@ public final class HostsLab implements Callable<Integer> {
     private ImmutableList<HostStory> chosen(HostsWorld world) {
       if (names.stream().anyMatch(FirstDayStory::isMeant)) {
         return FirstDayStory.chosen(world, names);
+      }
+      if (names.stream().anyMatch(ProgramStory::isMeant)) {
+        return ProgramStory.chosen(world, names);
       }
       if (names.stream().anyMatch(EngineStory::isMeant)) {
         return EngineStory.chosen(world, names);

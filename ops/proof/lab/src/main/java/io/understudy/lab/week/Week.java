@@ -179,6 +179,7 @@ public final class Week implements Callable<Integer> {
         storm ? LabSettings.Books.COMPARED_OFTEN : LabSettings.Books.ON_EACH_NODE,
         storm ? LabSettings.Windows.AS_INSTALLED : LabSettings.Windows.NONE,
         storm ? LabSettings.Desktop.QUICK : LabSettings.Desktop.DEMANDING,
+        LabSettings.Account.LIVE,
         ImmutableList.of("orders-once"),
         ImmutableMap.of());
   }
