@@ -45,6 +45,11 @@ check_javascript() {
     echo "${#files[@]} JavaScript files checked"
 }
 
+check_facts() {
+  diff <(node -p 'require("./ops/proof/paper/facts.cjs").table()') <(sed -n '/facts:begin/,/facts:end/{/^|/p}' docs/install/ibkr.md) ||
+    { echo "docs/install/ibkr.md: the table of facts needs the lines marked with <, from ops/proof/paper/facts.cjs"; return 1; }
+}
+
 check_proto() {
   (cd proto && "$ROOT/$FETCHED/node_modules/.bin/buf" lint) && echo "$(sources -name '*.proto' -print | wc -l) .proto files checked"
 }
@@ -81,6 +86,7 @@ if [ -z "$(missing nodejs npm)" ] && fetch_linters; then HAVE_LINTERS=true; fi
 
 check "shell scripts" check_shell shellcheck
 check documents ops/lib/markdown.sh
+check "the table of facts" check_facts nodejs
 check Perl check_perl libperl-critic-perl
 check JavaScript check_javascript nodejs npm
 check ".proto files" check_proto nodejs npm
