@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,8 +59,10 @@ final class ClusterApplyVerbTest {
       assertThat(apply.apply(Files.writeString(download, "#!old")).exitCode()).isZero();
       assertThat(apply.apply(Files.writeString(download, "#!new")).exitCode()).isZero();
 
-      Path former =
-          programs.resolve("previous").resolve(programs.resolve("previous").toFile().list()[0]);
+      Path former;
+      try (Stream<Path> kept = Files.list(programs.resolve("previous"))) {
+        former = kept.findFirst().orElseThrow();
+      }
       assertThat(former).hasContent("#!old");
       assertThat(apply.apply(former).exitCode()).isZero();
       assertThat(programs.resolve(former.getFileName())).hasContent("#!old");
