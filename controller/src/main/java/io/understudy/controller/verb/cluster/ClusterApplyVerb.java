@@ -1,6 +1,12 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.net.HostAndPort;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
@@ -21,6 +27,7 @@ import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
+import io.understudy.settings.gateway.Driver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -61,7 +68,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
   @Option(
       names = "--program",
       paramLabel = "FILE",
-      description = "IBKR's download (default: those in programs, beside the file).")
+      description =
+          "IBKR's download, which replaces the program on all nodes. Without it, a new node gets the one in programs, beside the file.")
   private List<Path> programs = new ArrayList<>();
 
   @Option(
@@ -72,6 +80,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   /** The host that `cluster replace` has been allowed to replace. */
   private final Optional<String> replaced;
+
+  private final Map<Driver, Path> replacements = new LinkedHashMap<>();
 
   ClusterApplyVerb(Understudy root) {
     this(root, new AuthorityOptions(), new HostAccess(root), Optional.empty());
@@ -103,6 +113,13 @@ final class ClusterApplyVerb implements Callable<Integer> {
     for (Path program : programs) {
       if (!Files.isRegularFile(program)) {
         throw Failure.usage("--program: there is no file " + program + ".");
+      }
+      Driver driver = SetupSupplies.driverOf(program);
+      if (cluster.gateways().values().stream().noneMatch(gateway -> gateway.driver() == driver)
+          || replacements.put(driver, program) != null) {
+        throw Failure.usage(
+            "--program: %s is for no gateway of this cluster, or is a second download of one program."
+                .formatted(program));
       }
     }
   }
@@ -190,15 +207,20 @@ final class ClusterApplyVerb implements Callable<Integer> {
     if (!plan.isEmpty()) {
       confirm(text);
     }
+    SetupSupplies supplies =
+        new SetupSupplies(
+            SetupMachine.local(), new ClusterFolder(options.cluster().file().resolveSibling("")));
     if (sources.debsNamed()) {
       // For the run that continues this one, and for hosts that are added later.
-      new SetupSupplies(
-              SetupMachine.local(), new ClusterFolder(options.cluster().file().resolveSibling("")))
-          .keepPackages(sources.debs());
+      supplies.keepPackages(sources.debs());
     }
     // First, so that no host is ever ahead of the copies. New nodes get theirs afterwards.
     var _ = copies.keep();
     rollout.carryOut(this::secret);
+    // Only now: after a failure, the folder still has the way back.
+    for (Map.Entry<Driver, Path> named : replacements.entrySet()) {
+      supplies.keepProgram(named.getKey(), named.getValue());
+    }
     if (copies.keep()) {
       AuthorityOperation.with(root, options.cluster(), Authority::recordBackup);
     }
@@ -251,7 +273,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
         named != null,
         programs.isEmpty()
             ? files(file.resolveSibling("programs"), ".*\\.(zip|sh)")
-            : ImmutableList.copyOf(programs));
+            : ImmutableList.copyOf(programs),
+        ImmutableSet.copyOf(replacements.keySet()));
   }
 
   private static ImmutableList<Path> files(Path folder, String names) throws IOException {
