@@ -113,7 +113,10 @@ public final class Rollout {
       Survey survey = survey(host);
       String work =
           Rules.describe(host, survey, target(host).role().node(), cluster.nodes().size(), status);
-      plan.add(host + ": " + (spared(host) ? work.replaceFirst("restart what.*", "restart nothing") : work));
+      plan.add(
+          host
+              + ": "
+              + (spared(host) ? work.replaceFirst("restart what.*", "restart nothing") : work));
       for (String why : target(host).role().votes() ? survey.interruptions() : List.<String>of()) {
         plan.add(
             "%s: %s, so it is cut off until the other hosts are changed too: orders can stop meanwhile"

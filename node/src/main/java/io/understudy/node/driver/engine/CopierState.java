@@ -33,12 +33,21 @@ public final class CopierState implements EngineState {
   /** A standby is late when an order has waited so long for it. */
   private static final Duration LATE = Duration.ofSeconds(1);
 
+  /**
+   * The agent of an older bundle fetches one snapshot at a time. So long, that counts as following.
+   */
+  private static final Duration FETCHED = Duration.ofSeconds(70);
+
   private static final Duration GLANCE = Duration.ofMillis(50);
 
   private final Path socket;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
   private final HeldOrders orders;
+
+  private volatile Optional<Pulled> pulled = Optional.empty();
+
+  private record Pulled(NodeId from, long nanos) {}
 
   CopierState(Path socket, InstantSource clock, LongSupplier nanoTime) {
     this.socket = socket;
@@ -66,6 +75,7 @@ public final class CopierState implements EngineState {
   @Override
   public void pull(NodeId from, BooleanSupplier mayGoOn) throws DriverException {
     var _ = change("pull " + from, PULL_TIMEOUT, mayGoOn);
+    pulled = Optional.of(new Pulled(from, nanoTime.getAsLong()));
   }
 
   @Override
@@ -100,7 +110,16 @@ public final class CopierState implements EngineState {
   public StateStatus observe() throws DriverException {
     try {
       StateAnswer answer = ask("status", OBSERVE_TIMEOUT, () -> true);
-      return answer.status().orElseThrow(() -> failure(answer.error().orElse("it says nothing")));
+      StateStatus seen =
+          answer.status().orElseThrow(() -> failure(answer.error().orElse("it says nothing")));
+      return pulled
+          .filter(last ->
+              answer.error().isPresent() && nanoTime.getAsLong() - last.nanos() < FETCHED.toNanos())
+          .map(last ->
+              new StateStatus.Copier(
+                  false, ImmutableSet.of(last.from()), Optional.empty(), false, 0, 0))
+          .map(following -> new StateStatus(seen.live(), seen.liveEmpty(), seen.copy(), following))
+          .orElse(seen);
     } catch (IOException e) {
       throw failure(e.getMessage());
     }

@@ -102,10 +102,19 @@ class CopierStateTest {
 
   @Test
   void theAgentOfAnOlderBundleStillSaysWhatIsOnDisk() throws Exception {
+    Future<Boolean> pulled =
+        begin(() -> {
+          state.pull(ALPHA, () -> true);
+          return true;
+        });
+    answer(expect("pull alpha"), "seen|empty|copy 7 3 1000 final|end");
+    assertThat(pulled.get()).isTrue();
+
     Future<StateStatus> seen = begin(state::observe);
     answer(expect("status"), "seen|empty|copy 7 3 1000 final|error: unknown request 'status'");
 
-    assertThat(seen.get()).isEqualTo(new StateStatus(Optional.empty(), true, Optional.of(LAST)));
+    assertThat(seen.get().copy()).contains(LAST);
+    assertThat(seen.get().copier().linked()).containsExactly(ALPHA);
   }
 
   @Test
