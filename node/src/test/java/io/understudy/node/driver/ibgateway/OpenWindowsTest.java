@@ -110,7 +110,8 @@ class OpenWindowsTest {
         "set version-warning It will be desupported on 20261215.", "at main show password-notice");
     logIn();
 
-    await("both warnings").until(() -> driver.probe().program().orElseThrow().deadlines().size() == 2);
+    await("both warnings")
+        .until(() -> driver.probe().program().orElseThrow().deadlines().size() == 2);
     GatewayStatus status = driver.probe();
     assertThat(status.usable()).isTrue();
     assertThat(status.program().orElseThrow().version()).isEqualTo("10.45.1g");
