@@ -107,9 +107,12 @@ final class Feed implements Manifest.Progress {
       }
     } finally {
       lock.lock();
-      failure = failure.or(() -> Optional.of(new IOException("its connection has ended")));
-      watch.close();
-      lock.unlock();
+      try {
+        failure = failure.or(() -> Optional.of(new IOException("its connection has ended")));
+        watch.close();
+      } finally {
+        lock.unlock();
+      }
     }
   }
 

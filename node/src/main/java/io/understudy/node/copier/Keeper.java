@@ -123,7 +123,10 @@ final class Keeper {
       }
     } catch (ExecutionException e) {
       throw new IOException(
-          "from node %s: %s".formatted(node, Link.sentence((Exception) e.getCause())), e);
+          "from node %s: %s"
+              .formatted(
+                  node, Link.sentence(e.getCause() instanceof IOException cause ? cause : e)),
+          e);
     }
   }
 

@@ -79,7 +79,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
     ClusterFile after = checked(text, endpoint);
     Shell machine = connect(after);
     // A machine that has the present key at the present address is the one of an earlier run.
-    boolean begun = lost.endpoint().equals(Optional.of(endpoint)) && hasKey(machine, before);
+    boolean begun = lost.endpoint().equals(Optional.of(endpoint)) && hasKey(machine);
     if (!begun && lost.role().node()) {
       refuseLeader(before);
     }
@@ -173,7 +173,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
     return access.connect(cluster, requireNonNull(cluster.hosts().get(name))).orElseThrow();
   }
 
-  private boolean hasKey(Shell machine, ClusterFile cluster) {
+  private boolean hasKey(Shell machine) {
     TunnelKeys keys =
         AuthorityOperation.on(root, options.cluster(), Authority::preview)
             .material()

@@ -29,11 +29,6 @@ final class ProgramCluster {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** As users' logs have it. */
-  private static final String WARNING =
-      "set version-warning The version of the application you are running, 1045.1, needs to be"
-          + " upgraded, as it will be desupported on %s. The minimum supported version at that time"
-          + " will be 1050.1.";
-
   private static final String SECTION =
       """
 
@@ -96,7 +91,8 @@ final class ProgramCluster {
         world,
         programs.resolve(INSTALLER),
         "10.45",
-        WARNING.formatted(deadline.format(DateTimeFormatter.BASIC_ISO_DATE)));
+        "set version-warning The version of the application you are running, 1045.1, needs to be upgraded, as it will be desupported on %s. The minimum supported version at that time will be 1050.1."
+            .formatted(deadline.format(DateTimeFormatter.BASIC_ISO_DATE)));
     Downloads.portal(world, programs.resolve(ZIP), 2023);
     return world.hosts().size() + " bundles";
   }

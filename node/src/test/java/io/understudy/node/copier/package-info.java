@@ -1,4 +1,0 @@
-@NullMarked
-package io.understudy.node.copier;
-
-import org.jspecify.annotations.NullMarked;
