@@ -1,0 +1,5 @@
+/** Tests of the copier. */
+@NullMarked
+package io.understudy.node.copier;
+
+import org.jspecify.annotations.NullMarked;
