@@ -109,7 +109,8 @@ final class ClusterRenderVerbTest {
     assertThat(on("render").exitCode()).isZero();
     Harness.Run elsewhere = on("render", "--authority", folder.resolve("other").toString());
     assertThat(elsewhere.exitCode()).isEqualTo(1);
-    assertThat(elsewhere.err()).contains("name the folder with --authority, or restore its backup");
+    assertThat(elsewhere.err())
+        .contains("name the folder with --authority", "cluster recover", "restore its backup");
     assertThat(folder.resolve("other")).doesNotExist();
   }
 
@@ -118,7 +119,7 @@ final class ClusterRenderVerbTest {
     describe();
     Harness.Run run = on("diff");
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains("understudy cluster render makes it");
+    assertThat(run.err()).contains("`understudy cluster render` makes it");
     assertThat(folder.resolve("authority")).doesNotExist();
   }
 
