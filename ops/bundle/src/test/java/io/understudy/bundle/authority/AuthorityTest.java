@@ -152,8 +152,9 @@ final class AuthorityTest {
     assertThatThrownBy(() -> Authority.open(folder, "main", CLOCK))
         .hasMessage(
             folder
-                + " does not exist: name the authority's folder with --authority, or restore it"
-                + " from a backup. For a new cluster `understudy cluster render` creates it.");
+                + " does not exist: name the authority's folder with --authority, or rebuild it on a"
+                + " node with `understudy cluster recover`. For a new cluster, `understudy cluster"
+                + " apply` creates it.");
     assertThat(Authority.exists(folder)).isFalse();
   }
 
@@ -304,12 +305,11 @@ final class AuthorityTest {
     assertThat(
             Stream.of(
                     first.nodes(),
-                    first.relays(),
                     first.operators(),
                     first.coordinationClients(),
                     first.coordinationServers())
                 .flatMap(identities -> identities.values().stream()))
-        .hasSize(11)
+        .hasSize(9)
         .allMatch(identity -> identity.until().equals(end));
     Instant pageEnds = first.pages().values().asList().getFirst().until();
     assertThat(pageEnds).isBefore(NOW.plus(Duration.ofDays(397)));

@@ -43,6 +43,7 @@ final class RelayCertificateTest {
       assertThat(names(certificate))
           .containsExactlyInAnyOrder(
               "alpha", "10.77.0.1", "beta", "10.77.0.2", "localhost", "127.0.0.1");
+      assertThat(certificate.getNotAfter()).isEqualTo(parsed(material.apiTrust()).getNotAfter());
       assertThat(certificate.getExtendedKeyUsage())
           .as("it opens no door of the API")
           .containsExactly("1.3.6.1.5.5.7.3.1");
