@@ -96,6 +96,7 @@ final class FirstDayStory {
   private static Stream<HostStory> upgrades() {
     String name = NAME + "/upgrade/";
     return Stream.of(
+        step(name + "engine", "the release runs an engine with state", UpgradedEngine::declare),
         step(
             name + "by-hand",
             "a daemon takes over after its packages were upgraded",
@@ -103,7 +104,9 @@ final class FirstDayStory {
         step(
             name + "apply",
             "apply upgrades all hosts while a client trades",
-            FirstDayUpgrade::apply));
+            FirstDayUpgrade::apply),
+        step(name + "state", "the engine has lost nothing", UpgradedEngine::expectWhole),
+        step(name + "crash", "it survives a power cut of the leader", UpgradedEngine::crash));
   }
 
   /** These do not depend on where the packages came from, so one variant has them. */
