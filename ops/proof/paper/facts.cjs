@@ -78,7 +78,7 @@ const FACTS = [
     api: 'tws',
     assumed: 'the node can set IB Gateway\'s settings, and read them back',
     differs: 'the nodes may trade with other settings than you declared, and `SettingsDiffer` fires',
-    other: { order: 'set renamed-control read-only', undo: 'set renamed-control none' },
+    other: { order: 'set renamed-control queue-orders', undo: 'set renamed-control none' },
   },
   {
     name: 'order-listed',

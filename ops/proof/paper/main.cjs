@@ -87,8 +87,7 @@ async function main(program, words) {
   const replay = options.as && new Replay(options.as, contexts);
   const operator = new Operator(program, options.gateway);
   await operator.begin();
-  // An interrupted run may have left one.
-  await operator.awaitEndOfDrill();
+  await operator.awaitCalm();
   const status = await operator.look();
   refuseUnfit(status);
   const driver = driverOf(status);

@@ -104,7 +104,7 @@ module.exports = class Operator {
     const { status, sentence } = await this.run(...command, '--no-wait', ...REASON);
     if (status !== 0) throw new Unchecked(refusal, sentence);
     const isLater = ({ epoch }) => Number(epoch) > Number(before.cell.epoch);
-    // Positions that differ may keep the gate shut, which says nothing about the login.
+    // Positions or settings may keep the gate shut, which says nothing about the login.
     const hasSession = ({ cell, serves }) => cell && isLater(cell) && (serves || (cell.phase.endsWith('NEEDS_OPERATOR') && cell.session.endsWith('SESSION_ESTABLISHED')));
     for (const end = Date.now() + TAKEOVER_MAX; ;) {
       const now = await this.until(hasSession, HISTORY_EVERY);
@@ -113,13 +113,19 @@ module.exports = class Operator {
       const failed = entries.findLast(entry => isLater(entry) && entry.kind === 'Login' && code(entry) && !NO_FAILURE.includes(code(entry)));
       if (failed) return { failure: failed.sentence, code: code(failed) };
       if (hasSession(now)) return { seconds: (Date.parse(now.cell.since) - Date.parse(entries.find(entry => entry.kind === 'Command')?.at)) / 1000 };
-      if (Date.now() > end) return { failure: now.verdict.sentence };
+      if (Date.now() > end) return { failure: now.verdict.sentence, code: now.cell?.session.endsWith('SESSION_ESTABLISHED') ? 'GATE_SHUT' : undefined };
     }
   }
 
   /** A drill ends by itself, some time after the takeover. */
   async awaitEndOfDrill() {
     await this.until(status => !status.verdict.advice.some(advice => advice.sentence.includes('drill is under way')), TAKEOVER_MAX);
+  }
+
+  /** An interrupted run may have left a drill or a switchover. */
+  async awaitCalm() {
+    await this.awaitEndOfDrill();
+    if ((await this.look()).directives.switchoverTo) await this.until(status => status.serves && !status.directives.switchoverTo, TAKEOVER_MAX);
   }
 
   restart() {
@@ -134,6 +140,7 @@ module.exports = class Operator {
       await sleep(READING_KEPT);
       ({ answer, sentence } = await this.run('positions'));
     }
+    if (answer.error) throw new Unchecked('no-answer', sentence);
     return { ...answer, sentence };
   }
 };

@@ -12,6 +12,9 @@ const TIME_SPACING = 1100;
 /** The daemon reads IBKR's lists again this long after a login. */
 const LIST_LAG = 5000;
 
+/** How a login ends when IBKR keeps the session for a gateway that has died. Other failures have other causes. */
+const WITHOUT_SESSION = [undefined, 'NO_ANSWER', 'FORM_RETURNED', 'SESSION_LEFT', 'SESSION_NOT_OPENED'];
+
 /** Records how a takeover went. The check ends at a failed login, because each further one could count towards IBKR's lock. */
 async function afterTakeover(run, name, { seconds, failure, code }) {
   if (name) run.find(name, !failure, { seconds, code, detail: failure });
@@ -39,7 +42,7 @@ async function deadSession(run) {
       if (!cut) return run.find('dead-session', true, { ...result, detail: 'after a crash; this cluster could not be cut' });
       result = { ...cut, seconds: cut.seconds && Math.max(cut.seconds, result.seconds) };
     }
-    await afterTakeover(run, 'dead-session', result);
+    await afterTakeover(run, WITHOUT_SESSION.includes(result.code) ? 'dead-session' : undefined, result);
     return operator.awaitEndOfDrill();
   });
 }
