@@ -49,7 +49,7 @@ enum WindowKind {
   PASSKEY_REQUIRED(window -> window.says("Required PassKey is not supported"), Answer.report()),
   /** Whether it comes at the start or after a submission is not known. */
   VERSION_REFUSED(
-      window -> window.says("is no longer supported") && window.says("version"),
+      window -> window.says("version of the application") && window.says("is no longer supported"),
       Answer.press("OK")),
   /** Its button starts a browser, which asks the user's authenticator. */
   PASSKEY_PAGE(

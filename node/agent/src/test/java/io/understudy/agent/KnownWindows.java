@@ -173,7 +173,18 @@ final class KnownWindows {
               "simulation",
               NOTHING,
               "OK"),
-          row("IBKR 9", "This version is no longer supported", "version-refused", "OK", "OK"),
+          row(
+              "IBKR 9",
+              "The version of the application you are running, 952.2k, is no longer supported",
+              "version-refused",
+              "OK",
+              "OK"),
+          row(
+              "IBKR 11",
+              "This version of your system is no longer supported",
+              "unknown",
+              NOTHING,
+              "OK"),
           row("Enter export filename", "?", "log-export", NOTHING, "Open"),
           row("Starting application...", "", "connecting", NOTHING),
           row("Something else", "?", "unknown", NOTHING, "OK", "Yes", "Close"));
