@@ -67,6 +67,7 @@ final class ProgramRules {
         .filter(entry -> entry.getNode().equals(node))
         .takeWhile(entry -> !entry.getKind().equals("Claimed"))
         .filter(entry -> entry.getKind().matches("Login|Ceded"))
+        .filter(entry -> !entry.getSentence().startsWith("SUBMITTED"))
         .map(entry -> entry.getSentence().replaceFirst("^handing over to node \\S+: ", ""))
         .findFirst()
         .orElse("`understudy history` says why");
@@ -83,6 +84,8 @@ final class ProgramRules {
   private static boolean serves(Gateway gateway) {
     Cell leader = Rules.cell(gateway.getLeader(), gateway);
     // A halt shuts the gate, and says nothing about the program.
-    return leader.getPhase() == Phase.PHASE_SERVING && !leader.getRefusesOrders();
+    return leader.getPhase() == Phase.PHASE_SERVING
+        && !leader.getRefusesOrders()
+        && (leader.getGateOpen() || gateway.getDirectives().getTradingHalted());
   }
 }

@@ -372,11 +372,12 @@ public final class Rollout {
     return new Failure(
         ExitCode.DEGRADED,
         "APPLY_STOPPED",
-        "%s. %s keeps the former program, and %s. Run `understudy cluster apply --program FILE` with another download, or with the former one to go back."
+        "%s. %s keeps the former program, and %s. %s is no standby to rely on until you run `understudy cluster apply --program FILE` with another download, or with the former one."
             .formatted(
                 failure,
                 host,
-                serves ? "orders pass again" : "does not serve either; see `understudy status`"));
+                serves ? "orders pass again" : "does not serve either; see `understudy status`",
+                tried));
   }
 
   private Verdict daemonRestart(Target target) {

@@ -91,6 +91,7 @@ final class RolloutTest implements Control {
   private Optional<String> replaced = Optional.empty();
   private boolean loggedOut;
   private boolean switchoverWorks = true;
+  private boolean gateOpen = true;
   private Phase phase = Phase.PHASE_SERVING;
   private ImmutableList<Path> named = ImmutableList.of();
 
@@ -233,6 +234,9 @@ final class RolloutTest implements Control {
     leader = "b";
     phase = Phase.PHASE_LOGGING_IN;
     assertThatThrownBy(this::apply).hasMessageContaining("IBKR's new program on b does not serve");
+    phase = Phase.PHASE_SERVING;
+    gateOpen = false;
+    assertThatThrownBy(this::apply).hasMessageContaining("IBKR's new program on b does not serve");
     loggedOut = true;
     assertThatThrownBy(this::apply).hasMessageContaining("must serve first");
 
@@ -309,7 +313,7 @@ final class RolloutTest implements Control {
                 .setId("live")
                 .setLeader(leader)
                 .setDirectives(Directives.newBuilder().setPaused(paused).setLoggedOut(loggedOut))
-                .addCells(Cell.newBuilder().setNode(leader).setPhase(phase))
+                .addCells(Cell.newBuilder().setNode(leader).setPhase(phase).setGateOpen(gateOpen))
                 .addCells(Cell.newBuilder().setNode(leader.equals("a") ? "b" : "a").setReady(true)))
         .build();
   }

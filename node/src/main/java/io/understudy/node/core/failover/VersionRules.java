@@ -38,8 +38,13 @@ final class VersionRules {
         "OtherVersion",
         failure,
         node ->
-            cell.elsewhere(
-                    other -> !other.recorded().program().map(ProgramReport::version).equals(own))
+            cell.elsewhere(other ->
+                    other
+                        .recorded()
+                        .program()
+                        .map(ProgramReport::version)
+                        .filter(version -> !version.isEmpty() && !version.equals(own.get()))
+                        .isPresent())
                 .anyMatch(node::equals));
   }
 }
