@@ -243,6 +243,21 @@ find_debs() {
     if [ -z "$DEBS" ] && [ -d "$folder" ]; then DEBS=$folder; fi
   done
 }
+# An earlier daemon would refuse this bundle's configuration at its next start, which may be a crash at night.
+check_daemon_reads_bundle() {
+  local deb='' provides
+  [ -e "$BUNDLE/files$UNITS/understudyd.service" ] || return 0
+  [ -z "$DEBS" ] || ! $PACKAGES || deb=$(deb_of understudy-node)
+  if [ -n "$deb" ] && ! older understudy-node "$deb"; then
+    provides=$(dpkg-deb -f "$deb" Provides)
+  elif installed understudy-node; then
+    provides=$(dpkg-query -W -f '${Provides}' understudy-node)
+  else
+    return 0
+  fi
+  [[ $provides == *understudy-bundles-2* ]] ||
+    fail "the packages are older than the command line that has rendered this bundle; name those of its version with --debs"
+}
 check_packages() {
   local package missing
   find_debs
@@ -545,6 +560,7 @@ check_subnet
 check_handshakes
 check_session_timeout
 check_packages
+check_daemon_reads_bundle
 check_programs
 read_secret_names
 take_secrets

@@ -1,10 +1,12 @@
 package io.understudy.controller.verb.cluster;
 
+import java.util.List;
+
 /** What is left for the owner after a host was replaced. */
 final class Aftermath {
   private static final String NODE =
       """
-        - Copy your engine's programs, images, units and settings to NAME. Only a declared state is copied for you.
+        - Copy your engine's programs, images, units and settings to NAME. Only a declared state is copied for you. Then run `understudy cluster apply`, which creates its volumes and checks it.
         - IBKR has seen no login from this machine. Log in at its website from that address, then try `understudy failover --to NAME`.
         - Give NAME ssh access to the other hosts, so that it can repair them, and remove the old machine's key there.
         - Whoever has the old disk has IBKR's secrets, and may have all keys. Unless it is destroyed, change the password and the second factor at IBKR, and store each with `sudo understudy secret set`.
@@ -21,10 +23,17 @@ final class Aftermath {
         - Do not let the old machine boot while a skipped host has its former keys: the two could form a majority, and log in.
       """;
 
+  private static final String UNREACHED =
+      "  - Give these hosts their new bundles from the folder `bundles`, or they cannot reach NAME: %s.\n";
+
   private Aftermath() {}
 
-  static String of(String name, boolean node, boolean voterSkipped) {
-    String steps = (voterSkipped ? SKIPPED : "") + (node ? NODE : "") + ANY;
+  static String of(String name, boolean node, boolean voterSkipped, List<String> unreached) {
+    String steps =
+        (voterSkipped ? SKIPPED : "")
+            + (unreached.isEmpty() ? "" : UNREACHED.formatted(String.join(", ", unreached)))
+            + (node ? NODE : "")
+            + ANY;
     return ("NAME is replaced. Left to do (runbooks/procedures/lost-host.md):\n" + steps)
         .replace("NAME", name)
         .stripTrailing();

@@ -2,6 +2,7 @@ package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
@@ -34,10 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Brings all hosts to the state of the cluster file. */
 @Command(
@@ -55,25 +54,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   @Mixin private final AuthorityOptions options;
   @Mixin private final HostAccess access;
-
-  @Option(
-      names = "--debs",
-      paramLabel = "DIR",
-      description = "New packages; they also replace those in debs, beside the file.")
-  private @Nullable Path debs;
-
-  @Option(
-      names = "--program",
-      paramLabel = "FILE",
-      description =
-          "IBKR's download, which replaces the program on all nodes. Without it, a new node gets the one in programs, beside the file.")
-  private List<Path> programs = new ArrayList<>();
-
-  @Option(
-      names = "--secrets",
-      paramLabel = "DIR",
-      description = "A folder with the secrets that no host has yet; otherwise they are asked for.")
-  private @Nullable Path secrets;
+  @Mixin private final SupplyOptions named;
 
   /** The host that `cluster replace` has been allowed to replace. */
   private final Optional<String> replaced;
@@ -81,14 +62,19 @@ final class ClusterApplyVerb implements Callable<Integer> {
   private final Map<Driver, Path> replacements = new LinkedHashMap<>();
 
   ClusterApplyVerb(Understudy root) {
-    this(root, new AuthorityOptions(), new HostAccess(root), Optional.empty());
+    this(root, new AuthorityOptions(), new HostAccess(root), new SupplyOptions(), Optional.empty());
   }
 
   ClusterApplyVerb(
-      Understudy root, AuthorityOptions options, HostAccess access, Optional<String> replaced) {
+      Understudy root,
+      AuthorityOptions options,
+      HostAccess access,
+      SupplyOptions named,
+      Optional<String> replaced) {
     this.root = root;
     this.options = options;
     this.access = access;
+    this.named = named;
     this.replaced = replaced;
   }
 
@@ -107,7 +93,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   private void refuseWrongOptions(ClusterFile cluster) {
     access.requireAmong(cluster.hosts().keySet());
-    for (Path program : programs) {
+    for (Path program : named.programs) {
       if (!Files.isRegularFile(program)) {
         throw Failure.usage("--program: there is no file " + program + ".");
       }
@@ -125,6 +111,13 @@ final class ClusterApplyVerb implements Callable<Integer> {
     Path kept = options.cluster().file().resolveSibling("bundles");
     Path out = options.dryRun() ? scratch.resolve("bundles") : kept;
     Sources sources = sources(out);
+    if (!options.dryRun() && Authority.exists(options.cluster().authority()) && !isKept(sources)) {
+      String text = options.cluster().text();
+      AuthorityOperation.with(
+          root,
+          options.cluster(),
+          authority -> authority.recordSupplies(text, root.environment().clock().instant()));
+    }
     RenderedCluster rendered =
         options.dryRun()
             ? RenderedCluster.preview(root, options.cluster(), kept)
@@ -174,6 +167,24 @@ final class ClusterApplyVerb implements Callable<Integer> {
     finish(rollout, copies, sources, reached);
   }
 
+  /** Whether the cluster's folder has these packages and downloads already. */
+  private boolean isKept(Sources sources) throws IOException {
+    List<Path> kept = new ArrayList<>();
+    for (String folder : List.of("debs", "programs")) {
+      kept.addAll(files(options.cluster().file().resolveSibling(folder), ".*\\.(deb|zip|sh)"));
+    }
+    for (Path file : Iterables.concat(sources.debs(), sources.programs())) {
+      boolean found = false;
+      for (Path other : kept) {
+        found |= Files.mismatch(file, other) < 0;
+      }
+      if (!found) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** The cluster file, if its authority lies beside it, and this machine is a node. */
   private Optional<Path> fileOnNode(ClusterFile cluster) throws IOException {
     Path beside = options.cluster().file().resolveSibling("authority");
@@ -202,7 +213,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
       return;
     }
     if (!plan.isEmpty()) {
-      confirm(text);
+      root.environment().notes().text(text);
+      options.confirm(root.environment());
     }
     SetupSupplies supplies =
         new SetupSupplies(
@@ -215,8 +227,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
     var _ = copies.keep();
     rollout.carryOut(this::secret);
     // Only now: after a failure, the folder still has the way back.
-    for (Map.Entry<Driver, Path> named : replacements.entrySet()) {
-      supplies.keepProgram(named.getKey(), named.getValue());
+    for (Map.Entry<Driver, Path> download : replacements.entrySet()) {
+      supplies.keepProgram(download.getKey(), download.getValue());
     }
     if (copies.keep()) {
       AuthorityOperation.with(root, options.cluster(), Authority::recordBackup);
@@ -226,13 +238,6 @@ final class ClusterApplyVerb implements Callable<Integer> {
           "If this run has upgraded the command line, run it once more: the new version may render other files.");
     }
     report(plan.isEmpty() ? text : "Done: " + match, plan, !plan.isEmpty());
-  }
-
-  private void confirm(String text) {
-    root.environment().notes().text(text);
-    if (replaced.isEmpty()) {
-      options.confirm(root.environment());
-    }
   }
 
   private void report(String text, ImmutableList<String> plan, boolean changed) {
@@ -248,13 +253,13 @@ final class ClusterApplyVerb implements Callable<Integer> {
   }
 
   private Sources sources(Path bundles) throws IOException {
-    Path named = debs;
+    Path debs = named.debs;
     Path file = options.cluster().file();
     ImmutableList<Path> packages =
         files(
-            named == null ? file.resolveSibling("debs") : named,
+            debs == null ? file.resolveSibling("debs") : debs,
             "understudy(-node|-runtime)?_.*\\.deb");
-    if (named != null
+    if (debs != null
         && !PACKAGES.equals(
             packages.stream()
                 .map(deb -> String.valueOf(deb.getFileName()).replaceFirst("_.*", ""))
@@ -262,15 +267,15 @@ final class ClusterApplyVerb implements Callable<Integer> {
                 .toList())) {
       throw Failure.usage(
           "--debs: %s needs exactly one .deb file each of %s."
-              .formatted(named, String.join(", ", PACKAGES)));
+              .formatted(debs, String.join(", ", PACKAGES)));
     }
     return new Sources(
         bundles,
         packages,
-        named != null,
-        programs.isEmpty()
+        debs != null,
+        named.programs.isEmpty()
             ? files(file.resolveSibling("programs"), ".*\\.(zip|sh)")
-            : ImmutableList.copyOf(programs),
+            : ImmutableList.copyOf(named.programs),
         ImmutableSet.copyOf(replacements.keySet()));
   }
 
@@ -294,7 +299,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
   }
 
   private String secret(String name) {
-    Path folder = secrets;
+    Path folder = named.secrets;
     if (folder == null && !name.endsWith("-keys")) {
       return access.hidden(
           name + ": ", "No host has the secret " + name + ": name its folder with --secrets.");

@@ -51,6 +51,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
 
   @Mixin private final AuthorityOptions options = new AuthorityOptions();
   @Mixin private final HostAccess access;
+  @Mixin private final SupplyOptions named = new SupplyOptions();
 
   ClusterReplaceVerb(Understudy root) {
     this.root = root;
@@ -102,9 +103,24 @@ final class ClusterReplaceVerb implements Callable<Integer> {
       AuthorityOperation.with(root, options.cluster(), authority -> authority.revokeHost(name));
       ClusterOptions.write(options.cluster().file(), text);
     }
-    int status = new ClusterApplyVerb(root, options, access, Optional.of(name)).call();
-    say(Aftermath.of(name, lost.role().node(), voterSkipped));
-    return status;
+    List<String> unreached = new ArrayList<>();
+    for (Host host : after.hosts().values()) {
+      if (access.connect(after, host).isEmpty()) {
+        unreached.add(host.id());
+      }
+    }
+    try {
+      int status = new ClusterApplyVerb(root, options, access, named, Optional.of(name)).call();
+      say(Aftermath.of(name, lost.role().node(), voterSkipped, unreached));
+      return status;
+    } catch (Failure stop) {
+      // A plain apply would restart the survivors.
+      throw new Failure(
+          stop.exitCode(),
+          stop.reason(),
+          stop.sentence()
+              .replace("`understudy cluster apply` continues", "The same command continues"));
+    }
   }
 
   private Host lost(ClusterFile cluster) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.understudy.controller.Harness;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,10 +61,15 @@ final class ClusterReplaceVerbTest {
 
   @Test
   void theOwnerOfALostNodeIsToldWhatItsDiskHolds() {
-    assertThat(Aftermath.of("alpha", true, false))
-        .contains("password", "--authorities", "rotate wireguard", "failover --to alpha")
+    assertThat(Aftermath.of("alpha", true, false, List.of("engine")))
+        .contains(
+            "cannot reach alpha: engine",
+            "password",
+            "--authorities",
+            "rotate wireguard",
+            "failover --to alpha")
         .doesNotContain("majority");
-    assertThat(Aftermath.of("gamma", false, true))
+    assertThat(Aftermath.of("gamma", false, true, List.of()))
         .contains("--authorities", "majority")
         .doesNotContain("password");
   }

@@ -257,7 +257,16 @@ public final class Authority implements AutoCloseable {
 
   /** The text of {@link Revisions} that ends with the present state and that cluster file. */
   public String revisions(String clusterText) {
-    return Revisions.with(folder.read(Revisions.FILE).orElse(""), stateFile.state(), clusterText);
+    return Revisions.with(
+        folder.read(Revisions.FILE).orElse(""), stateFile.state(), clusterText, "");
+  }
+
+  /** Outdates other copies of the folder, which lack the packages or the download that it gets. */
+  public void recordSupplies(String clusterText, Instant at) {
+    folder.write(
+        Revisions.FILE,
+        Revisions.with(
+            folder.read(Revisions.FILE).orElse(""), stateFile.state(), clusterText, at.toString()));
   }
 
   /** As {@link #revisions}, and remembers it, because hosts may get it. */

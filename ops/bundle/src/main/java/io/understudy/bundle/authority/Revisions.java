@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The history of a cluster's folder, oldest first, with a line {@code HASH ISSUING TRUSTED} for
- * each revision: the hash of state and cluster file, and the generations of the authorities.
+ * The history of a cluster's folder, oldest first, with a line {@code CONTENT-PAST ISSUING TRUSTED}
+ * for each revision: a hash of state and cluster file, a hash of the line before, and the
+ * generations of the authorities. So a change that is undone makes a new line too.
  *
  * <p>Every bundle carries it, and {@code origin.sh} refuses one that lacks the host's last line. A
  * counter would not do, because two copies of a folder can count alike and differ.
@@ -24,19 +25,27 @@ public final class Revisions {
 
   private Revisions() {}
 
-  static String with(String former, State state, String clusterText) {
-    String hash =
-        Hashing.sha256().hashString(StateFormat.text(state) + clusterText, UTF_8).toString();
-    String line =
-        "%.16s %s %s"
-            .formatted(
-                hash,
-                state.authorities().issuing(),
-                Joiner.on(',').join(state.authorities().trusted()));
+  /**
+   * @param event what has changed beside state and cluster file; empty for nothing
+   */
+  static String with(String former, State state, String clusterText, String event) {
+    String content = hash(StateFormat.text(state) + clusterText);
     List<String> lines = new ArrayList<>(former.lines().toList());
-    lines.remove(line);
-    lines.add(line);
+    String last = lines.isEmpty() ? "" : lines.getLast();
+    if (!last.startsWith(content) || !event.isEmpty()) {
+      lines.add(
+          "%s-%s %s %s"
+              .formatted(
+                  content,
+                  hash(last + event),
+                  state.authorities().issuing(),
+                  Joiner.on(',').join(state.authorities().trusted())));
+    }
     return String.join("\n", lines.subList(Math.max(0, lines.size() - KEPT), lines.size())) + "\n";
+  }
+
+  private static String hash(String text) {
+    return Hashing.sha256().hashString(text, UTF_8).toString().substring(0, 16);
   }
 
   /** Whether one authority's folder has reached or passed the last revision of another. */

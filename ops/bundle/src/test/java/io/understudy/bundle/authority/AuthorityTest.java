@@ -148,6 +148,19 @@ final class AuthorityTest {
   }
 
   @Test
+  void anUndoneChangeAndNewPackagesOutdateOtherCopiesOfTheFolder() {
+    try (Authority authority = Authority.create(folder, "main", CLOCK)) {
+      String first = authority.recordRevision("one");
+      assertThat(authority.recordRevision("one")).isEqualTo(first);
+      var _ = authority.recordRevision("two");
+      var _ = authority.recordRevision("one");
+      authority.recordSupplies("one", NOW);
+
+      assertThat(authority.recordRevision("one").lines()).hasSize(4).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
   void aMissingFolderIsNotMadeByTheWay() {
     assertThatThrownBy(() -> Authority.open(folder, "main", CLOCK))
         .hasMessage(

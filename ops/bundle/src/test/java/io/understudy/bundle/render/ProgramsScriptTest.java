@@ -7,6 +7,7 @@ import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -188,6 +189,30 @@ final class ProgramsScriptTest {
     assertThat(run(host + "provide_dependencies " + met)).isEqualTo(new Tool.Ended(0, ""));
     assertThat(run(host + "provide_dependencies 'libc6 (>= 2.38), absent' " + met).output())
         .endsWith("--no-remove absent,libc6 (>= 2.38)\n");
+  }
+
+  @Test
+  void aDaemonThatCouldNotReadTheBundleIsRefused() throws IOException {
+    Files.createFile(
+        Files.createDirectories(folder.resolve("files/units")).resolve("understudyd.service"));
+    String host =
+        define("check_daemon_reads_bundle")
+            + """
+            BUNDLE=%s UNITS=/units PACKAGES=true
+            deb_of() { echo "$DEBS"; }
+            older() { false; }
+            installed() { true; }
+            dpkg-deb() { echo "$2"; }
+            dpkg-query() { :; }
+            """
+                .formatted(folder);
+
+    assertThat(run(host + "DEBS=understudy-bundles-2; check_daemon_reads_bundle"))
+        .isEqualTo(new Tool.Ended(0, ""));
+    for (String debs : List.of("''", "earlier")) {
+      assertThat(run(host + "DEBS=" + debs + "; check_daemon_reads_bundle").output())
+          .contains("packages are older", "--debs");
+    }
   }
 
   @Test

@@ -58,7 +58,8 @@ final class UpgradedEngine {
     awaitCounting(engine, to);
     int resumed = numbers(engine, to).get(before);
     if (resumed < known) {
-      throw new LabException("The engine had counted to %d, and goes on at %d".formatted(known, resumed));
+      throw new LabException(
+          "The engine had counted to %d, and goes on at %d".formatted(known, resumed));
     }
     var _ = engine.world().plumbing("power_on", from.id());
     var _ = day.settled();
