@@ -71,7 +71,7 @@ const FACTS = [
     api: 'tws',
     assumed: 'a login leaves no window open that the node does not know',
     differs: 'orders may wait behind it, and `WindowOpen` fires: answer it with `gateway press`',
-    other: { order: 'at-login show unknown', undo: 'dismiss' },
+    other: { order: 'after-login show unknown', undo: 'dismiss' },
   },
   {
     name: 'settings-kept',

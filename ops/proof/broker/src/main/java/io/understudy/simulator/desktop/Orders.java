@@ -15,8 +15,9 @@ import javax.swing.SwingUtilities;
  * <ul>
  *   <li>{@code show WINDOW} opens one of {@code windows.txt}, and logs its answer; {@code ask
  *       WINDOW} at the beginning of a login also holds the login up until a button is pressed
- *   <li>{@code at-login ORDER} carries that out at each later login of this process; {@code
- *       dismiss} ends that, and closes the window that holds a login up
+ *   <li>{@code at-login ORDER} carries that out at each later login of this process, and {@code
+ *       after-login ORDER} at its end; {@code dismiss} ends both, and closes the window that holds
+ *       a login up
  *   <li>{@code set NAME VALUE} changes a setting of the scenario
  *   <li>{@code hang} stops the event thread and the API, {@code freeze} the event thread alone;
  *       {@code resume} ends both
@@ -30,6 +31,7 @@ final class Orders {
   private final Predicate<List<String>> session;
   private final LauncherLog log;
   private final List<String> atLogin = new CopyOnWriteArrayList<>();
+  private final List<String> afterLogin = new CopyOnWriteArrayList<>();
   private volatile Optional<Prompt> asking = Optional.empty();
   private volatile CountDownLatch frozen = new CountDownLatch(0);
 
@@ -45,6 +47,8 @@ final class Orders {
   void schedule(Moment moment) throws InterruptedException {
     if (moment == Moment.LOGIN) {
       atLogin.forEach(this::obey);
+    } else if (moment == Moment.MAIN) {
+      afterLogin.forEach(this::obey);
     }
     for (Scenario.Timed timed : scenario.orders(moment)) {
       if (timed.after().isZero()) {
@@ -71,9 +75,11 @@ final class Orders {
       case "ask" -> show(argument).ifPresent(this::ask);
       case "dismiss" -> {
         atLogin.clear();
+        afterLogin.clear();
         asking.ifPresent(prompt -> prompt.answer(Prompt.CLOSED));
       }
       case "at-login" -> atLogin.add(order.substring(words.getFirst().length()).strip());
+      case "after-login" -> afterLogin.add(order.substring(words.getFirst().length()).strip());
       case "set" -> {
         if (!scenario.add(words.toArray(String[]::new))) {
           System.err.println("Ignored an unknown setting: " + order);
