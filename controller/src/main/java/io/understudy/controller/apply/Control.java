@@ -13,5 +13,5 @@ public interface Control {
   List<HistoryEntry> history(String gateway);
 
   /** A planned switchover; whether it reached its goal. */
-  boolean switchOver(String gateway, String to);
+  boolean switchOver(String gateway, String to) throws InterruptedException;
 }

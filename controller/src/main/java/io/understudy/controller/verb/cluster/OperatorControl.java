@@ -2,11 +2,13 @@ package io.understudy.controller.verb.cluster;
 
 import io.understudy.controller.apply.Control;
 import io.understudy.controller.client.ClusterClient;
+import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.HistoryEntry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,7 +37,7 @@ record OperatorControl(Understudy root, String cluster) implements Control {
   }
 
   @Override
-  public boolean switchOver(String gateway, String to) {
+  public boolean switchOver(String gateway, String to) throws InterruptedException {
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -66,6 +68,13 @@ record OperatorControl(Understudy root, String cluster) implements Control {
             outer.channels(),
             outer.pause(),
             outer.interrupts());
-    return root.execute(inner, arguments.toArray(String[]::new)) == 0;
+    // A standby loses its lease for a moment when a ZooKeeper server restarts.
+    for (int tries = 1; ; tries++) {
+      int status = root.execute(inner, arguments.toArray(String[]::new));
+      if (status != ExitCode.REFUSED.number() || tries == 3) {
+        return status == 0;
+      }
+      outer.pause().take(Duration.ofSeconds(5));
+    }
   }
 }
