@@ -27,7 +27,7 @@ ENGINE_PACKAGES=docker.io,docker-cli,docker-compose,rsync,sqlite3,curl,nodejs,jq
 FIRST_DAY_PACKAGES=sudo,git,chromium,chromium-driver,dpkg-dev
 # Not installed, but offered by a mirror in the root, so that a program that needs one must install it.
 MIRRORED=
-FIRST_DAY_MIRRORED='curl unzip rsync qrencode'
+FIRST_DAY_MIRRORED='curl unzip rsync sqlite3 qrencode'
 WORLD_SECONDS=20
 
 # Prints a line for everything that is missing on this machine.

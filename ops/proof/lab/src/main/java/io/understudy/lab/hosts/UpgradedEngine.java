@@ -18,6 +18,8 @@ final class UpgradedEngine {
     var _ =
         day.types(
             "sed -i '/^    driver:/a\\    %s' %s/cluster.yaml".formatted(KEYS, FirstDay.FOLDER));
+    // The release's apply stops once, because the new leader's engine waits for the other node.
+    var _ = day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY);
     var _ = day.types(FirstDayUse.APPLY);
     DebianHost leader = day.settled();
     awaitCounting(engine, leader);
