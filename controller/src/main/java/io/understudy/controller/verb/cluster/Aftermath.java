@@ -24,14 +24,16 @@ final class Aftermath {
       """;
 
   private static final String UNREACHED =
-      "  - Give these hosts their new bundles from the folder `bundles`, or they cannot reach NAME: %s.\n";
+      """
+        - Give these hosts their new bundles from the folder `bundles`, or they cannot reach NAME: HOSTS.
+      """;
 
   private Aftermath() {}
 
   static String of(String name, boolean node, boolean voterSkipped, List<String> unreached) {
     String steps =
         (voterSkipped ? SKIPPED : "")
-            + (unreached.isEmpty() ? "" : UNREACHED.formatted(String.join(", ", unreached)))
+            + (unreached.isEmpty() ? "" : UNREACHED.replace("HOSTS", String.join(", ", unreached)))
             + (node ? NODE : "")
             + ANY;
     return ("NAME is replaced. Left to do (runbooks/procedures/lost-host.md):\n" + steps)
