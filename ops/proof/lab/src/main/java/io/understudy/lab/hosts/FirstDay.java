@@ -185,7 +185,7 @@ final class FirstDay {
 
   /** Waits until one node serves and the other one could take over; returns the leader. */
   DebianHost settled() {
-    var _ =
+    ClusterView seen =
         operatorOn(first())
             .waits(
                 HostsScene.SERVICE_LIMIT,
@@ -193,7 +193,10 @@ final class FirstDay {
                 view ->
                     view.leader().filter(view::serves).isPresent()
                         && world.nodes().stream().anyMatch(node -> view.standsBy(node.id())));
-    return world.byId(awaitService(first()).leader().orElseThrow());
+    // With an engine, a standby's relay does not lead to the leader's.
+    boolean engine = Files.exists(first().disk("/etc/understudy/engine-live.conf"));
+    DebianHost relay = engine ? world.byId(seen.leader().orElseThrow()) : first();
+    return world.byId(awaitService(relay).leader().orElseThrow());
   }
 
   /** Whether a program on that node gets its accounts. */

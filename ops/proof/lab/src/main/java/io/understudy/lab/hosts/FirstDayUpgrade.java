@@ -6,6 +6,7 @@ import io.understudy.lab.process.Narrator;
 import io.understudy.lab.trading.TradingLog;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** The user of the first day has installed the last release, and gets this version. */
 final class FirstDayUpgrade {
@@ -47,8 +48,10 @@ final class FirstDayUpgrade {
     String java = day.first().says("cat", JAVA);
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
-    try (NodeClient client = new NodeClient(world, day.first())) {
-      long since = client.awaitAnswer();
+    try (NodeClient here = new NodeClient(world, day.first());
+        NodeClient there = new NodeClient(world, world.other(day.first()))) {
+      LongSupplier answer = () -> (day.settled().equals(day.first()) ? here : there).awaitAnswer();
+      long since = answer.getAsLong();
       Finished first =
           day.terminal().typesAnyhow(FirstDay.LIMIT, FirstDayUse.APPLY + " --debs ~/new");
       // The released command line cannot start ssh after it has replaced its own Java.
@@ -64,7 +67,8 @@ final class FirstDayUpgrade {
       LostHosts.expectCopies(world);
       expectLasting(world.nodes());
       int switchovers = day.scene().logouts() - logouts;
-      TradingLog log = client.since(since);
+      var _ = answer.getAsLong();
+      TradingLog log = here.with(there, since - 1);
       if (day.scene().logins() - logins != switchovers || switchovers > 2) {
         throw new LabException(
             "Expected a planned switchover for each run at most; the broker saw %d logouts and %d logins"

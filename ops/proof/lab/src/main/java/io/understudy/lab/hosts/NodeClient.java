@@ -7,6 +7,8 @@ import io.understudy.lab.process.Narrator;
 import io.understudy.lab.trading.TradingEngine.Reach;
 import io.understudy.lab.trading.TradingLog;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /** A trading client on a node of the first day, from its first answer until it is closed. */
 final class NodeClient implements AutoCloseable {
@@ -35,6 +37,15 @@ final class NodeClient implements AutoCloseable {
   TradingLog since(long answer) {
     var _ = awaitAnswer();
     return trading.at(node).after(answer - 1);
+  }
+
+  /** With what the client of another node has got since that time. */
+  TradingLog with(NodeClient other, long since) {
+    return new TradingLog(
+        Stream.of(this, other)
+            .flatMap(client -> client.trading.at(client.node).after(since).answers().stream())
+            .sorted(Comparator.comparingLong(TradingLog.Answer::at))
+            .collect(ImmutableList.toImmutableList()));
   }
 
   /** Fails unless each request since that answer was answered. */
