@@ -84,6 +84,8 @@ boot() { # HOST
     options+=(--system-call-filter=@keyring --bind="$WORLD/$1/docker:/var/lib/docker")
     settings+=(SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1)
   fi
+  # The hosts of the first day have them as Debian does, for the copier.
+  [ ! -d "$(disk "$1")/srv/debian" ] || settings+=(SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1)
   # For a benchmark, the copies of an engine's state lie on a real disk.
   if [ -n "${STORES:-}" ]; then
     mkdir -p "$STORES/$1"
