@@ -65,6 +65,9 @@ preview_engines() {
   # An installation only tells how the project changes, which it does not after this version.
   $CHECK || [ ! -e /etc/understudy/engine-check.sh ] || return 0
   for gateway in $(engines "${TARGETS[@]}"); do
+    if $CHECK && grep -qs '^node ' "$BUNDLE/files/etc/understudy/state-$gateway.conf" && [ ! -e /sys/fs/cgroup/cgroup.controllers ]; then
+      echo "engine error: Its state cannot be copied without control groups of version 2. Remedy: boot with systemd.unified_cgroup_hierarchy=1"
+    fi
     while IFS=$'\t' read -r finding sentence remedy; do
       case $finding in
         Changes) echo "engine note: $sentence" ;;
