@@ -372,7 +372,7 @@ public final class Rollout {
     return new Failure(
         ExitCode.DEGRADED,
         "APPLY_STOPPED",
-        "%s. %s keeps the former program, and %s. %s is no standby to rely on until you run `understudy cluster apply --program FILE` with another download, or with the former one."
+        "%s. %s keeps the former program, and %s. Do not rely on %s as a standby until you have run `understudy cluster apply --program FILE` with another download, or with the former one."
             .formatted(
                 failure,
                 host,
