@@ -165,6 +165,12 @@ public final class Rollout {
           "%s each have files in engine.state of %s: move them away on all but the node with the newest. No host was changed."
               .formatted(String.join(" and ", hosts), id));
     }
+    Optional<String> runsOn = Rules.runsEngine(gateway);
+    if (hosts.size() == 1 && runsOn.filter(host -> !hosts.contains(host)).isPresent()) {
+      throw Failure.usage(
+          "The engine of %s runs on %s, but only %s has files in engine.state: move them there, or away. No host was changed."
+              .formatted(id, runsOn.orElseThrow(), hosts.getFirst()));
+    }
     return hosts.stream()
         .map(host ->
             "%s: start the engine on its state on %s, after a switchover if another node leads"

@@ -205,6 +205,12 @@ final class Rules {
         .anyMatch(folders -> folders.getHolder() || folders.hasLive() || folders.hasCopy());
   }
 
+  /** The node whose folders count as the newest, even if no state is declared yet. */
+  static Optional<String> runsEngine(Gateway gateway) {
+    return Optional.of(gateway.getLeader())
+        .filter(leader -> cell(leader, gateway).getEngine().getCondition().equals("running"));
+  }
+
   private static boolean engineWaits(Gateway gateway) {
     return cell(gateway.getLeader(), gateway).getEngine().getCondition().equals("needs_operator");
   }

@@ -224,6 +224,15 @@ final class EnginePass {
     return holder().flatMap(holder -> stateAt(holder.node())).filter(EngineRecord.State::holder);
   }
 
+  /** It offers its first state only after a restart, for which it must be able to hand over. */
+  boolean holderDeclaresNoState() {
+    return holder()
+        .flatMap(holder -> cell.cellAt(holder.node()))
+        .flatMap(NodeRecord.CellRecord::engine)
+        .filter(there -> there.state().isEmpty())
+        .isPresent();
+  }
+
   /** What the holder offers, if it is another node. */
   Optional<StateStamp> offered() {
     return holderState()

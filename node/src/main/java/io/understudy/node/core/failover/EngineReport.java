@@ -139,7 +139,7 @@ final class EngineReport {
         && !(ofPull && engine.inStep() && engine.holderState().isEmpty())) {
       return Optional.of(stateFailure(engine));
     }
-    if (engine.holder().isEmpty()) {
+    if (engine.holder().isEmpty() || engine.holderDeclaresNoState()) {
       return Optional.empty();
     }
     EngineHolder holder = engine.holder().orElseThrow();

@@ -602,6 +602,25 @@ final class EngineRulesTest {
                     Optional.empty())),
             Optional.empty(),
             false);
+    standsBehindB(a, failed);
+    assertThat(a.record().reason().sentence()).contains("no copy");
+
+    a.foldersAre(new StateStatus(Optional.empty(), true, Optional.of(last)));
+    a.waits(MOMENT);
+
+    assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
+  }
+
+  @Test
+  void aStandbyWithTheFirstDeclaredStateIsReadyWhileTheLeaderHasNoneToOffer() throws Exception {
+    OneNode a = withState(B);
+
+    standsBehindB(a, SampleEngine.running(Health.UNCHECKED));
+
+    assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
+  }
+
+  private void standsBehindB(OneNode a, EngineRecord there) throws Exception {
     FakeCoordination b = ensemble.driver();
     NodeRecord.CellRecord serving =
         new NodeRecord.CellRecord(
@@ -617,7 +636,7 @@ final class EngineRulesTest {
             "",
             Optional.empty());
     b.start(
-        OneNode.with(a.standbyRecord(B, false, Optional.empty()), serving.withEngine(failed)),
+        OneNode.with(a.standbyRecord(B, false, Optional.empty()), serving.withEngine(there)),
         a,
         MOMENT);
     b.join(LIVE);
@@ -636,12 +655,6 @@ final class EngineRulesTest {
                 Optional.empty()));
     a.gatewayIs(GatewayStatus.ProcessState.LISTENING, GatewayStatus.SessionState.LOGGED_OUT);
     a.standsBy();
-    assertThat(a.record().reason().sentence()).contains("no copy");
-
-    a.foldersAre(new StateStatus(Optional.empty(), true, Optional.of(last)));
-    a.waits(MOMENT);
-
-    assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
   }
 
   @Test
