@@ -13,6 +13,8 @@ import io.understudy.node.driver.clientportal.Turns;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.driver.endpoint.EndpointSettings;
 import io.understudy.node.driver.endpoint.Endpoints;
+import io.understudy.node.driver.external.ExternalDriver;
+import io.understudy.node.driver.external.ExternalSettings;
 import io.understudy.node.driver.ibgateway.IbGatewayDriver;
 import io.understudy.node.driver.ibgateway.IbGatewaySettings;
 import io.understudy.node.driver.rest.IbkrLimits;
@@ -32,7 +34,6 @@ import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.RelayedOrderStore;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
-import io.understudy.settings.gateway.Driver;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -68,6 +69,7 @@ final class GatewayDrivers implements AutoCloseable {
       case CLIENT_PORTAL -> ClientPortalDriver.traces(ClientPortalSettings.of(gateway, state));
       case IB_GATEWAY -> IbGatewayDriver.traces(IbGatewaySettings.of(gateway, state));
       case WEB_API -> WebApiDriver.traces(WebApiSettings.of(gateway), state);
+      case EXTERNAL -> ExternalDriver.traces(ExternalSettings.of(gateway), state);
     };
   }
 
@@ -75,7 +77,7 @@ final class GatewayDrivers implements AutoCloseable {
   void openEndpoint(
       GatewayConfig gateway, Endpoint.Gate gate, ChoiceStore choices, RelayedOrderStore relayed)
       throws DriverException {
-    if (gateway.driver() == Driver.IB_GATEWAY) {
+    if (gateway.driver().speaksTws()) {
       return;
     }
     EndpointSettings settings = EndpointSettings.of(gateway);
@@ -93,11 +95,11 @@ final class GatewayDrivers implements AutoCloseable {
     }
   }
 
-  /** The port on loopback to which the gateway's relay leads. */
+  /** The port to which the gateway's relay leads. */
   int relayTarget(GatewayConfig gateway) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL -> endpoint(gateway).address().orElseThrow().getPort();
-      case IB_GATEWAY, WEB_API -> gateway.programPort();
+      case IB_GATEWAY, WEB_API, EXTERNAL -> gateway.programPort();
     };
   }
 
@@ -113,7 +115,7 @@ final class GatewayDrivers implements AutoCloseable {
   RelayTap tap(GatewayConfig gateway, OrderIdStore store, LeaseGuard guard, OrderHold hold) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL, WEB_API -> RelayTap.NONE;
-      case IB_GATEWAY ->
+      case IB_GATEWAY, EXTERNAL ->
           new TwsTap(
               orders(gateway),
               orderIds.computeIfAbsent(
@@ -161,6 +163,8 @@ final class GatewayDrivers implements AutoCloseable {
               guard,
               endpoint(gateway),
               tls);
+      case EXTERNAL ->
+          new ExternalDriver(ExternalSettings.of(gateway), guard, limits, orders(gateway));
     };
   }
 

@@ -67,7 +67,6 @@ import io.understudy.node.tls.FileWatch;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
 import io.understudy.node.tls.Watched;
-import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
@@ -338,7 +337,7 @@ final class Wiring {
    */
   private ImmutableMap<GatewayId, HostAndPort> relayAddresses() {
     return config.gateways().values().stream()
-        .filter(gateway -> gateway.driver() != Driver.IB_GATEWAY)
+        .filter(gateway -> !gateway.driver().speaksTws())
         .filter(gateway -> gateway.find(GatewayKeys.ENGINE_SOCKET).isEmpty())
         .collect(
             ImmutableMap.toImmutableMap(

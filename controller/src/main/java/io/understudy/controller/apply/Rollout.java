@@ -306,7 +306,9 @@ public final class Rollout {
       return;
     }
     // Only now has the host all that the check of a compose project needs.
-    if (due.daemonDue() && survey.differs() && !cluster.engines().isEmpty()) {
+    if (due.daemonDue()
+        && survey.differs()
+        && !(cluster.engines().isEmpty() && cluster.ownGateways().isEmpty())) {
       Optional<String> errors = target.survey().engineErrors();
       if (errors.isPresent()) {
         throw Target.stopped(target.id(), errors.get());
@@ -459,7 +461,8 @@ public final class Rollout {
 
   /** The owner copies the engine's files to a replacement afterwards. */
   private boolean awaitsEngine(Target target, Finding finding) {
-    return replaced.equals(Optional.of(target.id())) && finding.name().matches("(Engine|State).*");
+    return replaced.equals(Optional.of(target.id()))
+        && finding.name().matches("(Engine|State|Tool).*");
   }
 
   private static String words(Finding finding) {

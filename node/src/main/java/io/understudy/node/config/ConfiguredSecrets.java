@@ -50,7 +50,7 @@ public final class ConfiguredSecrets implements LoginSecrets {
     if (gateway.driver() == Driver.WEB_API) {
       Path keys = gateway.path(GatewayKeys.WEB_KEYS);
       all.add(new WatchedSecret(Kind.KEYS, keys, () -> repacked(keys), environment));
-    } else {
+    } else if (gateway.driver() != Driver.EXTERNAL) {
       Path file = gateway.path(GatewayKeys.PASSWORD_FILE);
       all.add(new WatchedSecret(Kind.PASSWORD, file, () -> SecretFile.read(file), environment));
     }

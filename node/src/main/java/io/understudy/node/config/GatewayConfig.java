@@ -19,7 +19,7 @@ import io.understudy.settings.gateway.ExplainedPolicy;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
 import io.understudy.settings.gateway.Key;
-import io.understudy.settings.gateway.SecondFactor;
+import io.understudy.settings.gateway.SessionPolicy;
 import io.understudy.settings.gateway.Window;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
   /** How many trading clients the relay admits at a time. */
   public int relayPlaces() {
     int wanted = get(GatewayKeys.RELAY_CONNECTIONS_MAX);
-    return driver() == Driver.IB_GATEWAY ? Math.min(wanted, IB_GATEWAY_PLACES) : wanted;
+    return driver().speaksTws() ? Math.min(wanted, IB_GATEWAY_PLACES) : wanted;
   }
 
   /** The pair of files that these keys name, if they are set. */
@@ -79,7 +79,7 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
   }
 
   public SecondFactorKind secondFactor() {
-    return switch (find(GatewayKeys.SECOND_FACTOR).orElse(SecondFactor.NONE)) {
+    return switch (values.secondFactor()) {
       case TOTP -> SecondFactorKind.TOTP;
       case PUSH -> SecondFactorKind.PUSH;
       case OPERATOR -> SecondFactorKind.OPERATOR;
@@ -107,17 +107,18 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
     return new CellSettings(
             id,
             secondFactor(),
-            switch (get(GatewayKeys.COMPETING_SESSION)) {
+            switch (find(GatewayKeys.COMPETING_SESSION).orElse(SessionPolicy.RETAKE)) {
               case RETAKE -> CompetingPolicy.RETAKE;
               case YIELD -> CompetingPolicy.YIELD;
             },
-            get(GatewayKeys.WARM_STANDBY),
+            find(GatewayKeys.WARM_STANDBY).orElse(true),
             get(GatewayKeys.VERIFY_TIMEOUT),
             get(GatewayKeys.PROBE_INTERVAL),
             new LoginBudget(
                 get(GatewayKeys.FAILURES_MAX),
                 get(GatewayKeys.BACKOFF),
-                get(GatewayKeys.CLOCK_SKEW_MAX)),
+                get(GatewayKeys.CLOCK_SKEW_MAX),
+                driver() == Driver.EXTERNAL),
             get(GatewayKeys.CEDES_MAX_PER_HOUR),
             ImmutableList.<MaintenanceWindow>builder()
                 .addAll(MaintenanceTimes.of(get(GatewayKeys.MAINTENANCE_REGION), driver()))

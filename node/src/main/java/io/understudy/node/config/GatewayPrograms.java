@@ -30,7 +30,7 @@ public final class GatewayPrograms {
           ibGatewayVersions(gateway.path(GatewayKeys.IB_PROGRAM)).isEmpty()
               ? holdsNo(gateway, GatewayKeys.IB_PROGRAM, "IB Gateway", JARS)
               : Optional.empty();
-      case WEB_API -> Optional.empty();
+      case WEB_API, EXTERNAL -> Optional.empty();
     };
   }
 

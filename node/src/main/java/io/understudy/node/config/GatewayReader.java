@@ -35,7 +35,8 @@ final class GatewayReader {
   GatewayValues read(Section section) {
     GatewaySection gateway = GatewaySection.read(section, file);
     GatewayValues values = gateway.values();
-    if (gateway.sound(GatewayKeys.USERNAME_FILE)) {
+    if (gateway.sound(GatewayKeys.USERNAME_FILE)
+        && values.find(GatewayKeys.USERNAME_FILE).isPresent()) {
       usernameFiles.put(section, Path.of(values.get(GatewayKeys.USERNAME_FILE)));
     }
     claimPorts(gateway);

@@ -38,7 +38,7 @@ public final class MaintenanceTimes {
 
   static ImmutableList<MaintenanceWindow> of(MaintenanceRegion region, Driver driver) {
     return switch (driver) {
-      case IB_GATEWAY -> ofIbGateway(region);
+      case IB_GATEWAY, EXTERNAL -> ofIbGateway(region);
       case CLIENT_PORTAL, WEB_API ->
           region == MaintenanceRegion.NONE
               ? ImmutableList.of()

@@ -14,10 +14,21 @@ import java.util.Optional;
  * @param port of the gateway's API on loopback
  * @param closing where a program that ends its session by closing says how long it may take after
  *     the daemon has died; empty for one that is killed at once
+ * @param runsWhile a file that another program removes once it has ended the gateway
  */
 public record GatewayTraces(
     GatewayId gateway,
     ImmutableList<String> markers,
     Path pidFile,
     int port,
-    Optional<Path> closing) {}
+    Optional<Path> closing,
+    Optional<Path> runsWhile) {
+  public GatewayTraces(
+      GatewayId gateway,
+      ImmutableList<String> markers,
+      Path pidFile,
+      int port,
+      Optional<Path> closing) {
+    this(gateway, markers, pidFile, port, closing, Optional.empty());
+  }
+}

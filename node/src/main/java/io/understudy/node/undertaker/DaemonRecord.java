@@ -60,11 +60,22 @@ public record DaemonRecord(Life daemon, List<Gateway> gateways, Session session)
    * @param port the port of its API on loopback, which must be closed
    * @param closing where a program that ends its session by closing says how long it may take, see
    *     {@link ClosingNote}; empty for one that is killed at once
+   * @param runsWhile a file that another program removes once it has ended the gateway
    */
   public record Gateway(
-      String name, List<String> markers, Path pidFile, int port, Optional<Path> closing) {
+      String name,
+      List<String> markers,
+      Path pidFile,
+      int port,
+      Optional<Path> closing,
+      Optional<Path> runsWhile) {
     public Gateway {
       markers = List.copyOf(markers);
+    }
+
+    public Gateway(
+        String name, List<String> markers, Path pidFile, int port, Optional<Path> closing) {
+      this(name, markers, pidFile, port, closing, Optional.empty());
     }
   }
 
@@ -138,6 +149,7 @@ public record DaemonRecord(Life daemon, List<Gateway> gateways, Session session)
       lines.put(prefix + "port", Integer.toString(gateway.port()));
       lines.put(prefix + "pid-file", gateway.pidFile().toString());
       gateway.closing().ifPresent(note -> lines.put(prefix + "closing", note.toString()));
+      gateway.runsWhile().ifPresent(file -> lines.put(prefix + "runs-while", file.toString()));
       lines.put(prefix + "markers", Integer.toString(gateway.markers().size()));
       for (int j = 0; j < gateway.markers().size(); j++) {
         lines.put(prefix + "marker." + j, gateway.markers().get(j));
@@ -190,9 +202,8 @@ public record DaemonRecord(Life daemon, List<Gateway> gateways, Session session)
         markers,
         Path.of(lines.text(prefix + "pid-file")),
         Math.toIntExact(lines.number(prefix + "port")),
-        lines.has(prefix + "closing")
-            ? Optional.of(Path.of(lines.text(prefix + "closing")))
-            : Optional.empty());
+        lines.path(prefix + "closing"),
+        lines.path(prefix + "runs-while"));
   }
 
   private static Session session(Lines lines) {
@@ -232,6 +243,10 @@ public record DaemonRecord(Life daemon, List<Gateway> gateways, Session session)
 
     String text(String key) {
       return Optional.ofNullable(values.get(key)).orElseThrow();
+    }
+
+    Optional<Path> path(String key) {
+      return has(key) ? Optional.of(Path.of(text(key))) : Optional.empty();
     }
 
     long number(String key) {

@@ -91,6 +91,22 @@ final class Survivors {
     }
   }
 
+  /** Returns when root's agent has ended each gateway that the user has brought. */
+  void awaitAgents() throws CloseRefusedException {
+    for (DaemonRecord.Gateway gateway : record.gateways()) {
+      while (gateway.runsWhile().isPresent() && !Files.notExists(gateway.runsWhile().get())) {
+        if (System.nanoTime() - began > record.session().timeout().toNanos() / 2) {
+          throw new CloseRefusedException(
+              "Gateway "
+                  + gateway.name()
+                  + " has not ended: the session is left to its timeout, see journalctl -t"
+                  + " understudy-engine");
+        }
+        LockSupport.parkNanos(CLOSING_POLL_EVERY_NANOS);
+      }
+    }
+  }
+
   /** Returns when the API port of each gateway is closed. */
   void awaitClosedPorts() throws CloseRefusedException {
     long end = System.nanoTime() + PORT_MAX.toNanos();

@@ -116,6 +116,7 @@ public final class Undertaker {
     try (StateDirectoryLock _ = StateDirectoryLock.take(state, record.daemon())) {
       Survivors survivors = new Survivors(record, group);
       int killed = survivors.end();
+      survivors.awaitAgents();
       survivors.awaitClosedPorts();
       return closed(state, ensemble, killed, began);
     }

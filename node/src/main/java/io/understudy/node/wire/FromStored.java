@@ -312,7 +312,8 @@ final class FromStored {
         message.getIbkrFault(),
         message.getSecondCode(),
         message.getOverruled(),
-        message.getYields());
+        message.getYields(),
+        message.getByTool());
   }
 
   static Directives directives(StoredDirectives message) {

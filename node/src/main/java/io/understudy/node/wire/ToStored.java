@@ -133,6 +133,7 @@ final class ToStored {
         .setUnproven(attempt.unproven())
         .setIbkrFault(attempt.ibkrFault())
         .setSecondCode(attempt.secondCode())
+        .setByTool(attempt.byTool())
         .setOverruled(attempt.overruled())
         .setYields(attempt.yields())
         .build();

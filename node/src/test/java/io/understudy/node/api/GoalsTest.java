@@ -366,7 +366,7 @@ class GoalsTest {
     cluster.accepted("r1").ledger(ledger);
     assertThat(reached(judge(new Command.UnlockLogins(META), 0)).sentence())
         .contains("the next one waits until", "unlock --force");
-    cluster.ledger(LoginPauses.overruled(ledger, cluster.now()));
+    cluster.ledger(LoginPauses.overruled(ledger, cluster.now(), 1));
     assertThat(reached(judge(new Command.UnlockLogins(META, true), 0)).sentence())
         .isEqualTo("Logins of live are unlocked");
   }

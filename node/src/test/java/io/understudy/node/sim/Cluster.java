@@ -111,7 +111,7 @@ final class Cluster {
                 .mapToObj(i -> usual(new GatewayId("g%04d".formatted(i))))
                 .collect(ImmutableList.toImmutableList())
             : IntStream.range(0, gateways)
-                .mapToObj(i -> cellSettings(chance, new GatewayId(GATEWAYS.get(i))))
+                .mapToObj(i -> cellSettings(chance, new GatewayId(GATEWAYS.get(i)), plan.tools()))
                 .collect(ImmutableList.toImmutableList());
     beganAlone = plan.nodes().isEmpty() && Math.floorMod(plan.seed() + 2, ALONE_EVERY) == 0;
     ImmutableSet<NodeId> first =
@@ -201,7 +201,7 @@ final class Cluster {
         usual.selfFenceLead());
   }
 
-  private static CellSettings cellSettings(Chance chance, GatewayId gateway) {
+  private static CellSettings cellSettings(Chance chance, GatewayId gateway, boolean byTool) {
     return new CellSettings(
             gateway,
             SECOND_FACTORS.get(chance.below(SECOND_FACTORS.size())),
@@ -214,7 +214,8 @@ final class Cluster {
             new LoginBudget(
                 1 + chance.below(4),
                 Duration.ofSeconds(1 + chance.below(5)),
-                Duration.ofSeconds(6)),
+                Duration.ofSeconds(6),
+                byTool),
             3,
             ImmutableList.of(),
             DrillSettings.DEFAULT.withMeans(true, true))

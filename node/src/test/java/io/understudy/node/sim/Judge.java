@@ -257,7 +257,8 @@ final class Judge {
   /** A password leaves a node. Operators may have typed anything but a forced unlock. */
   void attempted(GatewayId gateway) {
     checks(Promise.LOGIN_BUDGET);
-    long atIbkr = Objects.requireNonNull(cluster.usernames().get(gateway)).submits();
+    Username username = Objects.requireNonNull(cluster.usernames().get(gateway));
+    long atIbkr = username.submits(cluster.cell(gateway).loginBudget().byTool() ? 3 : 1);
     if (atIbkr >= Username.LOCK_AFTER) {
       throw new PromiseBroken(
           Promise.LOGIN_BUDGET, "credentials of " + gateway + " could be IBKR's tenth failure");

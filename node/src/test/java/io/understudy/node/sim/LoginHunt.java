@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
  */
 public final class LoginHunt {
   private static final long TROUBLED = 60 * World.SECOND;
+  private static final long TOOLS_EVERY = 7;
   private static final long EVERY = 500 * World.MILLI;
 
   private static final ImmutableList<BiConsumer<Cluster, GatewayProgram>> FAULTS =
@@ -25,7 +26,9 @@ public final class LoginHunt {
   public static String hunt(long first, long last) {
     for (long seed = first; seed <= last; seed++) {
       BiConsumer<Cluster, GatewayProgram> fault = FAULTS.get(Math.floorMod(seed, FAULTS.size()));
-      Simulation simulation = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage());
+      Plan plan = Plan.of(seed).withTroubled(TROUBLED);
+      Simulation simulation =
+          new Simulation(seed % TOOLS_EVERY == 0 ? plan.withTools() : plan, new Coverage());
       try {
         simulation.prepare((world, cluster) -> strike(world, cluster, fault));
         var _ = simulation.run();

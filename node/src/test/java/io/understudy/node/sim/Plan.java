@@ -13,6 +13,7 @@ import java.util.OptionalLong;
  * @param without actions that are left out
  * @param traced whether the lines of the trace are made
  * @param engines whether each gateway has an engine
+ * @param tools whether the users' own tools log in, which submit three times at each start
  */
 record Plan(
     long seed,
@@ -21,7 +22,8 @@ record Plan(
     OptionalLong troubled,
     ImmutableSet<Action> without,
     boolean traced,
-    boolean engines) {
+    boolean engines,
+    boolean tools) {
   /** In ordinary runs, one seed in so many has engines. */
   static final int ENGINES_EVERY = 5;
 
@@ -33,32 +35,37 @@ record Plan(
         OptionalLong.empty(),
         ImmutableSet.of(),
         false,
+        false,
         false);
   }
 
   Plan without(ImmutableSet<Action> actions) {
-    return new Plan(seed, nodes, cells, troubled, actions, traced, engines);
+    return new Plan(seed, nodes, cells, troubled, actions, traced, engines, tools);
   }
 
   Plan withEngines() {
-    return new Plan(seed, nodes, cells, troubled, without, traced, true);
+    return new Plan(seed, nodes, cells, troubled, without, traced, true, tools);
+  }
+
+  Plan withTools() {
+    return new Plan(seed, nodes, cells, troubled, without, traced, engines, true);
   }
 
   Plan withTrace() {
-    return new Plan(seed, nodes, cells, troubled, without, true, engines);
+    return new Plan(seed, nodes, cells, troubled, without, true, engines, tools);
   }
 
   Plan withNodes(int number) {
-    return new Plan(seed, OptionalInt.of(number), cells, troubled, without, traced, engines);
+    return new Plan(seed, OptionalInt.of(number), cells, troubled, without, traced, engines, tools);
   }
 
   /** The load case. */
   Plan withCells(int number) {
     return new Plan(
-        seed, OptionalInt.of(2), OptionalInt.of(number), troubled, without, traced, engines);
+        seed, OptionalInt.of(2), OptionalInt.of(number), troubled, without, traced, engines, tools);
   }
 
   Plan withTroubled(long nanos) {
-    return new Plan(seed, nodes, cells, OptionalLong.of(nanos), without, traced, engines);
+    return new Plan(seed, nodes, cells, OptionalLong.of(nanos), without, traced, engines, tools);
   }
 }

@@ -7,6 +7,7 @@ import io.understudy.node.core.model.GatewayId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -99,8 +100,8 @@ final class Username {
   }
 
   /** Returns how many passwords without a success that makes within a day. */
-  long submits() {
-    submitted.add(wall());
+  long submits(int times) {
+    submitted.addAll(Collections.nCopies(times, wall()));
     return submitted.stream().filter(wall().minus(Duration.ofDays(1))::isBefore).count();
   }
 

@@ -320,7 +320,7 @@ final class StoredRecordsTest {
               new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN)
                   .withYields(i == 7));
     }
-    ledger = LoginPauses.overruled(ledger.withIbkrFault("7").withSecondCode("7"), AT);
+    ledger = LoginPauses.overruled(ledger.withIbkrFault("7").withSecondCode("7"), AT, 1);
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);
     assertThat(LoginPauses.cappedUntil(ledger, AT)).isEmpty();
 

@@ -15,6 +15,8 @@
 #   engine-agent.sh GATEWAY preview   the same from a bundle that is not installed yet, without what its installation corrects
 #   engine-agent.sh GATEWAY volumes   for install.sh; prints NAME PROJECT KEY of each named volume of the state that is missing
 #
+# As GATEWAY.gateway it runs the user's own IB Gateway instead, see engine-gateway.sh.
+#
 # An answer that begins with "error: " explains what was not done.
 #
 # Files in $run, which a reboot empties:
@@ -47,13 +49,14 @@ PAUSE_MAX_SECONDS=45
 STEADY_SECONDS=60
 # After a run of this length, its pauses begin again.
 RAN_SECONDS=20
-STARTER=''
+STARTER='' HOLD=''
+own_service='' gateway_service='' gateway_units=() state=()
 run='' placing='' slice='' compose='' relay_host='' relay_port='' stop_seconds=0 units=()
 
 # shellcheck source=/dev/null
 read_declared() { . "$HERE/engine-$GATEWAY.conf"; }
 # shellcheck source=/dev/null
-read_started() { slice=''; . "$run/started.conf" 2>/dev/null || read_declared; }
+read_started() { slice='' gateway_service=''; . "$run/started.conf" 2>/dev/null || read_declared; }
 
 answer() {
   local text=${*//[^[:print:]]/ }
@@ -67,6 +70,7 @@ now() { # in hundredths of a second, by a clock that nobody sets
   echo "$((10#${up/./}))"
 }
 
+is_own_gateway() { [[ $GATEWAY == *.gateway ]]; }
 has_units() { [ ${#units[@]} -gt 0 ]; }
 has_compose() { [ -n "$compose" ]; }
 
@@ -78,7 +82,8 @@ variables() { # EPOCH HANDOVER
 # Prints a line for each unit or container: up, rising, falling, done (ended as it should) or down, and then a detail. That of "down" begins
 # with the name by which it is restarted. A line "shaky" reports a failure after which this agent restarts nothing, and "again" a unit that
 # systemd has just restarted.
-list_parts() { { ! has_units || units_parts; } && { ! has_compose || compose_parts; }; }
+all_parts() { { ! has_units || units_parts; } && { ! has_compose || compose_parts; }; }
+list_parts() { all_parts; }
 alive() { grep -qE '^(up|rising|falling)' <<<"$1"; } # PARTS
 first() { sed -n "s/^$1 \(..*\)/\1/p" <<<"$2" | head -n 1; } # STATE PARTS
 report_unwanted() { # PARTS
@@ -237,6 +242,7 @@ start() { # EPOCH HANDOVER
     set -m
     begin </dev/null >&2 &
     STARTER=$!
+    echo "$STARTER" >"$run/starter"
     set +m
     answer ok
   fi
@@ -258,9 +264,12 @@ stop() {
 
 serve() {
   local line
-  while IFS= read -r -n 64 line; do
+  while IFS= read -r -n 64 ${HOLD:+-t "$HOLD"} line; do
     if [[ $line =~ ^start\ ([1-9][0-9]{0,18})\ (clean|unclean)$ ]]; then
       start "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
+      ! is_own_gateway || hold 2000 >/dev/null
+    elif is_own_gateway && [[ $line =~ ^(ready|(hold|stop)\ (0|[1-9][0-9]{0,8}))$ ]]; then
+      "${line% *}" "${line#* }"
     elif [[ $line =~ ^(look|images|skipped|finish|stop)$ ]]; then
       "$line"
     else
@@ -278,11 +287,13 @@ release() {
   ! ours || end_engine
 }
 
-if [[ ! $GATEWAY =~ ^[a-z][a-z0-9-]*$ || ! ${2:-} =~ ^(serve|release|check|preview|volumes)$ ]]; then
+if [[ ! $GATEWAY =~ ^[a-z][a-z0-9-]*(\.gateway)?$ || ! ${2:-} =~ ^(serve|release|check|preview|volumes)$ ]]; then
   echo "usage: ${0##*/} GATEWAY serve|release|check|preview|volumes" >&2
   exit 2
 fi
 read_declared || exit 1
+# shellcheck source-path=SCRIPTDIR source=engine-gateway.sh
+! is_own_gateway || . "$HERE/engine-gateway.sh"
 case $2 in
   serve) serve ;;
   release) release </dev/null >&2 ;;
@@ -291,5 +302,7 @@ case $2 in
     for name in $(compgen -e); do [[ $name =~ ^(PATH|LC_ALL|DOCKER_HOST)$ ]] || export -n "${name?}"; done
     # shellcheck source-path=SCRIPTDIR source=engine-check.sh
     . "$HERE/engine-check.sh"
+    # shellcheck source-path=SCRIPTDIR source=engine-gateway-check.sh
+    ! is_own_gateway || . "$HERE/engine-gateway-check.sh"
     "$2" </dev/null ;;
 esac

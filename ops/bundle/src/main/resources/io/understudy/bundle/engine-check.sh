@@ -7,6 +7,7 @@ VOLUMES=/var/lib/docker/volumes
 GATEWAY_NAMES='(^|[^a-z0-9])(ibc|ibcstart|ibcalpha|ibcontroller|ib[-_]?gateway|ibkr[-_](gateway|docker)|gatewaystart|twsstart|clientportal|ibeam|ibga|extrange/ibkr)(-docker)?([^a-z0-9_-]|$)'
 
 is_gateway() { [[ ${1,,} =~ $GATEWAY_NAMES ]]; } # TEXT
+is_gateway_unit() { [[ " ${gateway_units[*]} " == *" $1 "* ]]; } # UNIT
 within_folder() { [[ $1/ == "$2"/* ]]; } # PATH FOLDER
 moves() { local folder; for folder in "${state[@]}"; do ! within_folder "$1" "$folder" || return 0; done; return 1; } # PATH
 left_behind() { finding EngineLeftBehind "$1, which does not move with the engine." "$2"; } # SENTENCE REMEDY
@@ -55,6 +56,8 @@ check_dependency() { # DECLARED UNIT RELATION OTHER
     [[ $1 == *.timer ]] || is_job "$1" || finding EngineStartsOthers "$how, so each start of $1 runs that job, also when it is not due." "$drop"
   elif is_declared "$other"; then
     [[ $other != *.timer ]] || check_dependencies "$1" "$other"
+  elif is_gateway_unit "$other"; then
+    finding EngineStartsOthers "$how, the gateway, which only the node may start and stop." "$drop"
   elif [[ $other == *.service ]] && is_gateway "$other $(property ExecStart "$other")"; then
     finding EngineStartsOthers "$how, a former gateway whose login would end the cluster's session." "$drop, and remove $other"
   elif [[ $3 != Requisite && $other =~ \.(service|timer|socket|path)$ && ! $(property UnitFileState "$other") =~ ^(enabled|generated) ]] &&
@@ -121,6 +124,7 @@ check_former_gateways() {
   for file in /etc/systemd/system/*.service; do
     unit=${file##*/}
     [[ -f $file && $unit != understudy* && " ${!FOLLOWED[*]} " != *" $unit "* ]] || continue
+    ! is_gateway_unit "$unit" || continue
     # An engine's own command may well mention its gateway.
     if is_declared "$unit"; then
       ! is_gateway "$unit" || finding EngineStartsOthers "$unit is a former gateway, whose login would end the cluster's session." "remove it from engine.units"
@@ -170,6 +174,15 @@ check_caller() { # what Compose resolves, and its warnings
   names=$(job_services "$WHOLE" | awk '$2 { print $1 }' | grep -xFf <(query "$1" 'services | select(.value | lasting | not).key') | sort -u | xargs)
   [ -z "$names" ] || depends_on_caller "A timer runs a command in $names, and it is not known whether that service should also run by itself." \
     "give it restart: always if it should, or else a profile"
+}
+check_beside_gateway() {
+  local names
+  [ -n "$gateway_service" ] || return 0
+  names=$(query "$PROJECT" '.gateway.container_name as $container | services
+    | select((.value.network_mode | IN("service:\($name)", "container:\($container)")) or (.value.volumes_from // [] | any(split(":")[0] == $name))).key' \
+    --arg name "$gateway_service" | xargs)
+  [ -z "$names" ] || finding EngineStartsOthers "$names shares the network or the volumes of $gateway_service, and would bypass the relay or start the gateway." \
+    "remove network_mode or volumes_from, and connect to the host $gateway_service"
 }
 # The containers that the owner has made say how the project was started.
 check_containers() { # INVENTORY
@@ -317,6 +330,7 @@ compose_check() (
   found=$(inventory 2>/dev/null) || { finding EngineMissing "Docker or Podman does not answer, so the engine cannot start here." "docker ps, or podman ps, shows why"; exit; }
   MOUNTS=$(mounts)
   check_caller "$PLAIN" "$warnings"
+  check_beside_gateway
   check_containers "$found"
   check_images
   check_network

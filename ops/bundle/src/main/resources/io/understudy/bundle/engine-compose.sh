@@ -81,6 +81,16 @@ as_json() { # OPTION...
     within 20 "${PROGRAM[@]}" "$@" config --format json
   else
     within 20 "${PROGRAM[@]}" "$@" config | /usr/bin/python3 -c 'import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout, indent=1, default=str)'
+  fi | own_part
+}
+# A gateway and its engine may share a project. Each agent then sees only its own services, and the engine's sees the gateway beside them.
+own_part() {
+  if [ -n "$own_service" ]; then
+    jq --arg name "$own_service" '.services |= with_entries(select(.key == $name))'
+  elif [ -n "$gateway_service" ]; then
+    jq --arg name "$gateway_service" '.gateway = .services[$name] | del(.services[$name])'
+  else
+    cat
   fi
 }
 resolved() { as_json "${COMPOSE[@]:${#PROGRAM[@]}}" "$@"; } # OPTION...
@@ -160,7 +170,8 @@ inventory() {
     # shellcheck disable=SC2086 # One word for each.
     shown=$(containers 4 inspect --format "$format" $ids 2>/dev/null) || continue
     # Another project may have its file in the same folder.
-    awk -F'|' -v file="${compose##*/}" 'index("/" $7 ",", "/" file ",") || index("," $7 ",", "," file ",") {
+    awk -F'|' -v file="${compose##*/}" -v only="$own_service" -v never="$gateway_service" '(only != "" && $5 != only) || (never != "" && $5 == never) { next }
+      index("/" $7 ",", "/" file ",") || index("," $7 ",", "," file ",") {
       sub(/^\//, "", $1); print $1, $2, $3, ($4 ? $4 : "no"), $5, (tolower($6) == "true" ? "true" : "false"), $8 }' <<<"$shown"
     return
   done
@@ -193,17 +204,28 @@ compose_parts() {
   done <"$run/services"
 }
 
-# JSON is YAML. A service that has crashed is told so, and all lie in the slice that the copier pauses.
+# JSON is YAML, which has tags: a key that ends with "!" replaces the user's value, and is not merged with it.
+keep_override() { sed -E 's/^( *"[a-z_]+)!": /\1": !override /' >"$run/override.$BASHPID" && mv "$run/override.$BASHPID" "$run/override.yaml"; }
+# A service that has crashed is told so, and all lie in the slice that the copier pauses. The gateway's service gets a profile that is never
+# active, nothing depends on it, and its names lead to the relay.
 write_override() {
-  local next=$run/override.$BASHPID
-  query "$WHOLE" '(env | with_entries(select(.key | test("^UNDERSTUDY_(RELAY|EPOCH|HANDOVER)")))) as $told
-    | {services: ([services | .key as $name | .value = {restart: "no",
+  local text
+  text=$(query "$WHOLE" '(env | with_entries(select(.key | test("^UNDERSTUDY_(RELAY|EPOCH|HANDOVER)")))) as $told
+    | .gateway as $beside | ([$gateway, $beside.container_name, $beside.hostname, $beside.networks[]?.aliases[]?] | map(strings) | unique) as $names
+    | {services: (([services | .key as $name | .value |= {restart: "no",
         environment: ($told + if $name | IN($crashed | splits("\n")) then {UNDERSTUDY_HANDOVER: "unclean"} else {} end)}
-        + if $slice == "" then {} else {cgroup_parent: $slice} end] | from_entries)}
-    + ({networks: {($network | select(. != "")): {driver_opts: {($option): $bridge}}}} // {})' \
-    --arg slice "$slice" --arg crashed "$(cat "$run/crashed" 2>/dev/null)" --arg network "$(query "$PROJECT" 'bridged | select(.value.external | not).key')" >"$next" &&
-    mv "$next" "$run/override.yaml"
+        + (if $slice == "" then {} else {cgroup_parent: $slice} end)
+        + if $beside == null then {} else
+            {"depends_on!": (.depends_on // {} | del(.[$gateway])), "links!": (.links // [] | map(select(split(":")[0] != $gateway)))}
+            + if .network_mode // "host" != "host" then {} else
+                {extra_hosts: ($names + [.links[]? | split(":") | select(.[0] == $gateway)[1] | strings] | map("\(.):\(env.UNDERSTUDY_RELAY_HOST)"))} end
+          end] | from_entries)
+      + if $beside == null then {} else {($gateway): {"profiles!": ["run-by-understudy"]}} end)}
+    + ({networks: {($network | select(. != "")): {driver_opts: {($option): $bridge}}}} // {})' --arg gateway "$gateway_service" \
+    --arg slice "$slice" --arg crashed "$(cat "$run/crashed" 2>/dev/null)" --arg network "$(query "$PROJECT" 'bridged | select(.value.external | not).key')") &&
+    keep_override <<<"$text"
 }
+
 # Prints the name of the network if it exists, and is not the bridge yet.
 other_bridge() {
   local network shown
@@ -230,7 +252,7 @@ compose_start() (
   if network=$(other_bridge) && [ -z "$(query "$PROJECT" 'bridged.value.external // empty')" ] && containers 4 network rm "$network"; then options=(--force-recreate); fi
   [ -n "$SERVICES" ] || exit 0
   # shellcheck disable=SC2206 # One word for each.
-  ! has_units || options+=($SERVICES)
+  { ! has_units && [ -z "$gateway_service" ]; } || options+=($SERVICES)
   # Compose gives up at the first service that fails. The others are then started one by one.
   bring_up 600 "${options[@]}" || inventory >/dev/null
 )
@@ -251,7 +273,9 @@ compose_stop() {
   local begun left name names
   begun=$(now)
   living true | while read -r name; do containers 4 kill --signal TERM "$name"; done
-  (find_compose && within $((stop_seconds + GRACE_SECONDS)) "${COMPOSE[@]}" stop --timeout "$stop_seconds")
+  # Without a name, Compose would stop the gateway too.
+  names=$([ -z "$gateway_service" ] || inventory | cut -d' ' -f5 | sort -u)
+  [[ -n $gateway_service && -z $names ]] || (find_compose && within $((stop_seconds + GRACE_SECONDS)) "${COMPOSE[@]}" stop --timeout "$stop_seconds" $names)
   names=$(living)
   left=$((stop_seconds - ($(now) - begun) / 100))
   if [ -n "$names" ] && ((left > 0)); then containers $((left + GRACE_SECONDS)) stop -t "$left" $names; fi

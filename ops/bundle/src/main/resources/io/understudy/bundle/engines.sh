@@ -72,7 +72,7 @@ preview_engines() {
       case $finding in
         Changes) echo "engine note: $sentence" ;;
         State) ! $CHECK || echo "engine state: $gateway" ;;
-        EngineMissing | EngineUnguarded | EngineCutOff | EngineDependsOnCaller | EngineStartsOthers) ! $CHECK || echo "engine error: $sentence Remedy: $remedy" ;;
+        EngineMissing | EngineUnguarded | EngineCutOff | EngineDependsOnCaller | EngineStartsOthers | ToolUnsafe) ! $CHECK || echo "engine error: $sentence Remedy: $remedy" ;;
         *) ! $CHECK || echo "engine note: $sentence Remedy: $remedy" ;;
       esac
     done < <([ ! -d /run/systemd/system ] || bundled "$gateway" preview || true)
@@ -85,7 +85,7 @@ tell_engine_problems() {
   $START && ! $CHECK || return 0
   for gateway in $(engines "${TARGETS[@]}"); do
     while IFS=$'\t' read -r finding sentence remedy; do
-      if [[ $finding =~ ^Engine(LeftBehind|Timer)$ ]]; then level=note; else level=warning; fi
+      if [[ $finding =~ ^(EngineLeftBehind|EngineTimer|ToolUnchecked)$ ]]; then level=note; else level=warning; fi
       echo "$level: $sentence Remedy: $remedy"
     done < <(/etc/understudy/engine-agent.sh "$gateway" check || true)
   done

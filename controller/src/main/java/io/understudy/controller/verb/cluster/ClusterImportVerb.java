@@ -17,6 +17,7 @@ import io.understudy.files.AtomicFile;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,17 @@ final class ClusterImportVerb implements Callable<Integer> {
   private Optional<String> mode = Optional.empty();
 
   @Option(
+      names = "--keep-gateway",
+      description = "Run the compose file's gateway with the driver external, and take no secrets.")
+  private boolean keep;
+
+  @Option(
+      names = "--second-factor",
+      paramLabel = "KIND",
+      description = "totp, push, operator, none or passkey (default: what the files suggest).")
+  private Optional<String> secondFactor = Optional.empty();
+
+  @Option(
       names = "--single",
       paramLabel = "HOST[=ADDRESS]",
       defaultValue = "alpha",
@@ -91,7 +103,7 @@ final class ClusterImportVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    for (Path path : List.of(out, secrets)) {
+    for (Path path : keep ? List.of(out) : List.of(out, secrets)) {
       if (Files.exists(path)) {
         throw Failure.usage(path + " already exists, and nothing was changed. Name another one.");
       }
@@ -100,7 +112,11 @@ final class ClusterImportVerb implements Callable<Integer> {
       Import taken =
           Import.of(
               files,
-              mode.map(word -> parsed("--mode", word, Format.oneOf(Mode.class))),
+              new Import.Choices(
+                  mode.map(word -> parsed("--mode", word, Format.oneOf(Mode.class))),
+                  secondFactor.map(
+                      word -> parsed("--second-factor", word, Format.oneOf(SecondFactor.class))),
+                  keep),
               root.environment().variables());
       ClusterDraft draft = draft(taken);
       var _ = draft.check(out.toString());
@@ -142,9 +158,12 @@ final class ClusterImportVerb implements Callable<Integer> {
 
   /** Leaves nothing when it fails, so that the next try finds no file in its way. */
   private void write(Import taken, ClusterDraft draft) throws IOException {
-    List<Path> made = new ArrayList<>(List.of(secrets, secrets.resolve(GitIgnore.FILE_NAME)));
+    List<Path> made = new ArrayList<>();
     try {
-      GitIgnore.write(secrets);
+      if (!keep) {
+        made.addAll(List.of(secrets, secrets.resolve(GitIgnore.FILE_NAME)));
+        GitIgnore.write(secrets);
+      }
       for (Map.Entry<String, String> secret : taken.secrets().entrySet()) {
         Path file = secrets.resolve(secret.getKey());
         made.add(file);
@@ -182,6 +201,8 @@ final class ClusterImportVerb implements Callable<Integer> {
             text.append(
                 "Missing: write %s yourself, on one line. Or let `setup` ask for it.\n"
                     .formatted(secrets.resolve(name))));
+    text.append(keep ? "What will change:\n" : "");
+    taken.changes().forEach(change -> text.append("  %s\n".formatted(Words.visible(change))));
     list(text, "Imported, but check these", taken.checks());
     list(text, "Not imported", taken.remarks());
     if (withinSetup) {
@@ -190,8 +211,11 @@ final class ClusterImportVerb implements Callable<Integer> {
     text.append(
         "Next: understudy cluster check%s\n"
             .formatted(out.equals(Path.of(ClusterOptions.FILE_DEFAULT)) ? "" : " " + out));
-    text.append("Later, give the folder to `understudy cluster apply --secrets`, and remove it.");
-    return text.toString();
+    text.append(
+        keep
+            ? ""
+            : "Later, give the folder to `understudy cluster apply --secrets`, and remove it.");
+    return text.toString().stripTrailing();
   }
 
   private static void list(StringBuilder text, String title, Map<String, String> reasons) {
@@ -218,6 +242,7 @@ final class ClusterImportVerb implements Callable<Integer> {
         .putFields("program", text(taken.program()))
         .putFields("missing", texts(taken.missing()))
         .putFields("read", texts(names(taken.files())))
+        .putFields("changes", texts(taken.changes()))
         .putFields("to-check", reasons(taken.checks()))
         .putFields("not-taken-over", reasons(taken.remarks()))
         .build();

@@ -107,7 +107,7 @@ final class ClusterInitVerb implements Callable<Integer> {
       names = "--driver",
       paramLabel = "DRIVER",
       defaultValue = "client-portal",
-      description = "client-portal, ib-gateway or web-api (default: client-portal).")
+      description = "client-portal, ib-gateway, web-api or external (default: client-portal).")
   private String driver = "client-portal";
 
   @Option(names = "--mode", paramLabel = "MODE", description = "live or paper (default: live).")

@@ -134,7 +134,7 @@ record SetupMachine(
           "The driver client-portal needs Chromium, and Ubuntu's does not run in a service. Use"
               + " Debian, or --driver ib-gateway or web-api.");
     }
-    int gigabytes = driver == Driver.IB_GATEWAY ? 4 : 2;
+    int gigabytes = driver.speaksTws() ? 4 : 2;
     String total = field("proc/meminfo", "MemTotal: *([0-9]{1,15}) kB");
     // The kernel keeps a part of the nominal size for itself.
     if (!total.isEmpty() && Long.parseLong(total) < gigabytes * KIB_PER_GB * 3 / 4) {

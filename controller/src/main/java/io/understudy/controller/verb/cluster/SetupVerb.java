@@ -9,6 +9,7 @@ import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.bundle.foreign.Import;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.output.Canvas;
@@ -16,6 +17,7 @@ import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.controller.webapi.KeyFolder;
+import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.Mode;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -53,7 +56,8 @@ public final class SetupVerb implements Callable<Integer> {
   @Option(
       names = "--driver",
       paramLabel = "DRIVER",
-      description = "client-portal, ib-gateway or web-api (default: client-portal).")
+      description =
+          "client-portal, ib-gateway or web-api (default: client-portal). With --import: external keeps your gateway, and ib-gateway replaces it.")
   private Optional<String> driver = Optional.empty();
 
   @Option(names = "--mode", paramLabel = "MODE", description = "paper or live (default: paper).")
@@ -188,8 +192,8 @@ public final class SetupVerb implements Callable<Integer> {
       throw Failure.usage(
           folder.path() + " is a link, and root does not write through one. Move it away.");
     }
-    if (!imports.isEmpty() && (driver.isPresent() || secondFactor.isPresent())) {
-      throw Failure.usage("--import decides on driver and second factor; leave these options out.");
+    if (!imports.isEmpty() && driver.filter(word -> !driverOf(word).speaksTws()).isPresent()) {
+      throw Failure.usage("With --import, the driver is external or ib-gateway, or is left out.");
     }
     if (secrets.isPresent() && (!imports.isEmpty() || keys.isPresent())) {
       throw Failure.usage("--secrets takes the place of --import and --keys; give only one.");
@@ -212,24 +216,21 @@ public final class SetupVerb implements Callable<Integer> {
               "Driver: ib-gateway for the TWS API, client-portal for REST, or web-api for REST with OAuth keys",
               "client-portal",
               SetupVerb::driverOf);
+      if (chosen == Driver.EXTERNAL) {
+        throw Failure.usage("The driver external needs your gateway: add --import compose.yaml.");
+      }
       machine.requireFitFor(chosen);
       Mode trades = answer(mode, "paper or live", "paper", SetupVerb::modeOf);
       verb.addAll(List.of("init", "" + folder.file(), "--driver", Format.printConstant(chosen)));
       verb.add("--mode=" + Format.printConstant(trades));
       verb.add("--gateway=" + root.gatewayName().orElse(Format.printConstant(trades)));
       if (chosen != Driver.WEB_API || secondFactor.isPresent()) {
-        verb.add(
-            "--second-factor="
-                + answer(
-                    secondFactor.or(
-                        () -> questions.possible() ? Optional.empty() : Optional.of("totp")),
-                    "Second factor: totp for one-time codes, push for IB Key, operator or none",
-                    "totp",
-                    word -> Format.printConstant(parsed(word, Format.oneOf(SecondFactor.class)))));
+        verb.add(secondFactorOption("totp"));
       }
     } else {
       verb.addAll(List.of("import", "--out=" + folder.file(), "--secrets=" + folder.secrets()));
       verb.add("--within-setup");
+      verb.addAll(importChoices());
       mode.ifPresent(word -> verb.add("--mode=" + word));
       imports.forEach(file -> verb.add(file.toAbsolutePath().toString()));
     }
@@ -248,6 +249,62 @@ public final class SetupVerb implements Callable<Integer> {
     } else {
       // Its report names the settings that have no equivalent.
       execute(root.environment(), verb.toArray(String[]::new));
+      if (verb.contains("--keep-gateway")
+          && !answer(
+              Optional.of("yes").filter(_ -> !questions.possible()),
+              "Go on with that",
+              "yes",
+              "yes"::startsWith)) {
+        Files.delete(folder.file());
+        throw Failure.usage("Nothing was installed, and your gateway was not touched.");
+      }
+    }
+  }
+
+  private String secondFactorOption(String standard) {
+    return "--second-factor="
+        + answer(
+            secondFactor.or(() -> questions.possible() ? Optional.empty() : Optional.of(standard)),
+            "Second factor: totp for one-time codes, push for IB Key, operator or none",
+            standard,
+            word -> Format.printConstant(parsed(word, Format.oneOf(SecondFactor.class))));
+  }
+
+  /** A script that neither names a driver nor takes the defaults gets the node's own login. */
+  private List<String> importChoices() {
+    boolean offers = driver.isEmpty() && secondFactor.isEmpty() && (yes || questions.possible());
+    boolean keeps =
+        offers && imported(true).isPresent()
+            ? answer(
+                    Optional.empty(),
+                    "Driver: external to keep your gateway and its login, or ib-gateway for the node's own",
+                    "external",
+                    word ->
+                        parsed(
+                            word,
+                            Format.oneOf(Driver.class)
+                                .within("external or ib-gateway", Driver::speaksTws)))
+                == Driver.EXTERNAL
+            : driver.map(SetupVerb::driverOf).equals(Optional.of(Driver.EXTERNAL));
+    if (keeps) {
+      return Stream.concat(
+              Stream.of("--keep-gateway"), secondFactor.map("--second-factor="::concat).stream())
+          .toList();
+    }
+    return imported(false).stream()
+        .map(taken -> Format.printConstant(taken.gateways().getFirst().secondFactor()))
+        .map(this::secondFactorOption)
+        .toList();
+  }
+
+  /** Empty if the import would fail, which it reports itself. */
+  private Optional<Import> imported(boolean keep) {
+    try {
+      Import.Choices choices =
+          new Import.Choices(mode.map(SetupVerb::modeOf), Optional.empty(), keep);
+      return Optional.of(Import.of(imports, choices, root.environment().variables()));
+    } catch (ConfigException _) {
+      return Optional.empty();
     }
   }
 
@@ -280,7 +337,9 @@ public final class SetupVerb implements Callable<Integer> {
     if (driver.filter(word -> driverOf(word) != gateway.driver()).isPresent()
         || mode.filter(word -> modeOf(word) != gateway.mode()).isPresent()
         || secondFactor
-            .filter(word -> !word.equals(Format.printConstant(gateway.secondFactor())))
+            .filter(word ->
+                gateway.own().isEmpty()
+                    && !word.equals(Format.printConstant(gateway.secondFactor())))
             .isPresent()
         || address
             .filter(at -> !at.equals(NONE))
@@ -366,7 +425,7 @@ public final class SetupVerb implements Callable<Integer> {
     String node = cluster.nodes().getFirst().address();
     Canvas out = root.environment().page();
     for (Gateway gateway : cluster.gateways().values()) {
-      String scheme = gateway.driver() == Driver.IB_GATEWAY ? "" : "https://";
+      String scheme = gateway.driver().speaksTws() ? "" : "https://";
       out.println(
           "Relay:       %s%s:%d (%s)".formatted(scheme, node, gateway.relayPort(), gateway.name()));
     }

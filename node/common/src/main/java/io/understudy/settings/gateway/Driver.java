@@ -4,5 +4,11 @@ package io.understudy.settings.gateway;
 public enum Driver {
   CLIENT_PORTAL,
   IB_GATEWAY,
-  WEB_API
+  WEB_API,
+  EXTERNAL;
+
+  /** Whether trading programs use the TWS API, and not REST. */
+  public boolean speaksTws() {
+    return this == IB_GATEWAY || this == EXTERNAL;
+  }
 }

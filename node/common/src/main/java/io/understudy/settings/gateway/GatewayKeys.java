@@ -59,11 +59,23 @@ public final class GatewayKeys {
    */
   public static final Duration ENGINE_KILL_TIME = ofSeconds(10);
 
+  /**
+   * The time in which a login tool submits a password three times at most. A real one was reported
+   * to need 10 to 13 s for each start of IB Gateway.
+   */
+  public static final Duration THREE_TOOL_LOGINS = ofSeconds(40);
+
   private static final List<Key<?>> ALL = new ArrayList<>();
   private static final String OWN_CERTIFICATE =
       "is derived by render (remove it; the cluster's authority issues the relays' certificates)";
+  private static final String FROM_PROGRAMS =
+      "is derived by render (remove it; it follows from units or compose)";
   private static final String SECRETS = "/etc/understudy/secrets/";
   private static final String BRIDGE = "(?!(lo|wg0|wg1)$)[A-Za-z][A-Za-z0-9_-]{0,14}";
+  private static final Driver[] OWN_LOGINS = {
+    Driver.CLIENT_PORTAL, Driver.IB_GATEWAY, Driver.WEB_API
+  };
+  private static final String SERVICE = "[A-Za-z0-9][A-Za-z0-9_.-]{0,62}";
   private static final URI IBKR = URI.create("https://api.ibkr.com");
   private static final Type<Duration> STEP = duration(ofMillis(100), ofMinutes(10));
   private static final Type<Duration> WITHIN_LEAD = duration(ofMillis(50), ofSeconds(30));
@@ -101,7 +113,8 @@ public final class GatewayKeys {
           .inClusterOnly()
           .shown("br-engine");
   public static final Key<String> USERNAME_FILE =
-      secret("username-file", FileKind.USERNAME, "The IBKR user name.", "live-username");
+      secret("username-file", FileKind.USERNAME, "The IBKR user name.", "live-username")
+          .with(DRIVER, OWN_LOGINS);
   public static final Key<String> PASSWORD_FILE =
       secret("password-file", FileKind.PASSWORD, "Its password.", "live-password")
           .with(DRIVER, Driver.CLIENT_PORTAL, Driver.IB_GATEWAY);
@@ -135,9 +148,12 @@ public final class GatewayKeys {
               "competing-session",
               oneOf(SessionPolicy.class),
               "Whether to take the session back, once, when somebody else logs in.")
-          .byDefault(SessionPolicy.RETAKE);
+          .byDefault(SessionPolicy.RETAKE)
+          .with(DRIVER, OWN_LOGINS);
   public static final Key<Boolean> WARM_STANDBY =
-      key("warm-standby", TRUTH, "Whether standbys run the program, logged out.").byDefault(true);
+      key("warm-standby", TRUTH, "Whether standbys run the program, logged out.")
+          .byDefault(true)
+          .with(DRIVER, OWN_LOGINS);
 
   static {
     section("client-portal", "IBKR's Client Portal Gateway.").with(DRIVER, Driver.CLIENT_PORTAL);
@@ -364,6 +380,67 @@ public final class GatewayKeys {
   public static final Key<CountOrders> WEB_COUNT_ORDERS = countOrders("web-api");
 
   static {
+    section("external", "Your own IB Gateway, with a tool that logs it in.")
+        .with(DRIVER, Driver.EXTERNAL);
+  }
+
+  public static final Key<String> EXTERNAL_COMPOSE =
+      key(
+              "external.compose",
+              EngineFormats.FILE,
+              "Its compose file on the nodes. Set this or units.")
+          .inClusterOnly()
+          .shown("/opt/gateway/compose.yaml");
+  public static final Key<String> EXTERNAL_SERVICE =
+      key(
+              "external.service",
+              Type.matching(Format.text("the name of a service", SERVICE), "^" + SERVICE + "$"),
+              "Its service in that file.")
+          .inClusterOnly()
+          .byDefault("ib-gateway");
+  public static final Key<Integer> EXTERNAL_API_PORT =
+      key("external.api-port", PORT, "The port on which its container offers the API.")
+          .inClusterOnly()
+          .byDefault(
+              "4003 with mode live, 4004 with paper",
+              values -> values.get(MODE).ibGatewayPort() + 2)
+          .shown("4003");
+  public static final Key<ImmutableList<String>> EXTERNAL_UNITS =
+      key(
+              "external.units",
+              new Type.Items(EngineFormats.UNIT, 0),
+              "Its systemd services. Their API must listen on program-port.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of());
+  public static final Key<Boolean> EXTERNAL_READ_ONLY =
+      key("external.read-only", TRUTH, "Whether your tool makes the API refuse orders.")
+          .byDefault(false);
+  public static final Key<Boolean> EXTERNAL_UNATTENDED =
+      key("external.unattended", TRUTH, "Whether your tool logs in without a tap or a typed code.")
+          .byDefault(true);
+  public static final Key<String> EXTERNAL_ACCOUNT =
+      key("external.account", TEXT, "An account that must belong to the login.")
+          .unset("any")
+          .shown("U1234567");
+  public static final Key<URI> EXTERNAL_UPSTREAM =
+      key("external.upstream", HTTP_URI, "The server that shows IBKR's outages.").byDefault(IBKR);
+  public static final Key<Integer> EXTERNAL_PORT = port("external").byDefault(5000);
+  public static final Key<String> EXTERNAL_ADDRESS =
+      key("external.address", TEXT, "The address of this host that has that port.")
+          .byDefault("127.0.0.1")
+          .derived(FROM_PROGRAMS);
+  public static final Key<String> EXTERNAL_SOCKET =
+      path("external.socket", FileKind.FILE, "The socket of the agent that runs it.")
+          .mandatory()
+          .shown("/run/understudy-engine-live.gateway.socket")
+          .derived(FROM_PROGRAMS);
+  public static final Key<String> EXTERNAL_MARKER =
+      path("external.marker", FileKind.FILE, "The agent removes this file when it has ended.")
+          .mandatory()
+          .shown("/run/understudy-engine/live.gateway/started.conf")
+          .derived(FROM_PROGRAMS);
+
+  static {
     section("relay", "Where trading programs connect.");
   }
 
@@ -398,7 +475,7 @@ public final class GatewayKeys {
       key(
               "relay.connections-max",
               integer(1, 1000),
-              "Simultaneous connections; with ib-gateway, 31 at most.")
+              "Simultaneous connections; with the TWS API, 31 at most.")
           .byDefault(64);
 
   static {
@@ -407,15 +484,17 @@ public final class GatewayKeys {
 
   public static final Key<Duration> START_TIMEOUT =
       key("timings.start-timeout", STEP, "The wait for the program to start.")
-          .byDefault("30s, with ib-gateway 90s", values -> ofSeconds(isDesktop(values) ? 90 : 30))
+          .byDefault("30s, with the TWS API 90s", values -> ofSeconds(isDesktop(values) ? 90 : 30))
           .shown("30s");
   public static final Key<Duration> LOGIN_TIMEOUT =
       key("timings.login-timeout", STEP, "The limit for a whole login.")
           .byDefault(
-              "90s, or 60s more than the wait for a tap or a typed code",
+              "90s, or 60s more than the wait for a tap or a typed code; with external 40s",
               values ->
-                  Comparators.max(
-                      ofSeconds(90), GatewayRules.secondFactorWait(values).plusSeconds(60)))
+                  values.get(DRIVER) == Driver.EXTERNAL
+                      ? THREE_TOOL_LOGINS
+                      : Comparators.max(
+                          ofSeconds(90), GatewayRules.secondFactorWait(values).plusSeconds(60)))
           .shown("90s");
   public static final Key<Duration> VERIFY_TIMEOUT =
       key("timings.verify-timeout", STEP, "The wait for the session after a login.")
@@ -423,7 +502,7 @@ public final class GatewayKeys {
           .shown("60s");
   public static final Key<Duration> LOGOUT_TIMEOUT =
       key("timings.logout-timeout", STEP, "The limit for a planned logout.")
-          .byDefault("5s, with ib-gateway 30s", values -> ofSeconds(isDesktop(values) ? 30 : 5))
+          .byDefault("5s, with the TWS API 30s", values -> ofSeconds(isDesktop(values) ? 30 : 5))
           .shown("5s");
   public static final Key<Duration> FENCE_TIMEOUT =
       key(
@@ -686,7 +765,7 @@ public final class GatewayKeys {
       path("engine.socket", FileKind.FILE, "The socket of the agent that runs the engine.")
           .mandatory()
           .shown("/run/understudy-engine-live.socket")
-          .derived("is derived by render (remove it; it follows from units or compose)");
+          .derived(FROM_PROGRAMS);
 
   /** It has a value exactly if the daemon's engine has state. */
   public static final Key<String> ENGINE_STATE_SOCKET =
@@ -757,6 +836,7 @@ public final class GatewayKeys {
       case CLIENT_PORTAL -> PORTAL_PORT;
       case IB_GATEWAY -> IB_PORT;
       case WEB_API -> WEB_PORT;
+      case EXTERNAL -> EXTERNAL_PORT;
     };
   }
 
@@ -902,7 +982,7 @@ public final class GatewayKeys {
   }
 
   private static boolean isDesktop(GatewayValues values) {
-    return values.get(DRIVER) == Driver.IB_GATEWAY;
+    return values.get(DRIVER).speaksTws();
   }
 
   private static Engine installedEngine(GatewayValues values) {

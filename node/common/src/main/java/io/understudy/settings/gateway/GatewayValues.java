@@ -36,6 +36,13 @@ public final class GatewayValues {
     return written.containsKey(key) ? find(key) : Optional.empty();
   }
 
+  /** None with keys, or with a tool that needs no operator. Any other tool counts as push. */
+  public SecondFactor secondFactor() {
+    boolean unattended = find(GatewayKeys.EXTERNAL_UNATTENDED).orElse(true);
+    return find(GatewayKeys.SECOND_FACTOR)
+        .orElse(unattended ? SecondFactor.NONE : SecondFactor.PUSH);
+  }
+
   /** The keys for which {@code cluster.yaml} has a value for each node. */
   public ImmutableMap<Key<?>, ImmutableMap<String, String>> byNode() {
     return ImmutableMap.copyOf(byNode);

@@ -12,6 +12,7 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.GatewayId;
@@ -122,6 +123,11 @@ class CellFacts {
 
   LoginLedger ledger() {
     return records().map(r -> r.ledger().value()).orElse(LoginLedger.EMPTY);
+  }
+
+  /** Until when the next login could be one too many for a day. */
+  Optional<Instant> cappedUntil(LoginLedger ledger) {
+    return LoginPauses.cappedUntil(ledger, now.wall(), settings.loginBudget().submissions());
   }
 
   /** Whether a login from that node has failed so recently that it would do no better now. */

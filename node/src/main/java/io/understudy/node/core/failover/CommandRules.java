@@ -484,7 +484,10 @@ final class CommandRules {
   /** Force is for a login that waits now: the end of one that is under way is not known yet. */
   private static LoginLedger unlocked(CellPass cell, LoginLedger ledger, boolean force) {
     Optional<String> underWay = VerdictRules.underWay(cell);
-    return (force && underWay.isEmpty() ? LoginPauses.overruled(ledger, cell.now.wall()) : ledger)
+    return (force && underWay.isEmpty()
+            ? LoginPauses.overruled(
+                ledger, cell.now.wall(), cell.settings.loginBudget().submissions())
+            : ledger)
         .unlocked(underWay);
   }
 

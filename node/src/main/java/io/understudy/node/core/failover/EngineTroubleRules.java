@@ -5,7 +5,6 @@ import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.failover.EngineWork.Trouble;
 import io.understudy.node.core.login.LoginLedger;
-import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.MonotonicTime;
 import java.time.Duration;
 import java.util.Optional;
@@ -134,7 +133,7 @@ final class EngineTroubleRules {
     if (cell.settings.secondFactor().needsOperator()
         || ledger.failuresInRow() > 0
         || ledger.lockedUntil().filter(cell.now.wall()::isBefore).isPresent()
-        || LoginPauses.cappedUntil(ledger, cell.now.wall()).isPresent()
+        || cell.cappedUntil(ledger).isPresent()
         || cell.maintenance().isPresent()
         || cell.switchover().isPresent()) {
       return false;

@@ -43,6 +43,8 @@ final class LeadershipRules {
           Stage.SelfFencing.from(cell.now.monotonic()),
           "StraySession",
           "the gateway is logged in although this node does not lead; stopping it");
+      HistoryEntry line = cell.history("StraySession", cell.reason().sentence());
+      cell.effect(id -> new Effect.RecordHistory(id, cell.gateway(), line));
       return;
     }
     updateCandidacy(cell);

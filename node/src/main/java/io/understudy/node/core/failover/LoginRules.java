@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
-import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Reason;
@@ -101,18 +100,19 @@ final class LoginRules {
       return;
     }
     if (ledger.failuresInRow() >= cell.settings.loginBudget().failuresMax()
-        || LoginPauses.cappedUntil(ledger, cell.now.wall()).isPresent()
+        || cell.cappedUntil(ledger).isPresent()
         || SecretRules.outdated(cell).isPresent()) {
       FailedLoginRules.prepareAt(cell, stage.tries(), cell.now.monotonic());
       return;
     }
     LoginAttempt attempt =
         new LoginAttempt(
-            stage.attempt(),
-            cell.node.self(),
-            cell.epoch(),
-            cell.now.wall(),
-            LoginAttempt.Verdict.OPEN);
+                stage.attempt(),
+                cell.node.self(),
+                cell.epoch(),
+                cell.now.wall(),
+                LoginAttempt.Verdict.OPEN)
+            .withByTool(cell.settings.loginBudget().byTool());
     cell.explain("PermitAsked", "requesting a login permit");
     Optional<EffectId> write =
         cell.write(

@@ -49,7 +49,7 @@ final class OutageRules {
   /** What the next login waits for because of IBKR's trouble. */
   static Optional<Reason> needTime(CellPass cell, LoggingIn.Tries tries) {
     Outage outage = tries.outage();
-    return LoginPauses.cappedUntil(cell.ledger(), cell.now.wall())
+    return cell.cappedUntil(cell.ledger())
         .map(end -> waiting(outage, CAPPED, end))
         .or(() -> cell.loginOrdered() ? Optional.empty() : paused(cell, outage));
   }
@@ -76,7 +76,7 @@ final class OutageRules {
       return Duration.ZERO;
     }
     if (outage.course() == Outage.Course.AWAY && !cell.secrets().usesKeys()) {
-      return cell.settings.loginBudget().hasOneLeft(cell.ledger())
+      return cell.settings.loginBudget().hasOneLeft(cell.ledger(), cell.now.wall())
           ? LoginPauses.after(LoginPauses.FAILURES_A_DAY_MAX - 1)
           : LoginPauses.whileAway(failures.size());
     }
@@ -85,6 +85,11 @@ final class OutageRules {
     }
     // A login that a crash or a handover cut short says less about IBKR.
     int step = last.orElseThrow().ibkrFault() ? failures.size() : failures.size() - 1;
+    if (last.orElseThrow().byTool()) {
+      // A day has only three starts: one soon after the first, and one after a usual outage.
+      int starts = (int) failures.stream().distinct().count();
+      step = !last.orElseThrow().ibkrFault() ? starts - 1 : starts == 1 ? 1 : step;
+    }
     // A probe that comes and goes must not use up the day's logins either.
     return LoginPauses.after(
         outage.course() == Outage.Course.BACK ? Math.min(outage.returns(), step) : step);

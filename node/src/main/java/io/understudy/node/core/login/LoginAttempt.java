@@ -14,6 +14,7 @@ import java.time.Instant;
  * @param secondCode it was granted a second one-time code, so IBKR may count it twice
  * @param overruled a forced unlock has allowed one login after this one, beyond the cap for a day
  * @param yields it was to leave the session to another program that has it
+ * @param byTool it was a start of the user's login tool, which submits by itself
  */
 @Immutable
 public record LoginAttempt(
@@ -26,10 +27,11 @@ public record LoginAttempt(
     boolean ibkrFault,
     boolean secondCode,
     boolean overruled,
-    boolean yields) {
+    boolean yields,
+    boolean byTool) {
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true, false, false, false, false);
+    this(id, node, epoch, at, verdict, true, false, false, false, false, false);
   }
 
   /** The result of the attempt. */
@@ -59,32 +61,42 @@ public record LoginAttempt(
 
   public LoginAttempt withVerdict(Verdict value) {
     return new LoginAttempt(
-        id, node, epoch, at, value, unproven, ibkrFault, secondCode, overruled, yields);
+        id, node, epoch, at, value, unproven, ibkrFault, secondCode, overruled, yields, byTool);
   }
 
   LoginAttempt withIbkrFault() {
     return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, true, secondCode, overruled, yields);
+        id, node, epoch, at, verdict, unproven, true, secondCode, overruled, yields, byTool);
   }
 
   LoginAttempt withSecondCode() {
     return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, ibkrFault, true, overruled, yields);
+        id, node, epoch, at, verdict, unproven, ibkrFault, true, overruled, yields, byTool);
   }
 
   LoginAttempt withOverruled() {
     return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, true, yields);
+        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, true, yields, byTool);
   }
 
   public LoginAttempt withYields(boolean value) {
     return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, overruled, value);
+        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, overruled, value, byTool);
+  }
+
+  public LoginAttempt withByTool(boolean value) {
+    return new LoginAttempt(
+        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, overruled, yields, value);
+  }
+
+  /** How many failed logins IBKR may count for it. */
+  int submissions() {
+    return byTool ? LoginBudget.SUBMISSIONS_OF_A_TOOL : secondCode ? 2 : 1;
   }
 
   /** It has led to a stable service, or its end was intended. */
   public LoginAttempt proven() {
     return new LoginAttempt(
-        id, node, epoch, at, verdict, false, ibkrFault, secondCode, overruled, yields);
+        id, node, epoch, at, verdict, false, ibkrFault, secondCode, overruled, yields, byTool);
   }
 }

@@ -3,8 +3,8 @@ package io.understudy.node.core.login;
 import com.google.common.collect.ImmutableList;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * How a password is rationed. Ten failed logins in a row within a day lock the user, and it is not
@@ -71,13 +71,13 @@ public final class LoginPauses {
 
   /**
    * All that IBKR may hold against the user now, oldest first. An unlock changes nothing there. A
-   * login with two codes is listed twice.
+   * login is listed once for each of its submissions.
    */
   public static ImmutableList<LoginAttempt> failuresOfTheDay(LoginLedger ledger, Instant now) {
     return ledger.sinceSuccess().stream()
         .filter(LoginAttempt::mayHaveFailed)
         .filter(attempt -> attempt.at().isAfter(now.minus(DAY)))
-        .flatMap(attempt -> attempt.secondCode() ? Stream.of(attempt, attempt) : Stream.of(attempt))
+        .flatMap(attempt -> Collections.nCopies(attempt.submissions(), attempt).stream())
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -86,16 +86,22 @@ public final class LoginPauses {
    * says. Only a forced unlock allows one more.
    */
   public static Optional<Instant> cappedUntil(LoginLedger ledger, Instant now) {
+    return cappedUntil(ledger, now, 1);
+  }
+
+  /** The same for a login that may submit so many times. */
+  public static Optional<Instant> cappedUntil(LoginLedger ledger, Instant now, int submissions) {
     ImmutableList<LoginAttempt> failures = failuresOfTheDay(ledger, now);
-    if (failures.size() < FAILURES_A_DAY_MAX || failures.getLast().overruled()) {
+    int excess = failures.size() + submissions - FAILURES_A_DAY_MAX;
+    if (excess <= 0 || failures.getLast().overruled()) {
       return Optional.empty();
     }
-    return Optional.of(failures.get(failures.size() - FAILURES_A_DAY_MAX).at().plus(DAY));
+    return Optional.of(failures.get(excess - 1).at().plus(DAY));
   }
 
   /** The ledger that allows one more login than the cap, if the cap holds now. */
-  public static LoginLedger overruled(LoginLedger ledger, Instant now) {
-    return cappedUntil(ledger, now).isPresent()
+  public static LoginLedger overruled(LoginLedger ledger, Instant now, int submissions) {
+    return cappedUntil(ledger, now, submissions).isPresent()
         ? ledger.withOverruled(failuresOfTheDay(ledger, now).getLast().id())
         : ledger;
   }

@@ -12,13 +12,21 @@ import org.jspecify.annotations.Nullable;
  * A connection to the engine's agent that stays open between requests, and is opened again after it
  * broke. One thread asks; any thread may close it.
  */
-final class AgentLine implements AutoCloseable {
+public final class AgentLine implements AutoCloseable {
   private final Path socket;
+  private final Object turn = new Object();
   private @Nullable AgentConnection connection;
   private boolean closed;
 
-  AgentLine(Path socket) {
+  public AgentLine(Path socket) {
     this.socket = socket;
+  }
+
+  /** For a line that several threads share. */
+  public String askInTurn(String request, Duration timeout) throws IOException {
+    synchronized (turn) {
+      return ask(request, timeout);
+    }
   }
 
   /** After a failure the connection is ended, so a late answer is never taken for the next one. */

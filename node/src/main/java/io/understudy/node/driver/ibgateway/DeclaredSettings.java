@@ -3,6 +3,7 @@ package io.understudy.node.driver.ibgateway;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.driver.twsapi.ApiSession;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Precaution;
 import java.time.LocalTime;

@@ -5,6 +5,7 @@ import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.driver.twsapi.ApiSession;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Debouncer;
 import io.understudy.node.spi.DriverException;

@@ -1,12 +1,7 @@
 package io.understudy.node.driver.ibgateway;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.io.BaseEncoding;
-import io.understudy.node.core.account.AccountFigures;
-import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -17,37 +12,29 @@ import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.positions.Executions;
-import io.understudy.node.core.positions.Orders;
-import io.understudy.node.core.positions.Position;
-import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.driver.ibgateway.IbGatewayHost.Running;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.WebServer;
-import io.understudy.node.driver.twsapi.AccountValue;
+import io.understudy.node.driver.twsapi.ApiSession;
 import io.understudy.node.driver.twsapi.OrderWatch;
-import io.understudy.node.driver.twsapi.TextClient;
-import io.understudy.node.driver.twsapi.TwsClient;
+import io.understudy.node.driver.twsapi.TwsGateway;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Debouncer;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.ProgramRestart;
 import io.understudy.node.spi.ProgramWindows;
-import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * close it whenever there is time for that: a program that is merely killed was reported to keep
  * the user's session occupied at IBKR for hours.
  */
-public final class IbGatewayDriver implements GatewayDriver {
+public final class IbGatewayDriver extends TwsGateway {
   private static final Logger LOG = LoggerFactory.getLogger(IbGatewayDriver.class);
   private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -86,21 +73,16 @@ public final class IbGatewayDriver implements GatewayDriver {
   /** The core asks for the login server right after a login, and the gate waits for the answer. */
   private static final Duration LOGIN_PROVES_SERVER = Duration.ofSeconds(1);
 
-  private static final String NET_LIQUIDATION = "NetLiquidation";
-  private static final String GROSS_POSITIONS = "GrossPositionValue";
-
   private final IbGatewaySettings settings;
   private final InstantSource clock;
   private final LeaseGuard guard;
   private final GatewayFolder folder;
   private final Announcements announcements;
   private final IbGatewayHost host;
-  private final ApiSession api;
   private final Diagnosis diagnosis;
   private final OperatorWindows windows;
   private final NodeAddresses nodes;
   private final CompetingSessions competitors;
-  private final OrderWatch orders;
   private final ClockCheck clockCheck;
   private final LoginServer server;
   private final Supplier<Boolean> serverDisconnects;
@@ -147,6 +129,13 @@ public final class IbGatewayDriver implements GatewayDriver {
       LeaseGuard guard,
       IbkrLimits limits,
       OrderWatch orders) {
+    super(
+        new ApiSession(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.port()),
+            settings.timings().call()),
+        orders,
+        settings.readOnly(),
+        "ib-gateway");
     this.settings = settings;
     this.clock = clock;
     this.guard = guard;
@@ -156,10 +145,8 @@ public final class IbGatewayDriver implements GatewayDriver {
     this.host = new IbGatewayHost(settings, folder, this::right, announcements);
     this.windows = new OperatorWindows(settings, folder, host, this::stage);
     this.diagnosis = new Diagnosis(folder.diagnosis());
-    this.api = new ApiSession(settings, TextClient::connect);
     this.nodes = new NodeAddresses(settings.nodeAddresses());
     this.competitors = new CompetingSessions(settings.retakes(), nodes);
-    this.orders = orders;
     this.server =
         new LoginServer(
             folder::loginServer,
@@ -715,92 +702,6 @@ public final class IbGatewayDriver implements GatewayDriver {
     PictureSocket open = pictures;
     if (open != null) {
       open.close();
-    }
-  }
-
-  // ---- what the account holds
-
-  @Override
-  public ImmutableList<Position> positions(BooleanSupplier mayGoOn) throws DriverException {
-    return api.client(settings.timings().call()).positions();
-  }
-
-  @Override
-  public Orders orders(ImmutableSet<String> followed, BooleanSupplier mayGoOn)
-      throws DriverException {
-    if (settings.readOnly()) {
-      throw readOnly("list");
-    }
-    return api.use(client -> ApiOrders.read(client, followed));
-  }
-
-  @Override
-  public ImmutableMap<String, String> cancel(
-      ImmutableList<WorkingOrder> open, BooleanSupplier mayGoOn) throws DriverException {
-    if (settings.readOnly()) {
-      throw readOnly("cancel");
-    }
-    return api.use(client -> {
-      client.cancelAllOrders(mayGoOn);
-      return ImmutableMap.of();
-    });
-  }
-
-  private static DriverException readOnly(String verb) {
-    return DriverException.permanentError(
-        "IB Gateway's API is read-only and does not "
-            + verb
-            + " orders: set ib-gateway.read-only to false");
-  }
-
-  @Override
-  public Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
-    return api.executions();
-  }
-
-  @Override
-  public boolean listsOrders() {
-    return !settings.readOnly();
-  }
-
-  @Override
-  public AccountReading account(BooleanSupplier mayGoOn) throws DriverException {
-    if (!mayGoOn.getAsBoolean()) {
-      throw DriverException.transientError("Reading the account was cut short");
-    }
-    // A gateway can report values and never its positions, and only a request for them shows that.
-    var _ = api.use(TwsClient::positions);
-    Map<String, AccountValue> worth = new LinkedHashMap<>();
-    Map<String, BigDecimal> gross = new LinkedHashMap<>();
-    for (AccountValue value : accountSummary()) {
-      if (value.tag().equals(NET_LIQUIDATION) && value.amount().isPresent()) {
-        var _ = worth.put(value.account(), value);
-      } else if (value.tag().equals(GROSS_POSITIONS)) {
-        value.amount().ifPresent(amount -> gross.put(value.account(), amount));
-      }
-    }
-    return new AccountReading(
-        worth.values().stream()
-            .map(value ->
-                new AccountFigures(
-                    value.account(),
-                    value.currency(),
-                    value.amount().orElseThrow(),
-                    Optional.ofNullable(gross.get(value.account())),
-                    Optional.empty()))
-            .collect(ImmutableList.toImmutableList()),
-        orders.counts(),
-        orders.isComplete());
-  }
-
-  private ImmutableList<AccountValue> accountSummary() throws DriverException {
-    try {
-      return api.client(settings.timings().call())
-          .accountSummary(ImmutableList.of(NET_LIQUIDATION, GROSS_POSITIONS));
-    } catch (DriverException e) {
-      // The connection has ended, which the next probe must not mistake for a hung program.
-      api.close();
-      throw e;
     }
   }
 

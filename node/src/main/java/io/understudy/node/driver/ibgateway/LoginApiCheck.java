@@ -2,6 +2,7 @@ package io.understudy.node.driver.ibgateway;
 
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.driver.twsapi.ApiSession;
 import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.program.Debouncer;
 import io.understudy.node.spi.DriverException;
@@ -68,7 +69,7 @@ final class LoginApiCheck {
     try {
       TwsClient client = api.client(API_MAX);
       return Optional.of(
-          ApiSession.objection(settings, client.accounts())
+          ApiSession.objection(client.accounts(), settings.mode(), settings.account(), "ib-gateway")
               .map(objection -> LoginResult.of(Kind.WRONG_MODE, objection))
               .orElseGet(() -> loggedIn(retaken)));
     } catch (DriverException _) {

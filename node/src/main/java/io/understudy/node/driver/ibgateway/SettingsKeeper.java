@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.twsapi.ApiSession;
 import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Debouncer;

@@ -7,7 +7,6 @@ import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.settings.gateway.Dialect;
-import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +44,7 @@ record RelaySettings(
         gateway.id(),
         gateway.get(GatewayKeys.RELAY_LISTEN),
         gateway.get(GatewayKeys.RELAY_LOOPBACK),
-        HostAndPort.fromParts(LOOPBACK, port),
+        HostAndPort.fromParts(gateway.find(GatewayKeys.EXTERNAL_ADDRESS).orElse(LOOPBACK), port),
         gateway.get(GatewayKeys.RELAY_PEERS).entrySet().stream()
             .collect(
                 ImmutableMap.toImmutableMap(
@@ -55,7 +54,7 @@ record RelaySettings(
                             InetAddresses.forString(peer.getValue().getHost()),
                             peer.getValue().getPort()))),
         Limits.of(gateway.relayPlaces()),
-        gateway.driver() != Driver.IB_GATEWAY,
+        !gateway.driver().speaksTws(),
         gateway.find(GatewayKeys.ENGINE_SOCKET).isPresent(),
         gateway.dialect());
   }

@@ -7,6 +7,8 @@ import com.google.common.primitives.Bytes;
 import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,15 +44,28 @@ public final class TextClient implements TwsClient {
   private volatile int serverVersion;
   private volatile ZoneId zone = ZoneId.systemDefault();
 
-  private TextClient(int port, Duration limit) throws DriverException {
+  private TextClient(InetSocketAddress address, Duration limit) throws DriverException {
     this.limit = limit;
-    this.connection = TwsConnection.open(port, limit, this::note);
+    this.connection = TwsConnection.open(address, limit, this::note);
     this.time = new GatewayTime(connection);
   }
 
-  /** A {@link TwsClient.Connector}. */
+  /** The same on loopback. */
   public static TwsClient connect(int port, int clientId, Duration limit) throws DriverException {
-    TextClient client = new TextClient(port, limit);
+    return connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), clientId, limit);
+  }
+
+  /**
+   * Connects, agrees on a version, starts the session and waits for the accounts; each of the four
+   * within the limit.
+   *
+   * @param address on this host: the API has no encryption and no password
+   * @param clientId from 0; of no other client of that gateway, nor of one that has just ended
+   * @throws DriverException (permanent) if the gateway has a version that cannot be read
+   */
+  static TwsClient connect(InetSocketAddress address, int clientId, Duration limit)
+      throws DriverException {
+    TextClient client = new TextClient(address, limit);
     try {
       client.start(clientId);
       return client;

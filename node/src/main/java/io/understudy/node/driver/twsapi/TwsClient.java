@@ -6,7 +6,6 @@ import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.DriverException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,25 +14,11 @@ import java.util.function.BooleanSupplier;
 /**
  * A session with the API of the IB Gateway on this host. Places no orders.
  *
- * <p>Any thread. Each method returns within the limit given to its {@link Connector}, those that
- * read lists within twice the limit when another thread reads one. {@link #close} cuts every call
- * short. After a failure the session is over: close it and connect again, with another client id.
+ * <p>Any thread. Each method returns within the limit given when it connected, those that read
+ * lists within twice the limit when another thread reads one. {@link #close} cuts every call short.
+ * After a failure the session is over: close it and connect again, with another client id.
  */
 public interface TwsClient extends AutoCloseable {
-  /** Begins sessions in one form of the protocol. */
-  @FunctionalInterface
-  interface Connector {
-    /**
-     * Connects, agrees on a version, starts the session and waits for the accounts; each of the
-     * four within the limit.
-     *
-     * @param port the API's port on this host: the API has no encryption and no password
-     * @param clientId from 0; of no other client of that gateway, nor of one that has just ended
-     * @throws DriverException (permanent) if the gateway has a version that cannot be read
-     */
-    TwsClient connect(int port, int clientId, Duration limit) throws DriverException;
-  }
-
   /**
    * Returns if the gateway can be used: it has that account and answers.
    *

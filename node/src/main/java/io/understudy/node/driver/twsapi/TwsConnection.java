@@ -3,7 +3,6 @@ package io.understudy.node.driver.twsapi;
 import io.understudy.node.spi.DriverException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -79,8 +78,9 @@ final class TwsConnection implements AutoCloseable {
    * @param listener gets every message, from the reader, before any waiting caller; never blocks
    */
   @SuppressWarnings("resource") // The reader closes channel and selector.
-  static TwsConnection open(int port, Duration limit, Listener listener) throws DriverException {
-    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  static TwsConnection open(InetSocketAddress address, Duration limit, Listener listener)
+      throws DriverException {
+    int port = address.getPort();
     SocketChannel channel = null;
     Selector selector = null;
     try {

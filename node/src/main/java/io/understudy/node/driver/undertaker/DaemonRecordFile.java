@@ -58,7 +58,8 @@ public final class DaemonRecordFile implements SessionRecord {
                     traces.markers(),
                     traces.pidFile(),
                     traces.port(),
-                    traces.closing()))
+                    traces.closing(),
+                    traces.runsWhile()))
             .toList();
     try {
       new DaemonRecord(

@@ -145,6 +145,17 @@ final class OneNode implements CoordinationDriver.Listener {
     return begun(new OneNode(ensemble, factor, drill, ImmutableList.of()));
   }
 
+  /** One whose gateway is logged in by the user's own tool. */
+  static OneNode begunWithTool(FakeEnsemble ensemble) throws DriverException {
+    ensemble.useBefore();
+    LoginBudget budget = new LoginBudget(3, BACKOFF, Duration.ofSeconds(5), true);
+    return begun(
+        new OneNode(
+            ensemble,
+            cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of(), budget),
+            false));
+  }
+
   /** One whose time is within a window of IBKR's maintenance, for an hour. */
   static OneNode begunInMaintenance(FakeEnsemble ensemble) throws DriverException {
     ensemble.useBefore();
@@ -224,6 +235,14 @@ final class OneNode implements CoordinationDriver.Listener {
 
   private static CellSettings cell(
       SecondFactorKind factor, DrillSettings drill, ImmutableList<MaintenanceWindow> maintenance) {
+    return cell(factor, drill, maintenance, new LoginBudget(3, BACKOFF, Duration.ofSeconds(5)));
+  }
+
+  private static CellSettings cell(
+      SecondFactorKind factor,
+      DrillSettings drill,
+      ImmutableList<MaintenanceWindow> maintenance,
+      LoginBudget budget) {
     return new CellSettings(
         LIVE,
         factor,
@@ -231,7 +250,7 @@ final class OneNode implements CoordinationDriver.Listener {
         true,
         VERIFY_TIMEOUT,
         PROBE_INTERVAL,
-        new LoginBudget(3, BACKOFF, Duration.ofSeconds(5)),
+        budget,
         3,
         maintenance,
         drill);

@@ -1,6 +1,7 @@
 package io.understudy.node.core.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -127,6 +129,36 @@ final class OutageRulesTest {
     node.clockIs(first.plus(Duration.ofHours(24)).plusSeconds(1800));
     assertThat(logsInAfter(Duration.ZERO)).isFalse();
     assertThat(logsInAfter(Duration.ofHours(1))).isTrue();
+  }
+
+  @Test
+  void aToolIsStartedThreeTimesADayWithoutASession() throws DriverException {
+    node = OneNode.begunWithTool(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)));
+    node.logsIn();
+    Instant first = node.lastAttempt();
+
+    for (Duration pause : List.of(Duration.ofSeconds(90), Duration.ofMinutes(45))) {
+      Instant next = failsAndAnnounces(Kind.NO_ANSWER);
+      assertThat(next).isCloseTo(node.lastAttempt().plus(pause), within(1, ChronoUnit.SECONDS));
+      logsInAt(next);
+    }
+
+    assertThat(failsAndAnnounces(Kind.NO_ANSWER)).isAfter(first.plus(Duration.ofDays(1)));
+    assertThat(LoginPauses.failuresOfTheDay(ledger(), node.now().wall())).hasSize(9);
+  }
+
+  @Test
+  void aToolsLastStartOfTheDayWaitsForIbkrsReturn() throws DriverException {
+    node = OneNode.begunWithTool(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)));
+    node.logsIn();
+    node.ibkrIs(Reach.AWAY);
+    logsInAt(failsAndAnnounces(Kind.NO_ANSWER));
+    var _ = failsAndAnnounces(Kind.NO_ANSWER);
+    assertThat(logsInAfter(Duration.ofHours(5))).isFalse();
+
+    node.ibkrIs(Reach.THERE);
+
+    assertThat(logsInAfter(Duration.ZERO)).isTrue();
   }
 
   /** IBKR may count each refused code. One earlier login used two, so it sees one failure more. */

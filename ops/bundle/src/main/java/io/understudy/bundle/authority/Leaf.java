@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Operator;
-import io.understudy.settings.gateway.Driver;
 import java.util.Locale;
 
 /**
@@ -43,8 +42,7 @@ record Leaf(
       // One name for all nodes: what one of them writes in ZooKeeper, the others may change.
       leaves.add(of(cluster, CertificateKind.CLIENT, node, "nodes", "coordination"));
     }
-    if (cluster.gateways().values().stream()
-        .anyMatch(gateway -> gateway.driver() != Driver.IB_GATEWAY)) {
+    if (cluster.gateways().values().stream().anyMatch(gateway -> !gateway.driver().speaksTws())) {
       for (Host node : cluster.nodes()) {
         leaves.add(
             new Leaf(

@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Document;
 import io.understudy.settings.Format;
+import io.understudy.settings.gateway.Driver;
 import java.util.Optional;
 
 /**
@@ -109,13 +110,16 @@ public record ClusterDraft(
 
             """
                 .formatted(name, subnet));
-    if (standbys.isEmpty() && witnesses.isEmpty()) {
+    boolean single = standbys.isEmpty() && witnesses.isEmpty();
+    boolean external = gateways.stream().anyMatch(gateway -> gateway.driver() == Driver.EXTERNAL);
+    text.append(single || external ? "timings:\n" : "");
+    if (external) {
       text.append(
-          """
-          timings:
-            session-timeout-alone: 30s    # keeps the login while ZooKeeper restarts, as when the cluster grows
-
-          """);
+          "  session-timeout: 12s          # leaves your gateway 3 s to stop before the lease ends\n");
+    }
+    if (single) {
+      text.append(
+          "  session-timeout-alone: 30s    # keeps the login while ZooKeeper restarts, as when the cluster grows\n");
     }
     text.append("hosts:\n");
     int next = 1;

@@ -58,6 +58,12 @@ public record ClusterFile(
         .collect(ImmutableList.toImmutableList());
   }
 
+  public ImmutableList<OwnGateway> ownGateways() {
+    return gateways.values().stream()
+        .flatMap(gateway -> gateway.own().stream())
+        .collect(ImmutableList.toImmutableList());
+  }
+
   /** The hosts that run the daemon. */
   public ImmutableList<Host> nodes() {
     return hosts(host -> host.role().node());

@@ -83,6 +83,7 @@ public record DriverNeeds(
                   gateway.secondFactor() == SecondFactor.PASSKEY)
               .withJava(values, GatewayKeys.IB_JAVA, GatewayKeys.IB_JAVA_OPTIONS);
       case WEB_API -> WEB_API;
+      case EXTERNAL -> new DriverNeeds("", ImmutableList.of(), "", ImmutableList.of(), 0, 0, 32);
     };
   }
 

@@ -11,7 +11,7 @@ import java.util.Map;
  * folder may belong to two of them.
  */
 final class EngineClaims {
-  /** By unit or compose file, the gateway that has named it. */
+  /** By unit or compose file, the engine or gateway that it belongs to. */
   private final Map<String, String> programs = new LinkedHashMap<>();
 
   private final Map<String, String> folders = new LinkedHashMap<>();
@@ -24,16 +24,48 @@ final class EngineClaims {
           GatewayKeys.ENGINE_UNITS,
           "missing (expected: units like [engine.service], or compose with a compose file)");
     }
-    engine.guardedUnits().forEach(unit -> claim(engine, section, GatewayKeys.ENGINE_UNITS, unit));
-    engine.compose().ifPresent(file -> claim(engine, section, GatewayKeys.ENGINE_COMPOSE, file));
+    String owner = "the engine of " + engine.gateway();
+    engine.guardedUnits().forEach(unit -> claim(owner, section, GatewayKeys.ENGINE_UNITS, unit));
+    engine
+        .compose()
+        .ifPresent(
+            file -> claimFile(engine.gateway(), owner, section, GatewayKeys.ENGINE_COMPOSE, file));
     engine.state().forEach(folder -> claimFolder(engine, section, folder));
   }
 
-  private void claim(TradingEngine engine, GatewaySection section, Key<?> key, String program) {
-    String owner = programs.putIfAbsent(program, engine.gateway());
-    if (owner != null) {
+  void check(OwnGateway own, GatewaySection section) {
+    Key<?> units = GatewayKeys.EXTERNAL_UNITS;
+    if (section.sound(units, GatewayKeys.EXTERNAL_COMPOSE)
+        && own.units().isEmpty() == own.compose().isEmpty()) {
       section.reject(
-          key, "%s is already part of the engine of %s (name it once)".formatted(program, owner));
+          GatewayKeys.EXTERNAL_COMPOSE,
+          "%s (expected: compose with a compose file, or units like [ibgateway.service])"
+              .formatted(own.units().isEmpty() ? "missing" : "is set beside units"));
+    }
+    String owner = "the gateway " + own.gateway();
+    for (String unit : own.units()) {
+      if (unit.endsWith(".timer")) {
+        section.reject(units, unit + " would log in without the node (name only services)");
+      }
+      claim(owner, section, units, unit);
+    }
+    own.compose()
+        .ifPresent(
+            file -> claimFile(own.gateway(), owner, section, GatewayKeys.EXTERNAL_COMPOSE, file));
+  }
+
+  /** A gateway and its own engine may share a compose file. */
+  private void claimFile(
+      String gateway, String owner, GatewaySection section, Key<?> key, String file) {
+    if (!("the engine of " + gateway).equals(programs.get(file))) {
+      claim(owner, section, key, file);
+    }
+  }
+
+  private void claim(String owner, GatewaySection section, Key<?> key, String program) {
+    String other = programs.putIfAbsent(program, owner);
+    if (other != null) {
+      section.reject(key, "%s is already part of %s (name it once)".formatted(program, other));
     }
   }
 

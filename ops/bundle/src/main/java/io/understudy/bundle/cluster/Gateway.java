@@ -32,11 +32,16 @@ public record Gateway(String name, GatewayValues values) {
 
   /** None where keys take the place of a login page. */
   public SecondFactor secondFactor() {
-    return values.find(GatewayKeys.SECOND_FACTOR).orElse(SecondFactor.NONE);
+    return values.secondFactor();
   }
 
   public Optional<TradingEngine> engine() {
     return TradingEngine.of(name, values);
+  }
+
+  /** Empty unless the driver is external. */
+  public Optional<OwnGateway> own() {
+    return OwnGateway.of(name, values);
   }
 
   public PositionsSource positionsSource() {

@@ -42,8 +42,9 @@ public enum GatewayCredential {
   /** Those that the gateway needs. */
   public static ImmutableList<GatewayCredential> of(Gateway gateway) {
     ImmutableList.Builder<GatewayCredential> needed = ImmutableList.builder();
-    needed.add(USERNAME);
-    needed.add(gateway.driver() == Driver.WEB_API ? KEYS : PASSWORD);
+    if (gateway.driver() != Driver.EXTERNAL) {
+      needed.add(USERNAME, gateway.driver() == Driver.WEB_API ? KEYS : PASSWORD);
+    }
     if (gateway.values().find(GatewayKeys.PORTAL_CLIENT_TOKEN).orElse(false)
         || gateway.values().find(GatewayKeys.WEB_CLIENT_TOKEN).orElse(false)) {
       needed.add(CLIENT_TOKEN);

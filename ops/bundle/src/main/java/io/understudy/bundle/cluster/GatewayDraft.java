@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.MaintenanceRegion;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
 import io.understudy.settings.gateway.SessionPolicy;
@@ -20,7 +21,8 @@ import java.util.Optional;
  * @param device the second factor to choose in IB Gateway; empty for the default
  * @param readOnly whether IB Gateway's API refuses orders
  * @param restartTime of IB Gateway's daily restart; empty for the default
- * @param programKeys further keys of the section {@code ib-gateway}, each with its value as YAML
+ * @param programKeys further keys of the driver's section, each with its value as YAML
+ * @param engine the compose file of the engine, if there is one
  */
 @Immutable
 public record GatewayDraft(
@@ -34,7 +36,9 @@ public record GatewayDraft(
     Optional<String> device,
     boolean readOnly,
     Optional<LocalTime> restartTime,
-    ImmutableMap<String, String> programKeys) {
+    ImmutableMap<String, String> programKeys,
+    MaintenanceRegion region,
+    Optional<String> engine) {
   private static final int RELAY_LIVE = 4001;
   private static final int RELAY_PAPER = 4002;
 
@@ -51,7 +55,11 @@ public record GatewayDraft(
         Optional.empty(),
         /* readOnly= */ false,
         Optional.empty(),
-        ImmutableMap.of());
+        driver == Driver.EXTERNAL
+            ? ImmutableMap.of("compose", "/opt/gateway/compose.yaml", "service", "ib-gateway")
+            : ImmutableMap.of(),
+        MaintenanceRegion.NORTH_AMERICA,
+        Optional.empty());
   }
 
   /** Its section of the file. */
@@ -65,7 +73,7 @@ public record GatewayDraft(
             relay-port: %d
         """
             .formatted(name, Format.printConstant(driver), Format.printConstant(mode), relayPort));
-    if (driver != Driver.WEB_API) {
+    if (driver != Driver.WEB_API && driver != Driver.EXTERNAL) {
       text.append("    second-factor: %s\n".formatted(Format.printConstant(secondFactor)));
     }
     if (programPort != GatewayKeys.PROGRAM_PORT.standard()) {
@@ -81,17 +89,26 @@ public record GatewayDraft(
     }
     restartTime.ifPresent(time -> keys.add("restart-time: \"%s\"".formatted(time)));
     programKeys.forEach((key, value) -> keys.add(key + ": " + value));
+    if (driver == Driver.EXTERNAL
+        && secondFactor != SecondFactor.TOTP
+        && secondFactor != SecondFactor.NONE) {
+      keys.add("unattended: false  # each login needs a tap or a typed code");
+    }
     if (!keys.isEmpty()) {
-      text.append("    ib-gateway:\n");
+      text.append(driver == Driver.EXTERNAL ? "    external:\n" : "    ib-gateway:\n");
       keys.forEach(key -> text.append("      %s\n".formatted(key)));
     }
+    engine.ifPresent(file ->
+        text.append(
+            "    container-network: br-engine\n    engine:\n      compose: %s\n".formatted(file)));
     text.append(
         """
-            maintenance-region: north-america  # of your account: or europe, asia-pacific, none
+            maintenance-region: %s  # of your account: north-america, europe, asia-pacific or none
             positions:
               explained: open  # applies once there is a source; see docs/connect/positions.md
               on-difference: refuse-orders  # programs can still read, and correct their books
-        """);
+        """
+            .formatted(Format.printConstant(region)));
     return text.toString();
   }
 }

@@ -47,6 +47,7 @@ record GatewayReader(
         .byNode()
         .forEach((key, each) -> each.keySet().forEach(node -> checkNode(gateway, key, node)));
     TradingEngine.of(name, gateway.values()).ifPresent(engine -> engines.check(engine, gateway));
+    OwnGateway.of(name, gateway.values()).ifPresent(own -> engines.check(own, gateway));
     return new Gateway(name, gateway.values());
   }
 

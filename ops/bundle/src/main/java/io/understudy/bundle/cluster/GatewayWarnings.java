@@ -1,7 +1,10 @@
 package io.understudy.bundle.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.SecondFactor;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,8 +30,35 @@ final class GatewayWarnings {
 
   /** A sentence for each. */
   static ImmutableList<String> of(Gateway gateway, int nodes) {
-    return Stream.concat(hiddenPaths(gateway), sharedAddress(gateway, nodes))
+    return Streams.concat(
+            hiddenPaths(gateway),
+            sharedAddress(gateway, nodes),
+            attended(gateway, nodes),
+            longLogin(gateway))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  private static Stream<String> attended(Gateway gateway, int nodes) {
+    SecondFactor factor = gateway.secondFactor();
+    if (nodes == 1 || factor == SecondFactor.TOTP || factor == SecondFactor.NONE) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        "gateways.%s: each login needs a person, so no standby takes over at night (%s)"
+            .formatted(
+                gateway.name(),
+                gateway.own().isPresent()
+                    ? "use a tool that types one-time codes, and remove external.unattended"
+                    : "enrol one-time codes, and set second-factor: totp"));
+  }
+
+  private static Stream<String> longLogin(Gateway gateway) {
+    Duration safe = GatewayKeys.THREE_TOOL_LOGINS;
+    return gateway.own().stream()
+        .filter(_ -> gateway.values().get(GatewayKeys.LOGIN_TIMEOUT).compareTo(safe) > 0)
+        .map(_ ->
+            "gateways.%s.timings.login-timeout: in more than %d s, your tool may submit a wrong password more than three times, and IBKR may lock the user"
+                .formatted(gateway.name(), safe.toSeconds()));
   }
 
   private static Stream<String> hiddenPaths(Gateway gateway) {

@@ -57,11 +57,6 @@ public record TradingEngine(
     return "understudy_" + gateway.replace('-', '_') + ".slice";
   }
 
-  /** Where the daemon asks root to run the engine. */
-  public String socket() {
-    return "/run/understudy-engine-" + gateway + ".socket";
-  }
-
   /** Where the daemon asks root to copy the engine's state. */
   public String stateSocket() {
     return "/run/understudy-state-" + gateway + ".socket";

@@ -164,7 +164,9 @@ record ExpectedHost(
         sockets.add(
             new ExpectedSocket(
                 "tcp",
-                DriverNeeds.of(gateway).hasProgram() ? any : "127.0.0.1",
+                DriverNeeds.of(gateway).hasProgram() || gateway.own().isPresent()
+                    ? any
+                    : "127.0.0.1",
                 gateway.programPort(),
                 ExpectedSocket.GATEWAY_PROGRAM + gateway.name(),
                 false));

@@ -140,7 +140,11 @@ final class ComposeService {
 
   Container container() throws ConfigException {
     return new Container(
-        ImmutableList.of(image()), !last("network_mode").equals("host"), ports(), mounts());
+        ImmutableList.of(image()), ownNetwork(), ports(), mounts(), Optional.empty());
+  }
+
+  boolean ownNetwork() throws ConfigException {
+    return !last("network_mode").equals("host");
   }
 
   private String last(String key) throws ConfigException {

@@ -62,7 +62,8 @@ record ForeignProgram(
               Driver.IB_GATEWAY,
               ImmutableList.of("TWS_USERID", "IBC_USERID"),
               ImmutableList.of("TWS_PASSWORD", "IBC_PASSWORD"),
-              NONE,
+              // ibg-controller's, whose image has the same other names.
+              ImmutableList.of("TWOFACTOR_CODE"),
               ImmutableList.of("TRADING_MODE", "IBC_TRADING_MODE"),
               ImmutableMap.of(
                   "live", LIVE, "paper", PAPER, "both", ImmutableSet.of(Mode.LIVE, Mode.PAPER)),
@@ -71,8 +72,9 @@ record ForeignProgram(
               ImmutableList.of("TWS_PASSWORD_PAPER", "IBC_PASSWORD_PAPER"),
               ImmutableList.of("TWOFA_DEVICE"),
               ImmutableList.of("EXISTING_SESSION_DETECTED_ACTION", "IBC_EXISTING_SESSION_ACTION"),
-              ImmutableList.of("READ_ONLY_API", "IBC_READ_ONLY_API"),
-              ImmutableList.of("AUTO_RESTART_TIME"),
+              ImmutableList.of("READ_ONLY_API", "IBC_READ_ONLY_API", "IBKR_READ_ONLY_API"),
+              ImmutableList.of(
+                  "AUTO_RESTART_TIME", "IBKR_AUTO_RESTART_TIME", "IBC_AUTO_RESTART_TIME"),
               NONE,
               OptionalInt.empty()),
           new ForeignProgram(

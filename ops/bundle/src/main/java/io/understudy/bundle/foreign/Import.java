@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.SecondFactor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param missing secrets that no file had, or not with certainty
  * @param checks what an operator should review, although it was taken over, by its name
  * @param remarks why a setting was not taken over, by its name; never its value
+ * @param changes what will be different for a gateway that is kept
  */
 public record Import(
     String program,
@@ -28,7 +30,8 @@ public record Import(
     ImmutableMap<String, String> secrets,
     ImmutableList<String> missing,
     ImmutableSortedMap<String, String> checks,
-    ImmutableSortedMap<String, String> remarks) {
+    ImmutableSortedMap<String, String> remarks,
+    ImmutableList<String> changes) {
   /** Ends the name of a setting whose value is the path of a file. */
   static final String FILE = "_FILE";
 
@@ -41,6 +44,19 @@ public record Import(
    *     name or the mode is missing
    */
   public static Import of(List<Path> files, Optional<Mode> mode, Map<String, String> shell)
+      throws ConfigException {
+    return of(files, new Choices(mode, Optional.empty(), false), shell);
+  }
+
+  /**
+   * What the operator has decided.
+   *
+   * @param keep the gateway stays as it is, with the driver external
+   */
+  public record Choices(Optional<Mode> mode, Optional<SecondFactor> secondFactor, boolean keep) {}
+
+  /** The same with more choices. It also fails if the gateway is to be kept, and cannot be. */
+  public static Import of(List<Path> files, Choices choices, Map<String, String> shell)
       throws ConfigException {
     Setup setup = SettingsReader.read(files, shell);
     ForeignProgram program =
@@ -62,7 +78,8 @@ public record Import(
           "depends on a variable of the shell, which import does not follow: set it in .env, and"
               + " not in the shell");
     }
-    return new Translation(setup, program).result(mode);
+    Import taken = new Translation(setup, program, choices.secondFactor()).result(choices.mode());
+    return choices.keep() ? KeptGateway.of(setup, program, taken, choices) : taken;
   }
 
   @Override

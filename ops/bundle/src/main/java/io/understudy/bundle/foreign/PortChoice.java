@@ -57,7 +57,10 @@ final class PortChoice {
    * @param checks gets a note if trading programs must change theirs
    */
   int relay(Mode mode, Map<String, String> checks) throws ConfigException {
-    int known = known(mode);
+    return relay(mode, known(mode), checks);
+  }
+
+  int relay(Mode mode, int known, Map<String, String> checks) {
     if (known >= UNPRIVILEGED && known <= PORT_MAX && taken.add(known)) {
       return known;
     }
@@ -82,6 +85,19 @@ final class PortChoice {
   }
 
   private int known(Mode mode) throws ConfigException {
+    int inside = inside(mode, usual());
+    Optional<Setting> published = setup.container().map(each -> each.ports().get(inside));
+    return published.isPresent() ? number(published.get()) : inside;
+  }
+
+  /** The port on which the container offers the API to others. */
+  int offered(Mode mode) throws ConfigException {
+    boolean forwards = program.name().equals(ForeignProgram.DOCKER) && usual() != FORWARDED_TWS;
+    return inside(mode, forwards ? FORWARDED_GATEWAY : usual());
+  }
+
+  /** The first port of the API that is published, or else the one that the program has. */
+  private int inside(Mode mode, int usual) throws ConfigException {
     Optional<Setting> changed = setup.settings().first(program.port());
     int offset = mode == Mode.LIVE ? 0 : 1;
     List<Integer> inside = new ArrayList<>();
@@ -89,17 +105,15 @@ final class PortChoice {
       inside.add(number(changed.get()));
     }
     program.ownPort().ifPresent(inside::add);
-    int unpublished = inside.isEmpty() ? usual() + offset : inside.getFirst();
+    int unpublished = inside.isEmpty() ? usual + offset : inside.getFirst();
     if (program.driver() == Driver.IB_GATEWAY) {
       LIVE_PORTS.forEach(port -> inside.add(port + offset));
     }
-    for (int port : inside) {
-      Optional<Setting> published = setup.container().map(each -> each.ports().get(port));
-      if (published.isPresent()) {
-        return number(published.get());
-      }
-    }
-    return unpublished;
+    return inside.stream()
+        .filter(
+            port -> setup.container().filter(each -> each.ports().containsKey(port)).isPresent())
+        .findFirst()
+        .orElse(unpublished);
   }
 
   /** Other containers reach ib-gateway-docker only at its forwarded ports. */

@@ -31,6 +31,19 @@ final class ProgramKeys {
           "BypassRedirectOrderWarning", Precaution.REDIRECT_ORDER,
           "BypassNoOverfillProtectionPrecaution", Precaution.NO_OVERFILL_PROTECTION);
 
+  /** How ibcontroller's variables for them end. */
+  private static final ImmutableMap<String, String> NEWER =
+      ImmutableMap.of(
+          "BypassOrderPrecautions", "ORDER_PRECAUTIONS",
+          "BypassBondWarning", "BOND_WARNING",
+          "BypassNegativeYieldToWorstConfirmation", "NEGATIVE_YIELD_TO_WORST",
+          "BypassCalledBondWarning", "CALLED_BOND_WARNING",
+          "BypassSameActionPairTradeWarning", "SAME_ACTION_PAIR_TRADE",
+          "BypassPriceBasedVolatilityRiskWarning", "PRICE_BASED_VOLATILITY",
+          "BypassRedirectOrderWarning", "REDIRECT_ORDER_WARNING",
+          "BypassNoOverfillProtectionPrecaution", "NO_OVERFILL_PROTECTION");
+
+  private static final int NODES_MASTER_CLIENT = 10_007;
   private static final int HEAP_MIN = 256;
   private static final int HEAP_MAX = 65_536;
 
@@ -58,9 +71,10 @@ final class ProgramKeys {
   ImmutableMap<String, String> of(ForeignProgram program) {
     switch (program.name()) {
       case ForeignProgram.DOCKER -> {
-        precautions(_ -> "BYPASS_WARNING");
-        masterClient("TWS_MASTER_CLIENT_ID");
-        zoneAndHeap("TIME_ZONE");
+        precautions(
+            name -> either("BYPASS_WARNING", "IBKR_API_PRECAUTIONS_BYPASS_" + NEWER.get(name)));
+        masterClient(either("TWS_MASTER_CLIENT_ID", "IBKR_MASTER_API_CLIENT_ID"));
+        zoneAndHeap(either("TIME_ZONE", "IBC_TIME_ZONE"));
       }
       case ForeignProgram.IBC -> {
         precautions(name -> name);
@@ -76,6 +90,11 @@ final class ProgramKeys {
       default -> {}
     }
     return ImmutableMap.copyOf(keys);
+  }
+
+  /** The name that ibcontroller has for a variable, if that is set. */
+  private String either(String older, String newer) {
+    return settings.get(newer).isPresent() ? newer : older;
   }
 
   private Optional<Setting> setting(String... names) {
@@ -98,13 +117,14 @@ final class ProgramKeys {
     }
   }
 
-  /** Only the one word that IBC takes for yes, and only if no file says otherwise. */
+  /** Only a word that the tool takes for yes, and only if no file says otherwise. */
   private boolean lifts(Setting setting) {
     if (ForeignProgram.NO.contains(setting.word())) {
       return false;
     }
     boolean clear =
-        setting.word().equals("yes")
+        (setting.word().equals("yes")
+                || (setting.word().equals("true") && setting.name().startsWith("IBKR_")))
             && settings.stated().stream()
                 .filter(other -> other.name().equals(setting.name()))
                 .noneMatch(other -> ForeignProgram.disagree(other, setting));
@@ -120,6 +140,7 @@ final class ProgramKeys {
 
   private void masterClient(String name) {
     number(name, 0, Integer.MAX_VALUE, GatewayKeys.IB_MASTER_CLIENT_ID)
+        .filter(id -> id != NODES_MASTER_CLIENT)
         .ifPresent(id -> {
           put(GatewayKeys.IB_MASTER_CLIENT_ID, id.toString());
           checks.put(

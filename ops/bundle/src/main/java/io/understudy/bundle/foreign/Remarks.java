@@ -46,6 +46,10 @@ final class Remarks {
     return READ_ONLY.matcher(setting.name()).find() && ForeignProgram.NO.contains(setting.word());
   }
 
+  static boolean isOfReadOnly(String name) {
+    return READ_ONLY.matcher(name).find();
+  }
+
   /** Whether a setting says that the program makes one-time codes from a key. */
   static boolean asksForTotp(Setting setting) {
     return CHOOSES_SECOND_FACTOR.matcher(setting.name()).find()

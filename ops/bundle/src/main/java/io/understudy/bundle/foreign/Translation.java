@@ -9,6 +9,7 @@ import io.understudy.settings.Format;
 import io.understudy.settings.SettingsFile;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.MaintenanceRegion;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
 import io.understudy.settings.gateway.SessionPolicy;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Turns one program's settings into gateways and secrets. What it does not use gets a remark. */
 final class Translation {
@@ -44,7 +46,13 @@ final class Translation {
   private final TreeMap<String, String> checks = new TreeMap<>();
   private final TreeMap<String, String> remarks = new TreeMap<>();
 
-  Translation(Setup setup, ForeignProgram program) {
+  private final Optional<SecondFactor> chosen;
+
+  /**
+   * @param chosen by the operator, whatever the files suggest
+   */
+  Translation(Setup setup, ForeignProgram program, Optional<SecondFactor> chosen) {
+    this.chosen = chosen;
     this.setup = setup;
     this.settings = setup.settings();
     this.program = program;
@@ -79,7 +87,8 @@ final class Translation {
         secrets.buildOrThrow(),
         missing.build(),
         ImmutableSortedMap.copyOf(checks),
-        ImmutableSortedMap.copyOf(remarks));
+        ImmutableSortedMap.copyOf(remarks),
+        ImmutableList.of());
   }
 
   private GatewayDraft gateway(String name, Mode mode, int relayPort, int programPort)
@@ -93,7 +102,7 @@ final class Translation {
                 .or(() -> setting(files(program.totp())))
                 .filter(setting -> !setting.text().isBlank())
                 .isPresent();
-    if (key) {
+    if (chosen.map(SecondFactor.TOTP::equals).orElse(key)) {
       used.add("IBEAM_TWO_FA_HANDLER");
       secret(name + "-totp", program.totp());
     } else {
@@ -108,20 +117,50 @@ final class Translation {
         mode,
         relayPort,
         programPort,
-        key ? SecondFactor.TOTP : withoutKey(device),
+        chosen.orElse(key ? SecondFactor.TOTP : withoutKey(device)),
         competingSession(),
         device,
         program.driver() == Driver.IB_GATEWAY && readOnly(),
         restartTime(keys.containsKey(GatewayKeys.IB_TIME_ZONE.name())),
-        keys);
+        keys,
+        region(mode),
+        Optional.empty());
+  }
+
+  /** By IBGA's name for it, or by the login server that ibg-controller is given. */
+  private MaintenanceRegion region(Mode mode) {
+    Optional<Setting> named =
+        certain(
+            mode == Mode.PAPER
+                ? List.of("IB_REGION", "TWS_SERVER_PAPER", "TWS_SERVER")
+                : List.of("IB_REGION", "TWS_SERVER"));
+    String word = named.map(Setting::word).orElse("america");
+    if (word.matches("america|[nc]dc1\\..*")) {
+      return MaintenanceRegion.NORTH_AMERICA;
+    }
+    boolean europe = word.matches("europe|[gz]dc1\\..*");
+    boolean asia = word.matches("asia|china|hdc1\\..*");
+    checks.put(
+        named.orElseThrow().name(),
+        europe || asia
+            ? "is now maintenance-region in cluster.yaml; it chooses no login server"
+            : "names no known region: check maintenance-region in cluster.yaml");
+    return europe
+        ? MaintenanceRegion.EUROPE
+        : asia ? MaintenanceRegion.ASIA_PACIFIC : MaintenanceRegion.NORTH_AMERICA;
   }
 
   /**
-   * A wrong guess would let orders pass, so every word but a clear no means read-only, under the
-   * name of any of the programs.
+   * A wrong guess would let orders pass, so every word but a clear no means read-only, under any
+   * name that looks like it.
    */
   private boolean readOnly() throws ConfigException {
-    List<String> names = ForeignProgram.all(ForeignProgram::readOnly);
+    List<String> names =
+        Stream.concat(
+                ForeignProgram.all(ForeignProgram::readOnly).stream(),
+                settings.values().keySet().stream().filter(Remarks::isOfReadOnly))
+            .distinct()
+            .toList();
     boolean readOnly = false;
     for (String name : names) {
       Optional<Setting> setting = setting(List.of(name));

@@ -35,6 +35,15 @@ record ContainerAccess(Place place, String bridge, int port) {
                 .formatted(opening.bridge, place.host().address(), opening.port));
   }
 
+  /** For the same chain: the daemon calls a user's own gateway from its tunnel address. */
+  static String answersOfGateways(Place place) {
+    return place.cluster().ownGateways().stream()
+        .filter(_ -> place.host().role().node())
+        .flatMap(own -> own.bridge().stream())
+        .map("    iifname \"%s\" ct direction reply accept comment \"own gateway\"\n"::formatted)
+        .collect(Collectors.joining());
+  }
+
   /** For the forward chain of a trading host, whose containers reach the relays of all nodes. */
   static String forward(Place place) {
     String nodes = Joiner.on(", ").join(place.addresses(HostRole::node));

@@ -1,16 +1,21 @@
 package io.understudy.bundle.render;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import io.understudy.bundle.cluster.Gateway;
+import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.GatewayValues;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What runs trading engines for the daemon: for each a socket, root's agent behind it, what that
- * agent may start, and the drop-ins that keep anything else from starting it.
+ * What runs trading engines and users' own gateways for the daemon: for each a socket, root's agent
+ * behind it, what that agent may start, and the drop-ins that keep anything else from starting it.
  */
 final class EngineUnits {
   private static final String FOLDER = "/etc/understudy/";
@@ -19,36 +24,131 @@ final class EngineUnits {
 
   static ImmutableList<RenderedFile> of(Place place) {
     ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
-    if (!place.cluster().engines().isEmpty()) {
+    if (!place.cluster().engines().isEmpty() || !place.cluster().ownGateways().isEmpty()) {
       files.add(
           new RenderedFile(
               HostManifest.ENGINE_AGENT, Resource.text("engine-agent.sh"), "0755", "root:root"));
       Stream.of("engine-units.sh", "engine-compose.sh", "engine-check.sh")
           .forEach(part -> files.add(RenderedFile.open(FOLDER + part, Resource.text(part))));
     }
+    if (!place.cluster().ownGateways().isEmpty()) {
+      Stream.of("engine-gateway.sh", "engine-gateway-check.sh")
+          .forEach(part -> files.add(RenderedFile.open(FOLDER + part, Resource.text(part))));
+    }
     for (Gateway gateway : place.cluster().gateways().values()) {
-      gateway
-          .engine()
-          .ifPresent(engine -> {
-            String name = "understudy-engine-" + engine.gateway();
-            files.add(
-                RenderedFile.open(
-                    FOLDER + "engine-" + engine.gateway() + ".conf",
-                    declared(place, gateway, engine)),
-                UnitFile.of(name + ".socket", socket(place, engine)),
-                UnitFile.of(name + "@.service", service(place, engine)));
-            engine
-                .guardedUnits()
-                .forEach(unit ->
-                    files.add(
-                        UnitFile.of(unit + ".d/understudy.conf", guard(place, engine, unit))));
-          });
+      gateway.engine().ifPresent(engine -> files.addAll(of(place, gateway, engine)));
+      gateway.own().ifPresent(own -> files.addAll(of(place, gateway, own)));
     }
     return files.build();
   }
 
-  private static String run(TradingEngine engine) {
-    return "/run/understudy-engine/" + engine.gateway();
+  private static List<RenderedFile> of(Place place, Gateway gateway, TradingEngine engine) {
+    String name = engine.gateway();
+    List<RenderedFile> files =
+        agent(
+            place,
+            name,
+            "the engine of gateway " + name,
+            declared(place, gateway, engine) + besideGateway(place, gateway, engine),
+            engine.stopTimeout(),
+            engine.compose().isPresent());
+    for (String unit : engine.guardedUnits()) {
+      String lines = unit.endsWith(".timer") ? timerLines(place, engine) : serviceLines(engine);
+      files.add(guard(place, name, unit, lines));
+    }
+    return files;
+  }
+
+  private static List<RenderedFile> of(Place place, Gateway gateway, OwnGateway own) {
+    Duration stop = gateway.values().get(GatewayKeys.LOGOUT_TIMEOUT);
+    List<RenderedFile> files =
+        agent(
+            place,
+            own.agent(),
+            "the program of gateway " + gateway.name(),
+            declared(place, gateway, own),
+            stop,
+            own.compose().isPresent());
+    for (String unit : own.units()) {
+      files.add(
+          guard(
+              place,
+              own.agent(),
+              unit,
+              "[Service]\n# Each start is a login, which only the node may begin.\nRestart=no\n"));
+    }
+    return files;
+  }
+
+  private static List<RenderedFile> agent(
+      Place place, String name, String subject, String declared, Duration stop, boolean compose) {
+    String unit = "understudy-engine-" + name;
+    return Lists.newArrayList(
+        RenderedFile.open(FOLDER + "engine-" + name + ".conf", declared),
+        UnitFile.of(unit + ".socket", socket(place, name, subject)),
+        UnitFile.of(unit + "@.service", service(place, name, subject, stop, compose)));
+  }
+
+  /** Where the daemon asks that agent. */
+  static String socket(String agent) {
+    return "/run/understudy-engine-" + agent + ".socket";
+  }
+
+  static String run(String agent) {
+    return "/run/understudy-engine/" + agent;
+  }
+
+  private static String declared(Place place, Gateway gateway, OwnGateway own) {
+    GatewayValues values = gateway.values();
+    return place.header()
+        + """
+        units=(%s)
+        compose=%s
+        own_service=%s
+        bridge=%s
+        published=%s:%d
+        api_port=%d
+        peers=(%s)
+        stop_seconds=%d
+        fence_millis=%d
+        run=%s
+        """
+            .formatted(
+                String.join(" ", own.units()),
+                own.compose().orElse(""),
+                own.service(),
+                own.bridge().orElse(""),
+                own.address(place.host()),
+                own.port(),
+                values.get(GatewayKeys.EXTERNAL_API_PORT),
+                peers(place),
+                values.get(GatewayKeys.LOGOUT_TIMEOUT).toSeconds(),
+                values
+                    .get(GatewayKeys.FENCE_TIMEOUT)
+                    .minus(values.get(GatewayKeys.KILL_GRACE).dividedBy(2))
+                    .toMillis(),
+                run(own.agent()));
+  }
+
+  /** What an engine's agent must leave alone. */
+  private static String besideGateway(Place place, Gateway gateway, TradingEngine engine) {
+    String units =
+        place.cluster().ownGateways().stream()
+            .flatMap(own -> own.units().stream())
+            .collect(Collectors.joining(" "));
+    return (units.isEmpty() ? "" : "gateway_units=(%s)\n".formatted(units))
+        + gateway
+            .own()
+            .filter(own -> own.compose().isPresent() && own.compose().equals(engine.compose()))
+            .map(own -> "gateway_service=%s\n".formatted(own.service()))
+            .orElse("");
+  }
+
+  private static String peers(Place place) {
+    return place.cluster().nodes().stream()
+        .filter(node -> !node.id().equals(place.host().id()))
+        .map(node -> node.id() + "=" + node.address() + ":" + place.cluster().ports().http())
+        .collect(Collectors.joining(" "));
   }
 
   /**
@@ -76,25 +176,21 @@ final class EngineUnits {
                 String.join(" ", engine.units()),
                 engine.compose().orElse(""),
                 String.join(" ", engine.state()),
-                place.cluster().nodes().stream()
-                    .filter(node -> !node.id().equals(place.host().id()))
-                    .map(node ->
-                        node.id() + "=" + node.address() + ":" + place.cluster().ports().http())
-                    .collect(Collectors.joining(" ")),
+                peers(place),
                 gateway.values().find(GatewayKeys.CONTAINER_NETWORK).orElse(""),
                 place.host().address(),
                 gateway.relayPort(),
                 engine.stopTimeout().plusMillis(999).toSeconds(),
-                run(engine),
+                run(engine.gateway()),
                 engine.gateway(),
                 engine.state().isEmpty() ? "" : engine.slice());
   }
 
-  private static String socket(Place place, TradingEngine engine) {
+  private static String socket(Place place, String agent, String subject) {
     return place.header()
         + """
         [Unit]
-        Description=Requests of the node about the engine of gateway %s
+        Description=Requests of the node about %s
         Before=%4$s
 
         [Socket]
@@ -111,15 +207,16 @@ final class EngineUnits {
         [Install]
         WantedBy=sockets.target
         """
-            .formatted(engine.gateway(), engine.socket(), NodeYaml.USER, NodeUnit.NAME);
+            .formatted(subject, socket(agent), NodeYaml.USER, NodeUnit.NAME);
   }
 
   /** It is not confined: whoever may start units or containers is root anyway. */
-  private static String service(Place place, TradingEngine engine) {
+  private static String service(
+      Place place, String agent, String subject, Duration stop, boolean compose) {
     return place.header()
         + """
         [Unit]
-        Description=Agent for the engine of gateway %1$s
+        Description=Agent for %6$s
         CollectMode=inactive-or-failed
         # At a shutdown, the daemon still needs this agent.
         Before=%4$s
@@ -140,23 +237,26 @@ final class EngineUnits {
         LimitCORE=0
         """
             .formatted(
-                engine.gateway(),
+                agent,
                 HostManifest.ENGINE_AGENT,
-                engine.stopTimeout().plusSeconds(15).multipliedBy(2).toSeconds(),
+                stop.plusSeconds(15).multipliedBy(2).toSeconds(),
                 NodeUnit.NAME,
-                engine.compose().isPresent() ? "After=docker.service\n" : "");
+                compose ? "After=docker.service\n" : "",
+                subject);
   }
 
-  private static String guard(Place place, TradingEngine engine, String unit) {
-    return place.header()
-        + """
-        [Unit]
-        # It starts only while this node's daemon wants it to, even if it is enabled.
-        ConditionPathExists=%s/wanted
+  private static RenderedFile guard(Place place, String agent, String unit, String lines) {
+    return UnitFile.of(
+        unit + ".d/understudy.conf",
+        place.header()
+            + """
+            [Unit]
+            # It starts only while this node's daemon wants it to, even if it is enabled.
+            ConditionPathExists=%s/wanted
 
-        """
-            .formatted(run(engine))
-        + (unit.endsWith(".timer") ? timerLines(place, engine) : serviceLines(engine));
+            """
+                .formatted(run(agent))
+            + lines);
   }
 
   private static String timerLines(Place place, TradingEngine engine) {
@@ -170,7 +270,7 @@ final class EngineUnits {
   }
 
   private static String serviceLines(TradingEngine engine) {
-    return "[Service]\nEnvironmentFile=-%s/environment\n".formatted(run(engine))
+    return "[Service]\nEnvironmentFile=-%s/environment\n".formatted(run(engine.gateway()))
         + (engine.state().isEmpty()
             ? ""
             : "# The copier pauses this slice.\nSlice=%s\n".formatted(engine.slice()));

@@ -8,6 +8,7 @@ import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Ports;
 import io.understudy.settings.gateway.Driver;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * {@code gate.nft} of a host that may reach a relay: the table {@code inet understudy_gate}, which
@@ -43,7 +44,7 @@ final class GateTable {
             %s%s}
             """
                 .formatted(
-                    place.host().role().node() ? ofNode(place) : "",
+                    place.host().role().node() ? ofNode(place) + ownGateways(place) : "",
                     ContainerAccess.noWayAround(place)));
   }
 
@@ -102,6 +103,35 @@ final class GateTable {
         ? ""
         : "    tcp dport { %s } socket wildcard 1 reject with tcp reset comment \"IB Gateway on its default port\"\n"
             .formatted(list(shared));
+  }
+
+  /**
+   * Docker rewrites the destination of a published port, so only the last hook sees where a packet
+   * really goes. Packets of containers and of other hosts pass it too, and have no user.
+   */
+  private static String ownGateways(Place place) {
+    String rules =
+        place.cluster().ownGateways().stream()
+            .flatMap(own -> own.bridge().stream())
+            .map("    oifname \"%s\" jump own_gateway\n"::formatted)
+            .collect(Collectors.joining());
+    return rules.isEmpty()
+        ? ""
+        : """
+          chain postrouting {
+            type filter hook postrouting priority filter; policy accept;
+        %s  }
+
+          chain own_gateway {
+            meta l4proto != tcp accept
+            tcp flags & (syn | ack) != syn accept
+            meta skuid "understudy" accept
+            tcp dport { 3389, 5800, 5900 } accept comment "the screens of the usual images"
+            drop
+          }
+
+        """
+            .formatted(rules);
   }
 
   private static String viewers(Place place) {

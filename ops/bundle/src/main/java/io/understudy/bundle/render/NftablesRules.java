@@ -82,7 +82,7 @@ final class NftablesRules {
                     "meta l4proto { tcp, udp } th dport",
                     Firewall.clusterPorts(place),
                     "ports of the cluster"),
-                ContainerAccess.input(place),
+                ContainerAccess.input(place) + ContainerAccess.answersOfGateways(place),
                 ContainerAccess.forward(place));
   }
 

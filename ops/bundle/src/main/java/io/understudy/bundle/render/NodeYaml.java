@@ -11,6 +11,7 @@ import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.GatewayCredential;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Log;
+import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
@@ -166,11 +167,12 @@ final class NodeYaml {
               certificate(place, GatewayKeys.PORTAL_CERTIFICATE, GatewayKeys.PORTAL_KEY);
           case IB_GATEWAY -> Map.of(GatewayKeys.IB_NODE_ADDRESSES, nodeAddresses(place));
           case WEB_API -> certificate(place, GatewayKeys.WEB_CERTIFICATE, GatewayKeys.WEB_KEY);
+          case EXTERNAL -> agentOf(place, gateway.own().orElseThrow());
         });
     gateway
         .engine()
         .ifPresent(engine -> {
-          values.put(GatewayKeys.ENGINE_SOCKET, engine.socket());
+          values.put(GatewayKeys.ENGINE_SOCKET, EngineUnits.socket(engine.gateway()));
           if (!engine.state().isEmpty()) {
             values.put(GatewayKeys.ENGINE_STATE_SOCKET, engine.stateSocket());
           }
@@ -179,6 +181,13 @@ final class NodeYaml {
       publicAddress(place).ifPresent(own -> values.put(GatewayKeys.WEB_PUBLIC_ADDRESS, own));
     }
     return values;
+  }
+
+  private static Map<Key<?>, Object> agentOf(Place place, OwnGateway own) {
+    return Map.of(
+        GatewayKeys.EXTERNAL_ADDRESS, own.address(place.host()),
+        GatewayKeys.EXTERNAL_SOCKET, EngineUnits.socket(own.agent()),
+        GatewayKeys.EXTERNAL_MARKER, EngineUnits.run(own.agent()) + "/started.conf");
   }
 
   private static ImmutableMap<String, String> otherRelays(Place place, Gateway gateway) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -54,6 +55,11 @@ final class Folder {
   Folder mode(Mode asked) {
     mode = Optional.of(asked);
     return this;
+  }
+
+  Import kept(String name) throws ConfigException {
+    return Import.of(
+        List.of(path.resolve(name)), new Import.Choices(mode, Optional.empty(), true), shell);
   }
 
   Import imported(String... names) throws ConfigException {

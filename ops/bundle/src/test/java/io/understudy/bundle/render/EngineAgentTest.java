@@ -27,7 +27,7 @@ class EngineAgentTest {
       project() { jq "$1" bin/project.json >bin/next && mv bin/next bin/project.json; }
       restarted() { flock "$RUN/failing/$1.lock" true; }
       PATH=$PWD/bin:$PATH RUN=run/understudy-engine/live
-      agent() { INVOCATION_ID=$1 "$PWD/etc/understudy/engine-agent.sh" live "$2" 2>>journal; }
+      agent() { INVOCATION_ID=$1 "$PWD/etc/understudy/engine-agent.sh" "${AGENT:-live}" "$2" 2>>journal; }
       ask() { agent "$1" serve <<<"${*:2}"; }
       start() { ask "$1" start "$2" "$3" && flock $RUN/lock true; }
       """;
@@ -37,7 +37,9 @@ class EngineAgentTest {
   private String run(String keys, String script) throws IOException {
     Place place =
         new Place(
-            Clusters.withGateway("second-factor: totp, " + keys), Materials.STEADY, Clusters.ALPHA);
+            Clusters.withGateway(keys.contains("external") ? keys : "second-factor: totp, " + keys),
+            Materials.STEADY,
+            Clusters.ALPHA);
     for (RenderedFile file : EngineUnits.of(place)) {
       Path path = Path.of(root + file.target());
       Files.createDirectories(path.getParent());
@@ -88,6 +90,55 @@ class EngineAgentTest {
             start --no-block trader.service
             stop --no-block trader.service job.timer nightly.service
             """);
+  }
+
+  @Test
+  void anOwnGatewayIsNeverRestartedAndStopsWhenTheDaemonFallsSilent() throws IOException {
+    assertThat(
+            run(
+                "driver: external, external: {units: [ibc.service]}",
+                """
+                AGENT=live.gateway RUN=$RUN.gateway
+                start a 1 clean; ask a look; echo failed >bin/ibc.service; ask a look; ask a look
+                ask a stop 1000; grep -c ^start bin/calls
+                start b 2 clean; mkfifo silent; exec 3<>silent; echo 'hold 1' >&3
+                agent b serve <&3; agent b release; ask a look
+                """))
+        .isEqualTo(
+            """
+            ok
+            running
+            failed ibc.service has failed (exit-code)
+            failed ibc.service has failed (exit-code)
+            ok
+            1
+            ok
+            ok
+            ok
+            stopped
+            """);
+  }
+
+  @Test
+  void anEngineLeavesTheGatewayOfItsProjectAloneAndTheDoctorReadsItsSettings() throws IOException {
+    String output =
+        run(
+            COMPOSE + ", driver: external, external: {compose: /opt/engine/compose.yaml}",
+            """
+            project '.services.trader.depends_on = {"ib-gateway": {}, migrate: {}} | .services["ib-gateway"] = {image: "a",
+              ports: [{target: 4003, published: "4001"}], environment: {TWS_USERID: "trader", TWS_PASSWORD: "hunter2",
+              EXISTING_SESSION_DETECTED_ACTION: "primary", RELOGIN_AFTER_TWOFA_TIMEOUT: "yes"}}'
+            start a 1 clean; grep ' up ' bin/calls; tr -d ' \\n' <$RUN/override.yaml; echo
+            id() { echo 0; }; export -f id; AGENT=live.gateway agent a check
+            """);
+
+    assertThat(output)
+        .contains(" migrate trader\n", "\"depends_on\":!override{\"migrate\":{}}")
+        .contains("ib-gateway:10.77.0.1", "\"ib-gateway\":{\"profiles\":!override")
+        .contains("ToolUnsafe\tWith its EXISTING_SESSION_DETECTED_ACTION")
+        .contains("TWS_MASTER_CLIENT_ID=10007", "RELOGIN_AFTER_TWOFA_TIMEOUT=no")
+        .contains("publishes the API (4003) on all addresses")
+        .doesNotContain("hunter2");
   }
 
   @Test

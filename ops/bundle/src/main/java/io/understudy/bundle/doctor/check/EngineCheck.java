@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
@@ -14,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Whether each trading engine can start here, and cannot start by itself. Its agent knows how it is
- * started, so the agent runs the check.
+ * Whether each trading engine, and each gateway of the user's own, can start here, and cannot start
+ * by itself. Its agent knows how it is started, so the agent runs the check.
  */
 final class EngineCheck implements Check {
   private static final Pattern DECLARED = Pattern.compile("/etc/understudy/engine-(.+)\\.conf");
@@ -39,7 +40,10 @@ final class EngineCheck implements Check {
   }
 
   private static Stream<Finding> findings(String gateway, Machine machine) {
-    String subject = "engine of " + gateway;
+    String subject =
+        gateway.endsWith(OwnGateway.SUFFIX)
+            ? "program of " + gateway.replace(OwnGateway.SUFFIX, "")
+            : "engine of " + gateway;
     return switch (machine.output(command(gateway))) {
       case Answer.Known<String>(String lines) when lines.isBlank() ->
           Stream.of(Finding.healthy(subject, "It is installed, and only the daemon starts it."));

@@ -83,6 +83,9 @@ public enum Symptom {
   ENGINE_IMAGES_DIFFER(Severity.WARNING),
   ENGINE_LEFT_BEHIND(Severity.NOTICE),
   ENGINE_TIMER(Severity.NOTICE),
+  TOOL_UNSAFE(Severity.ERROR),
+  TOOL_SETTING(Severity.WARNING),
+  TOOL_UNCHECKED(Severity.NOTICE),
 
   PORT_SILENT(Severity.ERROR),
   PORT_OPEN_TO_ALL(Severity.ERROR),

@@ -93,6 +93,10 @@ record SecondFactor(Kind kind, byte[] secret, int toleranceSteps) {
   }
 
   private String code(long step) {
+    return code(secret, step);
+  }
+
+  static String code(byte[] secret, long step) {
     try {
       return new TimeBasedOneTimePasswordGenerator(STEP)
           .generateOneTimePasswordString(

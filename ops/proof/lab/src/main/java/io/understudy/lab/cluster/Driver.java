@@ -11,7 +11,13 @@ public enum Driver {
   /** The desktop program IB Gateway, with the TWS API. */
   IB_GATEWAY,
   /** No program: the daemon speaks with the Web API itself. */
-  WEB_API;
+  WEB_API,
+  /** An IB Gateway that the user's own tool logs in. */
+  EXTERNAL;
+
+  public boolean speaksTws() {
+    return this == IB_GATEWAY || this == EXTERNAL;
+  }
 
   /** Reads what {@link #toString} writes. */
   public static Driver parse(String text) {
@@ -28,6 +34,7 @@ public enum Driver {
       case CLIENT_PORTAL -> new ClientPortalProgram();
       case IB_GATEWAY -> new IbGatewayProgram();
       case WEB_API -> new WebApiAccess();
+      case EXTERNAL -> new OwnGateway();
     };
   }
 

@@ -103,6 +103,10 @@ final class InstalledCluster {
       if (settings.account() == LabSettings.Account.PAPER) {
         gateway.set("mode", "paper");
       }
+      if (driver == Driver.EXTERNAL) {
+        gateway.remove("external.compose");
+        gateway.set("external.units", ImmutableList.of("gateway.service"));
+      }
       gateway.set(driver.program().brokerKey(), broker.toString());
       gateway.set("positions.source", "json-file");
       gateway.set("positions.path", positions);
@@ -156,7 +160,7 @@ final class InstalledCluster {
     return directory.resolve("bundles");
   }
 
-  private Path file(String host, String path) {
+  Path file(String host, String path) {
     return bundles().resolve(host).resolve("files").resolve(path);
   }
 }

@@ -10,6 +10,7 @@ import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A whole cluster: a {@link LabWorld} with its nodes in it, and the command line. Closing ends the
@@ -192,6 +193,7 @@ public final class LabCluster implements AutoCloseable {
       if (node.daemon().isAlive()) {
         var _ = node.stop();
       }
+      node.agent().ifPresent(GatewayAgent::close);
     });
   }
 
@@ -242,7 +244,12 @@ public final class LabCluster implements AutoCloseable {
         PrivateFiles.write(
             world.home(endpoints.id()).resolve("understudyd.yaml"),
             NodeConfigFile.of(world, NAME, endpoints, all));
+    Optional<GatewayAgent> agent =
+        settings().drivers().contains(Driver.EXTERNAL)
+            ? Optional.of(GatewayAgent.start(world, endpoints))
+            : Optional.empty();
     return LabNode.start(
+        agent,
         world.processes(),
         daemons,
         endpoints,

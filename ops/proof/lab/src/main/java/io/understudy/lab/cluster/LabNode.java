@@ -10,6 +10,7 @@ import io.understudy.lab.process.Probe;
 import io.understudy.simulator.ports.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,7 @@ public final class LabNode {
   private static final Duration BURY_LIMIT = Duration.ofMinutes(1);
   private static final String MAIN = "io.understudy.node.Main";
 
+  private final Optional<GatewayAgent> agent;
   private final LabProcesses processes;
   private final Endpoints endpoints;
   private final Path log;
@@ -97,6 +99,7 @@ public final class LabNode {
   record GatewayPorts(int relay, int program) {}
 
   private LabNode(
+      Optional<GatewayAgent> agent,
       LabProcesses processes,
       Installation installation,
       Endpoints endpoints,
@@ -104,6 +107,7 @@ public final class LabNode {
       Path config,
       Path stateDirectory,
       ImmutableList<String> options) {
+    this.agent = agent;
     this.processes = processes;
     this.installation = installation;
     this.endpoints = endpoints;
@@ -115,6 +119,7 @@ public final class LabNode {
   }
 
   static LabNode start(
+      Optional<GatewayAgent> agent,
       LabProcesses processes,
       Installation installation,
       Endpoints endpoints,
@@ -122,7 +127,8 @@ public final class LabNode {
       Path config,
       Path stateDirectory,
       ImmutableList<String> options) {
-    return new LabNode(processes, installation, endpoints, log, config, stateDirectory, options);
+    return new LabNode(
+        agent, processes, installation, endpoints, log, config, stateDirectory, options);
   }
 
   public String id() {
@@ -169,7 +175,13 @@ public final class LabNode {
 
   /** Ends daemon and gateway at once, as a crash of the machine would. */
   public void kill() {
+    agent.ifPresent(GatewayAgent::killGateway);
     daemon.kill();
+  }
+
+  /** Empty unless the driver is external. */
+  public Optional<GatewayAgent> agent() {
+    return agent;
   }
 
   /** Ends the daemon alone, as a crash of it would; its gateway lives on. */

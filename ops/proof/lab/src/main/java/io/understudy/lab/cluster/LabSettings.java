@@ -47,6 +47,8 @@ public record LabSettings(
   private static final ImmutableList<Driver> ONE_PORTAL = ImmutableList.of(Driver.CLIENT_PORTAL);
 
   public LabSettings {
+    // Which second factor the user's own tool answers is no concern of a node.
+    secondFactor = drivers.contains(Driver.EXTERNAL) ? SecondFactor.NONE : secondFactor;
     checkArgument(
         Collections.frequency(drivers, Driver.IB_GATEWAY) <= 1,
         "a node of the lab has one installation of IB Gateway, for one gateway");
@@ -124,6 +126,10 @@ public record LabSettings(
   /** How many gateways each node runs. */
   public int gateways() {
     return drivers.size();
+  }
+
+  public boolean speaksTws() {
+    return drivers.stream().anyMatch(Driver::speaksTws);
   }
 
   /**

@@ -66,7 +66,7 @@ final class NodeConfigFile {
       YamlTree gateway, LabWorld world, LabNode.Endpoints endpoints, int index) {
     LabSecrets secrets = world.secrets();
     LabNode.GatewayPorts ports = endpoints.gateways().get(index);
-    gateway.set("username-file", secrets.usernameFile(index));
+    gateway.replace("username-file", secrets.usernameFile(index));
     gateway.replace("password-file", secrets.passwordFile());
     gateway.replace("second-factor.secret-file", secrets.totpFile());
     gateway.set("positions.path", world.expectedPositions(endpoints.id()));

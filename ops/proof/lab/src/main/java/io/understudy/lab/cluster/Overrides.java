@@ -49,7 +49,8 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
       if (driver == Driver.IB_GATEWAY && settings.desktop() == LabSettings.Desktop.DEMANDING) {
         gateway.set("ib-gateway.bypass-precautions", ImmutableList.of("order-precautions"));
       }
-      if (driver != Driver.WEB_API && settings.secondFactor() == LabSettings.SecondFactor.NONE) {
+      if (gateway.get("second-factor.kind").isPresent()
+          && settings.secondFactor() == LabSettings.SecondFactor.NONE) {
         gateway.set("second-factor.kind", "none");
         gateway.remove("second-factor.secret-file");
       }
@@ -66,9 +67,11 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
   }
 
   private void stretch(YamlTree gateway, Driver driver) {
-    Duration start = driver == Driver.IB_GATEWAY ? IB_GATEWAY_START_TIMEOUT : START_TIMEOUT;
+    Duration start = driver.speaksTws() ? IB_GATEWAY_START_TIMEOUT : START_TIMEOUT;
     gateway.set("timings.start-timeout", seconds(pace.stretchToSeconds(start)));
-    gateway.set("timings.login-timeout", seconds(pace.stretchToSeconds(LOGIN_TIMEOUT)));
+    if (driver != Driver.EXTERNAL) {
+      gateway.set("timings.login-timeout", seconds(pace.stretchToSeconds(LOGIN_TIMEOUT)));
+    }
     gateway.set("timings.verify-timeout", seconds(pace.stretchToSeconds(VERIFY_TIMEOUT)));
     if (driver == Driver.CLIENT_PORTAL) {
       gateway.set("client-portal.page-timeout", seconds(pace.stretchToSeconds(PAGE_TIMEOUT)));
@@ -88,8 +91,8 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
         gateway.set("timings.start-timeout", seconds(pace.stretchToSeconds(START_TIMEOUT)));
         gateway.set("ib-gateway.java-options", ImmutableList.of("-Xmx128m"));
       }
-      case WEB_API -> {
-        // It has no program and no page.
+      case WEB_API, EXTERNAL -> {
+        // The daemon starts no program.
       }
     }
   }

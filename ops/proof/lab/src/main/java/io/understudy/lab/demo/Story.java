@@ -76,7 +76,7 @@ final class Story implements AutoCloseable {
     narrator.chapter("Log in");
     narrator.say(
         "Two nodes, one brokerage login. A new cluster stays logged out until an operator types"
-            + " this; whichever node is elected then logs in, with a one-time code.");
+            + " this; whichever node is elected then logs in.");
     // A daemon that has just started needs time until it reaches the others, on a busy machine
     // much.
     var _ =

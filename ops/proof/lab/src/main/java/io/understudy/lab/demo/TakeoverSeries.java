@@ -77,7 +77,7 @@ final class TakeoverSeries {
   }
 
   boolean usesCodes() {
-    return driver != Driver.WEB_API;
+    return driver != Driver.WEB_API && driver != Driver.EXTERNAL;
   }
 
   /** Whether the next takeover, if it began now, would not wait for a time step. */

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.lab.cluster.ClusterView;
-import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.Operator;
@@ -129,8 +128,7 @@ public final class SupervisedHosts implements AutoCloseable {
   }
 
   private Supervisor supervise(LabNode node) {
-    return Supervisor.start(
-        node, () -> group(node.id()), cluster.settings().drivers().contains(Driver.IB_GATEWAY));
+    return Supervisor.start(node, () -> group(node.id()), cluster.settings().speaksTws());
   }
 
   private Supervisor supervisor(String host) {

@@ -241,6 +241,7 @@ final class FirstDay {
         .put("[y/N]", "y")
         .put("[Y/n]", "")
         .put("Driver: ", "")
+        .put("Go on with that", "")
         .put("Second factor: ", "")
         .put("paper or live", "live")
         .put("Public address", first().publicAddress())

@@ -21,6 +21,7 @@ final class FirstDayStory {
               furtherSteps(),
               steps("clone", FirstDay::fromClone),
               Stream.of(powerCuts("clone")),
+              ownGateway(),
               steps("lost", FirstDay::fromPackages),
               losses(),
               steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
@@ -73,6 +74,40 @@ final class FirstDayStory {
         NAME + "/" + variant + "/power-cuts",
         "each host loses its power; status, halt and unhalt work on a node that is left",
         FirstDayUse::powerCuts);
+  }
+
+  private static Stream<HostStory> ownGateway() {
+    return Stream.concat(
+        steps("external", FirstDay::fromPackages).limit(2),
+        Stream.of(
+            kept(
+                "by-hand",
+                "one compose file with a gateway and an engine trades",
+                KeptGateway::byHand),
+            kept(
+                "serve",
+                "setup --import keeps that gateway, and asks for no secret",
+                KeptGateway::serve),
+            kept("grow", "the README's lines to a cluster of three", KeptGateway::grow),
+            kept(
+                "halt",
+                "no user and no container places an order during a halt",
+                KeptGateway::halt),
+            kept("restarts", "neither restart causes a login or a takeover", KeptGateway::restarts),
+            kept("stray", "a gateway on the standby is stopped and reported", KeptGateway::stray),
+            kept(
+                "power-cut",
+                "the standby takes over; the former leader boots without it",
+                KeptGateway::powerCut),
+            kept(
+                "hung-docker",
+                "no order passes on a former leader whose Docker hangs",
+                KeptGateway::hungDocker)));
+  }
+
+  private static HostStory kept(
+      String name, String purpose, Function<KeptGateway, String> telling) {
+    return step(NAME + "/external/" + name, purpose, day -> telling.apply(new KeptGateway(day)));
   }
 
   private static Stream<HostStory> losses() {

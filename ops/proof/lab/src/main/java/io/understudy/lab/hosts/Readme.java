@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  */
 record Readme(ImmutableList<String> toOne, ImmutableList<String> toThree, String fromPackages) {
   private static final String HEADING = "## Install a cluster\n";
+  private static final String IMPORT = "setup --import";
   private static final Pattern BLOCK = Pattern.compile("(?m)(^ {4}\\S.*\n)+");
   private static final Pattern APT = Pattern.compile("`(sudo apt-get install [^`]*)`");
   private static final Pattern CHAINED = Pattern.compile("&&|;|\\|");
@@ -25,9 +26,25 @@ record Readme(ImmutableList<String> toOne, ImmutableList<String> toThree, String
   private static final int TO_THREE_MAX = 3;
 
   static Readme in(Path checkout) {
+    return parse(read(checkout));
+  }
+
+  /** The lines to a node that serves, for a user of a gateway image. */
+  static ImmutableList<String> withOwnGateway(Path checkout) {
+    return BLOCK
+        .matcher(read(checkout))
+        .results()
+        .map(MatchResult::group)
+        .filter(block -> block.contains(IMPORT))
+        .findFirst()
+        .map(block -> lines(block, TO_ONE_MAX))
+        .orElseThrow(() -> new LabException("The README has no commands with " + IMPORT));
+  }
+
+  private static String read(Path checkout) {
     Path file = checkout.resolve("README.md");
     try {
-      return parse(Files.readString(file));
+      return Files.readString(file);
     } catch (IOException e) {
       throw new LabException("Cannot read " + file, e);
     }
@@ -36,7 +53,13 @@ record Readme(ImmutableList<String> toOne, ImmutableList<String> toThree, String
   static Readme parse(String text) {
     int start = text.indexOf(HEADING);
     String section = start < 0 ? "" : text.substring(start).split("\n## ", 2)[0];
-    List<String> blocks = BLOCK.matcher(section).results().map(MatchResult::group).toList();
+    List<String> blocks =
+        BLOCK
+            .matcher(section)
+            .results()
+            .map(MatchResult::group)
+            .filter(block -> !block.contains(IMPORT))
+            .toList();
     if (blocks.size() < 2) {
       throw new LabException("The README has no two blocks of commands below " + HEADING.strip());
     }

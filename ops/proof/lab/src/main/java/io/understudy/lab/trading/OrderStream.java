@@ -61,7 +61,7 @@ public final class OrderStream implements AutoCloseable {
 
   /** Orders with a {@code cOID}; empty for the TWS API, which has none. */
   public static Optional<OrderStream> startWithIds(Driver driver, LabNode through) {
-    return driver == Driver.IB_GATEWAY
+    return driver.speaksTws()
         ? Optional.empty()
         : Optional.of(start(driver, new OrderStream(through, true)));
   }
@@ -107,7 +107,7 @@ public final class OrderStream implements AutoCloseable {
   private void run(Driver driver) {
     while (!closed) {
       try {
-        if (driver == Driver.IB_GATEWAY) {
+        if (driver.speaksTws()) {
           overTwsApi();
         } else {
           overWebApi();

@@ -1,7 +1,6 @@
 package io.understudy.lab.trading;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
@@ -19,7 +18,7 @@ public record RestingOrder(SimulatedBroker broker, long permanentId, int shares)
 
   /** Places it through the relay of that node, and returns when the broker has it. */
   public static RestingOrder place(LabCluster cluster, LabNode through, int shares) {
-    if (cluster.settings().drivers().getFirst() == Driver.IB_GATEWAY) {
+    if (cluster.settings().drivers().getFirst().speaksTws()) {
       try (Socket socket = connect(through)) {
         TwsApi.place(socket, REFERENCE, shares);
       } catch (IOException e) {
@@ -45,7 +44,7 @@ public record RestingOrder(SimulatedBroker broker, long permanentId, int shares)
   /** Sends an order that the relay must refuse, and returns the answer. */
   public static String refused(LabCluster cluster, LabNode through) {
     String answer;
-    if (cluster.settings().drivers().getFirst() == Driver.IB_GATEWAY) {
+    if (cluster.settings().drivers().getFirst().speaksTws()) {
       try (Socket socket = connect(through)) {
         answer = TwsApi.placing(socket).noticeFor(REFUSED);
       } catch (IOException e) {

@@ -53,7 +53,7 @@ public final class TradingClients implements AutoCloseable {
       case CLIENT_PORTAL ->
           new WebApi(AnyCertificate.socketFactory(), LabCluster.ACCOUNT, "/demo/");
       case WEB_API -> new WebApi(AnyCertificate.socketFactory(), LabCluster.ACCOUNT, "/");
-      case IB_GATEWAY -> new TwsApi();
+      case IB_GATEWAY, EXTERNAL -> new TwsApi();
     };
   }
 

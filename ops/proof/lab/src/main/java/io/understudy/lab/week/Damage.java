@@ -4,13 +4,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.Driver;
+import io.understudy.lab.cluster.GatewayAgent;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.fault.LabNetwork;
 import io.understudy.lab.fault.SupervisedHosts;
 import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Signals;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,7 +102,7 @@ final class Damage implements AutoCloseable {
    * no more than one such loss.
    */
   void loseAnswer(boolean silently) {
-    if (driver == Driver.IB_GATEWAY) {
+    if (driver.speaksTws()) {
       watch
           .leader()
           .filter(leader -> leader.phase().equals("SERVING") && isHealthy(leader.node()))
@@ -138,10 +142,10 @@ final class Damage implements AutoCloseable {
   }
 
   private Harm harm(Blow blow, String host, BooleanSupplier due) {
-    if (driver == Driver.IB_GATEWAY && blow.kind() == Blow.Kind.NO_LISTS) {
+    if (driver.speaksTws() && blow.kind() == Blow.Kind.NO_LISTS) {
       return spoilProgram(blow.kind(), host, due, "api no-lists", "api none");
     }
-    if (driver == Driver.IB_GATEWAY && blow.kind() == Blow.Kind.ODD_LOGIN_PAGE) {
+    if (driver.speaksTws() && blow.kind() == Blow.Kind.ODD_LOGIN_PAGE) {
       return spoilProgram(blow.kind(), host, due, "at-login ask unknown-frame", "dismiss");
     }
     Runnable mend =
@@ -188,6 +192,10 @@ final class Damage implements AutoCloseable {
   /** As users report, the restart of IB Gateway mends it too. */
   private Harm spoilProgram(
       Blow.Kind kind, String host, BooleanSupplier due, String order, String remedy) {
+    Optional<GatewayAgent> agent = cluster.node(host).agent();
+    if (agent.filter(own -> own.gateway().isEmpty()).isPresent()) {
+      return spoilNextStart(kind, host, due, order, remedy);
+    }
     List<ProcessHandle> program =
         hosts.pids(host, false, true).stream()
             .flatMap(pid -> ProcessHandle.of(pid).stream())
@@ -200,6 +208,23 @@ final class Damage implements AutoCloseable {
         () -> !lasts.getAsBoolean() || (due.getAsBoolean() && isReached(host)),
         () -> {
           if (lasts.getAsBoolean()) {
+            var _ = tell(host, remedy);
+          }
+        });
+  }
+
+  /** A standby does not run the user's own gateway, so the fault waits for its start. */
+  private Harm spoilNextStart(
+      Blow.Kind kind, String host, BooleanSupplier due, String order, String remedy) {
+    GatewayAgent agent = cluster.node(host).agent().orElseThrow();
+    Path waiting = PrivateFiles.write(agent.ordersForNextStart(), order + "\n");
+    BooleanSupplier lasts = () -> Files.exists(waiting) || agent.gateway().isPresent();
+    return new Harm(
+        kind,
+        host,
+        () -> !lasts.getAsBoolean() || (due.getAsBoolean() && isReached(host)),
+        () -> {
+          if (!waiting.toFile().delete() && lasts.getAsBoolean()) {
             var _ = tell(host, remedy);
           }
         });
@@ -271,7 +296,7 @@ final class Damage implements AutoCloseable {
 
   /** A node that has only to restart its program is healthy. */
   private boolean isHealthy(String node) {
-    boolean curable = driver == Driver.IB_GATEWAY;
+    boolean curable = driver.speaksTws();
     return !has(
         node,
         kind -> kind.silences() || kind == Blow.Kind.CUT_FROM_IBKR || (kind.lames() && !curable));

@@ -36,14 +36,14 @@ final class Engine {
 
   /** Fails before a cluster is started in vain. */
   static void checkLibrary(Driver driver) {
-    if (driver == Driver.IB_GATEWAY) {
+    if (driver.speaksTws()) {
       ForeignClient.checkInstalled(Installation.find().root());
     }
   }
 
   static Engine start(LabCluster cluster, int seed) {
     ObjectNode settings = JSON.createObjectNode();
-    if (cluster.settings().drivers().contains(Driver.IB_GATEWAY)) {
+    if (cluster.settings().speaksTws()) {
       settings.put("shares", ABOVE_PRECAUTION);
     }
     settings.putRawValue("books", new RawValue(LabPositions.expected()));
@@ -55,7 +55,7 @@ final class Engine {
    * @param settings what it trades, and its books at first
    */
   static Engine start(LabCluster cluster, long seed, String name, ObjectNode settings) {
-    settings.put("api", cluster.settings().drivers().contains(Driver.IB_GATEWAY) ? "tws" : "rest");
+    settings.put("api", cluster.settings().speaksTws() ? "tws" : "rest");
     settings.put("account", LabCluster.ACCOUNT).put("seed", Math.abs(seed));
     settings.put("authority", cluster.authority().toString());
     for (LabNode node : cluster.nodes()) {

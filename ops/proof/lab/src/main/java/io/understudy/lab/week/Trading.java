@@ -1,7 +1,6 @@
 package io.understudy.lab.week;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
@@ -115,7 +114,7 @@ final class Trading implements AutoCloseable {
           () -> engine.log().firstAfter(moved, "connected").isPresent());
     }
     awaitTrades(Instant.now(), Waiting.PATIENCE);
-    if (cluster.settings().drivers().contains(Driver.IB_GATEWAY)) {
+    if (cluster.settings().speaksTws()) {
       await("market data", Waiting.PATIENCE, () -> isThrough(node, "quoted"));
     }
   }

@@ -1,11 +1,11 @@
-package io.understudy.node.driver.ibgateway;
+package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Executions;
-import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.Mode;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * failure. Its answers are what counts as a session: the port may be open, and the main window
  * shown, while nobody is logged in. Any thread.
  */
-final class ApiSession {
+public final class ApiSession {
   /** A login makes this the program's "Master API client ID", unless the user has set one. */
-  static final int MASTER_CLIENT_ID = 10_007;
+  public static final int MASTER_CLIENT_ID = 10_007;
 
   /**
    * The id of a broken connection stays in use for a while, so each connection gets a new id. These
@@ -38,15 +38,18 @@ final class ApiSession {
    * @param answers whether it can be used
    * @param connected whether the program reaches IBKR, as far as it has said
    */
-  record Health(boolean answers, boolean connected, String sentence) {}
+  public record Health(boolean answers, boolean connected, String sentence) {}
 
-  private final IbGatewaySettings settings;
-  private final TwsClient.Connector connector;
+  private final InetSocketAddress address;
+  private final Duration call;
   private @Nullable TwsClient client;
 
-  ApiSession(IbGatewaySettings settings, TwsClient.Connector connector) {
-    this.settings = settings;
-    this.connector = connector;
+  /**
+   * @param call the wait for an answer
+   */
+  public ApiSession(InetSocketAddress address, Duration call) {
+    this.address = address;
+    this.call = call;
   }
 
   /**
@@ -54,7 +57,7 @@ final class ApiSession {
    *
    * @throws DriverException if there is none
    */
-  TwsClient client(Duration limit) throws DriverException {
+  public TwsClient client(Duration limit) throws DriverException {
     TwsClient current = connected(limit);
     try {
       var _ = current.currentTime();
@@ -66,15 +69,15 @@ final class ApiSession {
   }
 
   /** Requests to the API. */
-  interface Requests<T> {
+  public interface Requests<T> {
     T send(TwsClient client) throws DriverException;
   }
 
   /**
    * A failure ends the connection, so that the next probe does not mistake it for a hung program.
    */
-  <T> T use(Requests<T> requests) throws DriverException {
-    TwsClient current = client(settings.timings().call());
+  public <T> T use(Requests<T> requests) throws DriverException {
+    TwsClient current = client(call);
     try {
       return requests.send(current);
     } catch (DriverException e) {
@@ -89,9 +92,8 @@ final class ApiSession {
    * answer is empty, which counts as incomplete.
    */
   Executions executions() throws DriverException {
-    Duration limit = settings.timings().call();
-    boolean connected = client(limit).isBrokerConnected();
-    try (TwsClient master = masterClient(limit)) {
+    boolean connected = client(call).isBrokerConnected();
+    try (TwsClient master = masterClient(call)) {
       Executions listed = master.executions();
       return connected ? listed : new Executions(listed.all(), Optional.empty());
     }
@@ -100,18 +102,18 @@ final class ApiSession {
   /** The program may not have noticed yet that the previous master client has disconnected. */
   private TwsClient masterClient(Duration limit) throws DriverException {
     try {
-      return connector.connect(settings.port(), MASTER_CLIENT_ID, limit);
+      return TextClient.connect(address, MASTER_CLIENT_ID, limit);
     } catch (DriverException e) {
       if (!Countdown.of(MASTER_PAUSE).pause(MASTER_PAUSE)) {
         throw e;
       }
-      return connector.connect(settings.port(), MASTER_CLIENT_ID, limit);
+      return TextClient.connect(address, MASTER_CLIENT_ID, limit);
     }
   }
 
-  Health probe() {
+  public Health probe() {
     try {
-      TwsClient answering = client(settings.timings().call());
+      TwsClient answering = client(call);
       return new Health(
           true,
           answering.isBrokerConnected(),
@@ -124,30 +126,37 @@ final class ApiSession {
   }
 
   /** Asks nothing: the program warns each new connection by itself. */
-  synchronized Optional<String> versionWarning() {
+  public synchronized Optional<String> versionWarning() {
     return Optional.ofNullable(client).flatMap(TwsClient::versionWarning);
   }
 
   /** The time by IBKR's clock, which the program follows; ours if it does not answer. */
-  Instant time(InstantSource ours) {
+  public Instant time(InstantSource ours) {
     try {
-      return client(settings.timings().call()).currentTime();
+      return client(call).currentTime();
     } catch (DriverException _) {
       return ours.instant();
     }
   }
 
-  /** Why these accounts cannot be the right ones. */
-  static Optional<String> objection(IbGatewaySettings settings, ImmutableSet<String> accounts) {
-    if (settings.account().isPresent() && !accounts.contains(settings.account().get())) {
+  /**
+   * Why these accounts cannot be the right ones.
+   *
+   * @param driver names the section that has the key {@code account}
+   */
+  public static Optional<String> objection(
+      ImmutableSet<String> accounts, Mode mode, Optional<String> account, String driver) {
+    if (account.isPresent() && !accounts.contains(account.get())) {
       return Optional.of(
           "IB Gateway is logged in, and the configured account is not among its "
               + accounts.size()
-              + " accounts: correct ib-gateway.account or the username");
+              + " accounts: correct "
+              + driver
+              + ".account or the username");
     }
     // Seen in all recordings: numbers of paper accounts begin with a D, others with a U or an F.
-    boolean paper = accounts.stream().anyMatch(account -> account.startsWith("D"));
-    if (!accounts.isEmpty() && paper != (settings.mode() == Mode.PAPER)) {
+    boolean paper = accounts.stream().anyMatch(each -> each.startsWith("D"));
+    if (!accounts.isEmpty() && paper != (mode == Mode.PAPER)) {
       return Optional.of(
           paper
               ? "IBKR logged in a paper account and live is configured: correct the username or"
@@ -159,7 +168,7 @@ final class ApiSession {
   }
 
   /** Ends the connection and whatever waits for it. */
-  synchronized void close() {
+  public synchronized void close() {
     if (client != null) {
       client.close();
       client = null;
@@ -173,7 +182,7 @@ final class ApiSession {
       }
     }
     int id = ThreadLocalRandom.current().nextInt(CLIENT_ID_MIN, CLIENT_ID_MAX);
-    TwsClient fresh = connector.connect(settings.port(), id, limit);
+    TwsClient fresh = TextClient.connect(address, id, limit);
     synchronized (this) {
       if (client == null) {
         client = fresh;

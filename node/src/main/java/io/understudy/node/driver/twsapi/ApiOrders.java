@@ -1,12 +1,10 @@
-package io.understudy.node.driver.ibgateway;
+package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.positions.Orders;
 import io.understudy.node.core.positions.WorkingOrder;
-import io.understudy.node.driver.twsapi.OpenOrder;
-import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.spi.DriverException;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,0 +1,414 @@
+package io.understudy.node.driver.external;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.ProgramReport;
+import io.understudy.node.core.gateway.ProgramReport.Deadline;
+import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.SettingsCheck;
+import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.driver.external.GatewayAgent.Activity;
+import io.understudy.node.driver.external.GatewayAgent.Seen;
+import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.rest.WebServer;
+import io.understudy.node.driver.twsapi.ApiSession;
+import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.driver.twsapi.TwsClient;
+import io.understudy.node.driver.twsapi.TwsGateway;
+import io.understudy.node.program.AbortSignal;
+import io.understudy.node.program.Countdown;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.GatewayTraces;
+import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.LoginConversation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A brokerage session by way of the user's own IB Gateway. Its tool logs in whenever it runs, so a
+ * start of the gateway is the login, and a standby runs nothing.
+ *
+ * <p>The tool tries again by itself, and a refused password cannot be seen from here. So a gateway
+ * without a session is stopped after a fixed time, and the core counts that as several failures.
+ */
+public final class ExternalDriver extends TwsGateway {
+  private static final Logger LOG = LoggerFactory.getLogger(ExternalDriver.class);
+  private static final String DRIVER = "external";
+  private static final Duration CALL = Duration.ofSeconds(5);
+  private static final Duration LOGIN_CALL = Duration.ofSeconds(2);
+  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Duration HOLD_EVERY = Duration.ofMillis(500);
+
+  private static final Duration CLOSING_MAX = Duration.ofSeconds(20);
+
+  /** For a gateway that has no session to end. */
+  private static final Duration SHORT_STOP = Duration.ofSeconds(4);
+
+  /** The core asks for IBKR right after a login, and the gate waits for the answer. */
+  private static final Duration LOGIN_PROVES_IBKR = Duration.ofSeconds(1);
+
+  private enum Run {
+    NONE,
+    /** Nothing runs, and a start could succeed. */
+    READY,
+    LOGGING_IN,
+    LOGGED_IN
+  }
+
+  private final ExternalSettings settings;
+  private final LeaseGuard guard;
+  private final WebServer ibkr;
+  private final GatewayAgent agent;
+  private final AbortSignal aborts = new AbortSignal();
+  private final AtomicReference<Run> run = new AtomicReference<>(Run.NONE);
+  private final Thread holder;
+
+  /** A fence must come after a start that is on its way. */
+  private final Object starting = new Object();
+
+  /** The probe has delayed a login since IBKR was last seen. It may be wrong, so once is enough. */
+  private final AtomicBoolean objected = new AtomicBoolean();
+
+  /** The tool was stopped while it tried to get a session back, and no login was charged yet. */
+  private final AtomicBoolean failedByItself = new AtomicBoolean();
+
+  private volatile Countdown proven = Countdown.of(Duration.ZERO);
+
+  /** Runs while the API of a gateway that was logged in does not answer. */
+  private volatile @Nullable Countdown silence;
+
+  private volatile boolean readOnlyAgrees;
+
+  /**
+   * @param guard tells the agent, too, how long the gateway may run
+   * @param limits shared by all gateways of this node
+   * @param orders counts those of the trading programs that pass the relay
+   */
+  public ExternalDriver(
+      ExternalSettings settings, LeaseGuard guard, IbkrLimits limits, OrderWatch orders) {
+    super(new ApiSession(settings.api(), CALL), orders, settings.readOnly(), DRIVER);
+    this.settings = settings;
+    this.guard = guard;
+    this.ibkr = new WebServer(settings.gateway(), settings.upstream(), limits);
+    this.agent = new GatewayAgent(settings.socket());
+    this.holder = Thread.ofPlatform().daemon().name("hold-" + settings.gateway()).start(this::hold);
+  }
+
+  /** The daemon starts no process, so only the agent's word shows the gateway's end. */
+  public static GatewayTraces traces(ExternalSettings settings, Path stateDirectory) {
+    return new GatewayTraces(
+        settings.gateway(),
+        ImmutableList.of(),
+        stateDirectory.resolve("external-" + settings.gateway() + ".pid"),
+        settings.api().getPort(),
+        Optional.empty(),
+        Optional.of(settings.marker()));
+  }
+
+  /** Passes the lease on, so that the gateway stops in time even if this process freezes. */
+  private void hold() {
+    while (Countdown.of(HOLD_EVERY).pause(HOLD_EVERY)) {
+      Countdown silent = silence;
+      try {
+        if (silent != null && silent.isOver() && run.compareAndSet(Run.LOGGED_IN, Run.NONE)) {
+          failedByItself.set(true);
+          var _ = agent.stop(SHORT_STOP);
+        } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
+          agent.hold(guard.left(settings.gateway()).minus(settings.fence()));
+        }
+      } catch (DriverException e) {
+        LOG.warn(
+            "Lost the gateway's agent gateway={} reason=\"{}\"",
+            settings.gateway(),
+            e.getMessage());
+      }
+    }
+  }
+
+  /** Starts nothing. It ends what is left of an earlier login, and checks that one could begin. */
+  @Override
+  public GatewayStatus start() throws DriverException {
+    if (run.get() != Run.READY) {
+      AbortSignal.Work work = aborts.begin();
+      end();
+      var _ = agent.stop(SHORT_STOP);
+      agent.check();
+      if (!work.isAborted()) {
+        run.set(Run.READY);
+      }
+    }
+    return probe();
+  }
+
+  // ---- probing
+
+  @Override
+  public GatewayStatus probe() {
+    Run before = run.get();
+    if (before == Run.LOGGING_IN) {
+      return loggingIn();
+    }
+    if (before == Run.LOGGED_IN) {
+      return session();
+    }
+    Seen seen = agent.look();
+    if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
+      return loggingIn();
+    }
+    if (seen.activity() == Activity.STOPPED && before == Run.READY) {
+      return GatewayStatus.of(
+          ProcessState.LISTENING,
+          SessionState.LOGGED_OUT,
+          "The gateway is stopped, and could start");
+    }
+    if (before == Run.READY) {
+      run.compareAndSet(Run.READY, Run.NONE);
+    }
+    return switch (seen.activity()) {
+      case STOPPED, FAILED -> stopped("The gateway is stopped");
+      case STARTING, RUNNING ->
+          GatewayStatus.of(
+              ProcessState.LISTENING,
+              SessionState.NOT_ESTABLISHED,
+              "The gateway runs, although this node has not started it");
+      case STOPPING ->
+          GatewayStatus.of(ProcessState.UNKNOWN, SessionState.UNKNOWN, "The gateway is stopping");
+      case UNKNOWN -> GatewayStatus.of(ProcessState.UNKNOWN, SessionState.UNKNOWN, seen.detail());
+    };
+  }
+
+  private static GatewayStatus loggingIn() {
+    return GatewayStatus.of(
+        ProcessState.LISTENING, SessionState.UNKNOWN, "The gateway is logging in");
+  }
+
+  private static GatewayStatus stopped(String sentence) {
+    return GatewayStatus.of(ProcessState.STOPPED, SessionState.LOGGED_OUT, sentence);
+  }
+
+  /** An open port proves nothing, because the images have a proxy in front of the API. */
+  private GatewayStatus session() {
+    ApiSession.Health health = api.probe();
+    if (health.answers()) {
+      silence = null;
+      SessionState session = health.connected() ? SessionState.ESTABLISHED : SessionState.UNKNOWN;
+      return GatewayStatus.of(ProcessState.LISTENING, session, health.sentence())
+          .with(checkReadOnly())
+          .with(
+              new ProgramReport(
+                  "",
+                  api.versionWarning().stream()
+                      .map(words -> new Deadline(Deadline.VERSION, words, Optional.empty()))
+                      .collect(ImmutableList.toImmutableList())));
+    }
+    Seen seen = agent.look();
+    Countdown silent = silence;
+    if (seen.activity() == Activity.STOPPED || seen.activity() == Activity.FAILED) {
+      // A tool that gives up has tried for a while; one that closes for the day has not.
+      if (silent != null && settings.restart().minus(silent.left()).compareTo(CLOSING_MAX) > 0) {
+        failedByItself.set(true);
+      }
+      return stopped("The gateway has ended");
+    }
+    if (silent == null) {
+      silence = Countdown.of(settings.restart());
+    }
+    return GatewayStatus.of(
+            ProcessState.LISTENING,
+            SessionState.UNKNOWN,
+            "The gateway's API is silent, as during its daily restart")
+        .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"));
+  }
+
+  /** A tool sets this only some seconds after the login, so it is asked until it agrees. */
+  private SettingsCheck checkReadOnly() {
+    try {
+      readOnlyAgrees = readOnlyAgrees || api.use(TwsClient::isReadOnly) == settings.readOnly();
+      return readOnlyAgrees ? SettingsCheck.AGREES : objection("is " + !settings.readOnly());
+    } catch (DriverException _) {
+      return objection("is not known yet");
+    }
+  }
+
+  private SettingsCheck objection(String found) {
+    String sentence =
+        "external.read-only is %s, and the gateway's own setting %s: make them agree"
+            .formatted(settings.readOnly(), found);
+    return new SettingsCheck(sentence, "", sentence);
+  }
+
+  /** Only the gateway knows its login server, so IBKR's Web API stands in for that. */
+  @Override
+  public Reach reach() {
+    Reach now = proven.isOver() ? ibkr.apiReach() : Reach.THERE;
+    if (now == Reach.THERE) {
+      objected.set(false);
+    }
+    return now;
+  }
+
+  // ---- logging in
+
+  @Override
+  public LoginResult login(LoginPermit permit, LoginConversation conversation) {
+    AbortSignal.Work work = aborts.begin();
+    if (failedByItself.getAndSet(false)) {
+      return LoginResult.of(
+          Kind.NO_ANSWER, "The gateway did not get its session back by itself: its log says why");
+    }
+    if (reach().failed() && !objected.getAndSet(true)) {
+      return LoginResult.of(Kind.IBKR_AWAY, "IBKR's Web API cannot be reached, or reports a fault");
+    }
+    try {
+      synchronized (starting) {
+        conversation.checkEntitled();
+        if (work.isAborted()) {
+          return LoginResult.of(Kind.ABANDONED, "the gateway is being stopped");
+        }
+        silence = null;
+        readOnlyAgrees = false;
+        run.set(Run.LOGGING_IN);
+        agent.start(permit.epoch());
+      }
+    } catch (LoginConversation.LoginAbandoned e) {
+      return LoginResult.of(Kind.ABANDONED, String.valueOf(e.getMessage()));
+    } catch (DriverException e) {
+      return failed(work, LoginResult.of(Kind.LOCAL_FAILURE, e.getMessage()));
+    }
+    LOG.info(
+        "Began login gateway={} attempt={} epoch={}",
+        settings.gateway(),
+        permit.attemptId(),
+        permit.epoch());
+    conversation.progress("Waiting for the gateway's own login");
+    LoginResult result = awaitSession(work);
+    // The login's connection has a limit that is too short for long lists.
+    api.close();
+    if (!result.reportsSuccess()) {
+      return failed(work, result);
+    }
+    proven = Countdown.of(LOGIN_PROVES_IBKR);
+    run.compareAndSet(Run.LOGGING_IN, Run.LOGGED_IN);
+    return result;
+  }
+
+  /** The time counts from when the gateway runs, since Docker may be slow to start it. */
+  private LoginResult awaitSession(AbortSignal.Work work) {
+    Countdown deadline = Countdown.of(settings.restart());
+    boolean runs = false;
+    while (!deadline.isOver() && !work.isAborted()) {
+      Seen seen = agent.look();
+      if (seen.activity() == Activity.FAILED || seen.activity() == Activity.STOPPED) {
+        return seen.detail().startsWith("it could not be started")
+            ? LoginResult.of(Kind.LOCAL_FAILURE, "The gateway: " + seen.detail())
+            : LoginResult.of(
+                Kind.NO_ANSWER, "The gateway has ended without a session: its log says why");
+      }
+      if (!runs && seen.activity() != Activity.STARTING) {
+        runs = true;
+        deadline = Countdown.of(settings.login());
+      }
+      Optional<LoginResult> result = runs ? askForAccounts() : Optional.empty();
+      if (result.isPresent()) {
+        return result.get();
+      }
+      if (!deadline.pause(POLL)) {
+        break;
+      }
+    }
+    return LoginResult.of(
+        Kind.NO_ANSWER,
+        "The gateway was stopped before it had a session: its log says why, and it has %d s for a login"
+            .formatted(settings.login().toSeconds()));
+  }
+
+  private Optional<LoginResult> askForAccounts() {
+    try {
+      return Optional.of(
+          ApiSession.objection(
+                  api.client(LOGIN_CALL).accounts(), settings.mode(), settings.account(), DRIVER)
+              .map(objection -> LoginResult.of(Kind.WRONG_MODE, objection))
+              .orElseGet(() -> LoginResult.of(Kind.SUBMITTED, "The login succeeded")));
+    } catch (DriverException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** If the stop fails, the agent repeats it: nothing holds the gateway now. */
+  private LoginResult failed(AbortSignal.Work work, LoginResult result) {
+    end();
+    try {
+      var _ = work.isAborted() || agent.stop(SHORT_STOP);
+    } catch (DriverException e) {
+      LOG.warn(
+          "Could not end the gateway after a failed login gateway={} reason=\"{}\"",
+          settings.gateway(),
+          e.getMessage());
+    }
+    return result;
+  }
+
+  @Override
+  public GatewayStatus reopen(boolean compete) throws DriverException {
+    throw DriverException.transientError("Only the gateway's own tool can open its session again");
+  }
+
+  // ---- stopping
+
+  @Override
+  public void logout(Duration timeout) throws DriverException {
+    end();
+    if (!agent.stop(timeout)) {
+      throw DriverException.transientError(
+          "The gateway did not stop within %d s and was killed: IBKR may keep the session for a while (a login on IBKR Mobile ends it)"
+              .formatted(timeout.toSeconds()));
+    }
+    LOG.info("Logged out gateway={}", settings.gateway());
+  }
+
+  @Override
+  public void fence(Duration timeout) throws DriverException {
+    aborts.abort();
+    synchronized (starting) {
+      end();
+    }
+    agent.fence(timeout);
+  }
+
+  private void end() {
+    run.set(Run.NONE);
+    api.close();
+  }
+
+  @Override
+  public void kill() throws DriverException {
+    if (run.get() != Run.LOGGED_IN) {
+      throw DriverException.transientError("The gateway is not running");
+    }
+    agent.kill();
+  }
+
+  @Override
+  public byte[] picture() throws DriverException {
+    throw DriverException.permanentError(
+        "The driver external does not see the gateway's windows: use your tool's own VNC");
+  }
+
+  @Override
+  public void close() {
+    aborts.abort();
+    holder.interrupt();
+    api.close();
+    agent.close();
+  }
+}

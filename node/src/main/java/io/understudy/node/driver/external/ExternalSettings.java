@@ -1,0 +1,49 @@
+package io.understudy.node.driver.external;
+
+import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.Mode;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The driver's settings.
+ *
+ * @param marker exists until the agent has seen the gateway's end
+ * @param account that must be among those of the login; empty if any will do
+ * @param upstream shows whether IBKR is away
+ * @param login from the start of the gateway until its API names the accounts
+ * @param restart how long the API of a gateway that was logged in may be silent
+ * @param fence how long before the lease's end the gateway must begin to stop
+ */
+public record ExternalSettings(
+    GatewayId gateway,
+    Path socket,
+    Path marker,
+    InetSocketAddress api,
+    Mode mode,
+    boolean readOnly,
+    Optional<String> account,
+    URI upstream,
+    Duration login,
+    Duration restart,
+    Duration fence) {
+  public static ExternalSettings of(GatewayConfig gateway) {
+    return new ExternalSettings(
+        gateway.id(),
+        gateway.path(GatewayKeys.EXTERNAL_SOCKET),
+        gateway.path(GatewayKeys.EXTERNAL_MARKER),
+        new InetSocketAddress(gateway.get(GatewayKeys.EXTERNAL_ADDRESS), gateway.programPort()),
+        gateway.get(GatewayKeys.MODE),
+        gateway.get(GatewayKeys.EXTERNAL_READ_ONLY),
+        gateway.find(GatewayKeys.EXTERNAL_ACCOUNT),
+        gateway.get(GatewayKeys.EXTERNAL_UPSTREAM),
+        gateway.get(GatewayKeys.LOGIN_TIMEOUT),
+        gateway.get(GatewayKeys.START_TIMEOUT),
+        gateway.get(GatewayKeys.FENCE_TIMEOUT));
+  }
+}

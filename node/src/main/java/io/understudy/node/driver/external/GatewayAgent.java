@@ -1,0 +1,127 @@
+package io.understudy.node.driver.external;
+
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.driver.engine.AgentLine;
+import io.understudy.node.spi.DriverException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * Root's agent for one gateway, {@code engine-gateway.sh} of the bundle. It stops the gateway when
+ * the connection that started it ends, or is silent for longer than it was told. Any thread.
+ */
+final class GatewayAgent implements AutoCloseable {
+  /** The agent gives each program that it asks 4 s. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** Compose may take 20 s to read a project. */
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The time to kill a gateway, and to see its end. */
+  private static final Duration KILL_TIME = Duration.ofMillis(500);
+
+  private static final String ERROR = "error: ";
+
+  /** What runs, whoever started it. */
+  enum Activity {
+    STOPPED,
+    STARTING,
+    RUNNING,
+    STOPPING,
+    /** It was started, and has ended or could not begin. */
+    FAILED,
+    UNKNOWN
+  }
+
+  record Seen(Activity activity, String detail) {}
+
+  private final Path socket;
+
+  // One each, so that neither a slow probe nor a slow logout holds the others up.
+  private final AgentLine control;
+  private final AgentLine watch;
+  private final AgentLine fence;
+
+  GatewayAgent(Path socket) {
+    this.socket = socket;
+    control = new AgentLine(socket);
+    watch = new AgentLine(socket);
+    fence = new AgentLine(socket);
+  }
+
+  /** Fails if a start could not succeed, as when the image is missing. */
+  void check() throws DriverException {
+    var _ = ask(control, "ready", CHECK_TIMEOUT);
+  }
+
+  void start(Epoch epoch) throws DriverException {
+    var _ = ask(control, "start " + epoch.number() + " clean", TIMEOUT);
+  }
+
+  /** The gateway may run for so long without a further word. */
+  void hold(Duration time) throws DriverException {
+    var _ = ask(control, "hold " + Math.max(1, time.toMillis()), TIMEOUT);
+  }
+
+  /** Returns whether it has ended by itself, and was not killed. */
+  boolean stop(Duration timeout) throws DriverException {
+    return stop(control, timeout);
+  }
+
+  /** The same, also while another call waits. */
+  void fence(Duration timeout) throws DriverException {
+    var _ = stop(fence, timeout);
+  }
+
+  void kill() throws DriverException {
+    var _ = ask(fence, "stop 0", TIMEOUT);
+  }
+
+  private boolean stop(AgentLine line, Duration timeout) throws DriverException {
+    return ask(line, "stop " + Math.max(0, timeout.minus(KILL_TIME).toMillis()), timeout)
+        .equals("ok");
+  }
+
+  Seen look() {
+    try {
+      String[] words = ask(watch, "look", TIMEOUT).split(" ", 2);
+      return new Seen(
+          switch (words[0]) {
+            case "stopped" -> Activity.STOPPED;
+            case "starting" -> Activity.STARTING;
+            case "running" -> Activity.RUNNING;
+            case "stopping" -> Activity.STOPPING;
+            case "failed" -> Activity.FAILED;
+            default -> Activity.UNKNOWN;
+          },
+          words.length > 1 ? words[1] : "");
+    } catch (DriverException e) {
+      return new Seen(Activity.UNKNOWN, e.getMessage());
+    }
+  }
+
+  private String ask(AgentLine line, String request, Duration timeout) throws DriverException {
+    try {
+      String answer = line.askInTurn(request, timeout);
+      if (answer.startsWith(ERROR)) {
+        throw DriverException.transientError(answer.substring(ERROR.length()));
+      }
+      return answer;
+    } catch (IOException e) {
+      throw DriverException.transientError(
+          "the gateway's agent at %s does not answer: %s (run understudy cluster doctor on this node)"
+              .formatted(
+                  socket, Objects.requireNonNullElse(e.getMessage(), "the connection is closed")),
+          e);
+    }
+  }
+
+  @Override
+  public void close() {
+    control.close();
+    watch.close();
+    fence.close();
+  }
+}

@@ -1,0 +1,192 @@
+package io.understudy.node.driver.external;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.LoginConversation;
+import io.understudy.node.spi.Secret;
+import io.understudy.settings.gateway.Mode;
+import io.understudy.simulator.ports.FreePorts;
+import io.understudy.testing.Waits;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A gateway that never gets a session. The demo and the storm run one that does. */
+final class ExternalDriverTest implements LoginConversation {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  @TempDir private Path folder;
+  private final ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private Optional<ExternalDriver> made = Optional.empty();
+  private volatile String look = "stopped";
+  private volatile String ready = "ok";
+  private volatile boolean entitled = true;
+
+  ExternalDriverTest() throws IOException {}
+
+  /** IBKR cannot be reached, which delays only the first login. */
+  private ExternalDriver driver(Duration login) throws IOException {
+    socket.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+    var _ = Thread.ofVirtual().start(this::accept);
+    LeaseGuard guard =
+        new LeaseGuard() {
+          @Override
+          public boolean permits(GatewayId gateway, Epoch epoch) {
+            return true;
+          }
+
+          @Override
+          public Duration left(GatewayId gateway) {
+            return Duration.ofSeconds(9);
+          }
+        };
+    int closed = FreePorts.next();
+    ExternalSettings settings =
+        new ExternalSettings(
+            new GatewayId("live"),
+            folder.resolve("s"),
+            folder.resolve("marker"),
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), closed),
+            Mode.LIVE,
+            false,
+            Optional.empty(),
+            URI.create("http://127.0.0.1:" + closed),
+            login,
+            LONG,
+            Duration.ofSeconds(3));
+    ExternalDriver driver =
+        new ExternalDriver(
+            settings, guard, new IbkrLimits(folder, InstantSource.system()), new OrderWatch());
+    made = Optional.of(driver);
+    assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.IBKR_AWAY);
+    return driver;
+  }
+
+  private LoginResult.Kind logIn(ExternalDriver driver) {
+    return driver.login(new LoginPermit("attempt", new Epoch(7), false), this).kind();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    made.ifPresent(ExternalDriver::close);
+    socket.close();
+  }
+
+  @Test
+  void aStandbyStartsNothingAndIsReadyOnlyIfAStartCouldSucceed() throws Exception {
+    ExternalDriver driver = driver(LONG);
+    ready = "error: Docker lacks the image";
+    assertThatThrownBy(driver::start).hasMessage("Docker lacks the image");
+    assertThat(driver.probe().process()).isEqualTo(ProcessState.STOPPED);
+
+    ready = "ok";
+    assertThat(driver.start().process()).isEqualTo(ProcessState.LISTENING);
+    assertThat(driver.probe().harmless()).isTrue();
+    assertThat(requests).noneMatch(request -> request.startsWith("start"));
+
+    look = "running it was not started by Understudy";
+    assertThat(driver.probe().session()).isEqualTo(SessionState.NOT_ESTABLISHED);
+  }
+
+  @Test
+  void nothingIsStartedWithoutTheRightToLogIn() throws Exception {
+    ExternalDriver driver = driver(LONG);
+    entitled = false;
+
+    assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.ABANDONED);
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void aStartWithoutASessionIsStoppedAndMayHaveFailed() throws Exception {
+    ExternalDriver driver = driver(Duration.ofMillis(100));
+
+    assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.NO_ANSWER);
+    assertThat(requests).containsOnlyOnce("start 7 clean");
+    assertThat(look).isEqualTo("stopped");
+  }
+
+  @Test
+  void theAgentLearnsOfTheLeaseAndAFenceCutsALoginShort() throws Exception {
+    ExternalDriver driver = driver(LONG.multipliedBy(10));
+    CompletableFuture<LoginResult.Kind> login = CompletableFuture.supplyAsync(() -> logIn(driver));
+    Waits.await().until(() -> requests.contains("hold 6000"));
+
+    driver.fence(Duration.ofSeconds(3));
+
+    assertThat(login).succeedsWithin(LONG).isEqualTo(LoginResult.Kind.NO_ANSWER);
+    assertThat(requests).contains("stop 2500");
+    assertThat(driver.probe().harmless()).isTrue();
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        SocketChannel connection = socket.accept();
+        var _ = Thread.ofVirtual().start(() -> serve(connection));
+      }
+    } catch (IOException _) {
+      // The test is over.
+    }
+  }
+
+  private void serve(SocketChannel connection) {
+    try (BufferedReader lines = new BufferedReader(Channels.newReader(connection, UTF_8))) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        requests.add(line);
+        if (line.matches("(start|stop) .*")) {
+          look = line.startsWith("start") ? "running" : "stopped";
+        }
+        connection.write(
+            UTF_8.encode(
+                (line.equals("look") ? look : line.equals("ready") ? ready : "ok") + "\n"));
+      }
+    } catch (IOException _) {
+      // The driver was closed.
+    }
+  }
+
+  @Override
+  public Secret requestCode(Duration timeout) {
+    throw new AssertionError("the tool has its own second factor");
+  }
+
+  @Override
+  public void checkEntitled() throws LoginAbandoned {
+    if (!entitled) {
+      throw new LoginAbandoned("this node no longer leads");
+    }
+  }
+
+  @Override
+  public void progress(String sentence) {}
+}

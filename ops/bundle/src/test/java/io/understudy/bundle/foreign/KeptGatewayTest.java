@@ -1,0 +1,111 @@
+package io.understudy.bundle.foreign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.understudy.bundle.cluster.GatewayDraft;
+import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.MaintenanceRegion;
+import io.understudy.settings.gateway.SecondFactor;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class KeptGatewayTest {
+  private static final String LIVE = "TWS_PASSWORD: secret, TRADING_MODE: live";
+
+  @TempDir private Path root;
+
+  @Test
+  void aGatewayAloneKeepsItsPublishedPortAndItsSecrets() throws Exception {
+    Import kept =
+        new Folder(root).gateway(LIVE, "ports: ['127.0.0.1:4101:4003']").kept("compose.yml");
+
+    GatewayDraft gateway = kept.gateways().getFirst();
+    assertThat(gateway.driver()).isEqualTo(Driver.EXTERNAL);
+    assertThat(gateway.relayPort()).isEqualTo(4101);
+    assertThat(gateway.programKeys()).containsEntry("api-port", "4003");
+    assertThat(gateway.engine()).isEmpty();
+    assertThat(gateway.secondFactor()).isEqualTo(SecondFactor.PUSH);
+    assertThat(kept.secrets()).isEmpty();
+    assertThat(kept.missing()).isEmpty();
+  }
+
+  @Test
+  void anEngineWithTheSameVariablesFindsTheRelayWhereItsGatewayWas() throws Exception {
+    Import kept =
+        new Folder(root)
+            .file("ib.env", "TWS_USERID=trader01", "TRADING_MODE=live", "TWOFACTOR_CODE=JBSWY3DP")
+            .file(
+                "compose.yml",
+                "services:",
+                "  gw: {image: ibg-controller, env_file: ib.env, ports: ['4001:4003']}",
+                "  bot: {image: bot, env_file: ib.env, depends_on: [gw]}")
+            .kept("compose.yml");
+
+    GatewayDraft gateway = kept.gateways().getFirst();
+    assertThat(gateway.relayPort()).isEqualTo(4003);
+    assertThat(gateway.programKeys()).containsEntry("service", "\"gw\"");
+    assertThat(gateway.engine()).contains(gateway.programKeys().get("compose"));
+    assertThat(gateway.secondFactor()).isEqualTo(SecondFactor.TOTP);
+    assertThat(kept.changes()).anyMatch(change -> change.contains("(bot)"));
+  }
+
+  @Test
+  void twoLoginsInOneContainerAreNotKept() throws Exception {
+    Folder both = new Folder(root).gateway("TRADING_MODE: both");
+
+    assertThatThrownBy(() -> both.kept("compose.yml")).hasMessageContaining("two logins");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "IBKR_READ_ONLY_API: 'true'",
+        "IBKR_READ_ONLY_API_FILE: /run/secrets/mode",
+        "IBC_READ_ONLY_LOGIN: 'true'",
+        "IBC_READ_ONLY_API: 'no', IBKR_READ_ONLY_API: 'YES'"
+      })
+  void aReadOnlyGatewayStaysSo(String variables) throws Exception {
+    Folder folder = new Folder(root).gateway(LIVE + ", " + variables);
+
+    assertThat(folder.imported("compose.yml").gateways().getFirst().readOnly()).isTrue();
+    assertThat(folder.kept("compose.yml").gateways().getFirst().readOnly()).isTrue();
+  }
+
+  @Test
+  void theNamesOfIbcontrollerAreKnown() throws Exception {
+    GatewayDraft gateway =
+        new Folder(root)
+            .gateway(
+                LIVE
+                    + ", IBKR_AUTO_RESTART_TIME: '05:05 PM', IBKR_MASTER_API_CLIENT_ID: '1',"
+                    + " IBC_TIME_ZONE: Europe/Zurich, IBKR_API_PRECAUTIONS_BYPASS_BOND_WARNING: 'true'")
+            .imported("compose.yml")
+            .gateways()
+            .getFirst();
+
+    assertThat(gateway.restartTime()).contains(LocalTime.of(17, 5));
+    assertThat(gateway.programKeys())
+        .containsEntry("master-client-id", "1")
+        .containsEntry("time-zone", "Europe/Zurich")
+        .containsEntry("bypass-precautions", "[bond]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "IB_REGION: Europe, EUROPE",
+    "IB_REGION: China, ASIA_PACIFIC",
+    "TWS_SERVER: hdc1.ibllc.com, ASIA_PACIFIC",
+    "TWS_SERVER: cdc1.ibllc.com, NORTH_AMERICA"
+  })
+  void theRegionIsThatOfTheAccount(String variable, MaintenanceRegion region) throws Exception {
+    Import taken = new Folder(root).gateway(LIVE + ", " + variable).imported("compose.yml");
+
+    assertThat(taken.gateways().getFirst().region()).isEqualTo(region);
+  }
+}

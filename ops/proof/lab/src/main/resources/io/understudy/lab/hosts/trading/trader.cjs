@@ -1,0 +1,52 @@
+// trader.cjs HOST:PORT NAME [forever]: places an order with the reference NAME-TIME over the TWS API.
+// With "forever" it places one each second, and connects again whenever it has to.
+'use strict';
+const net = require('node:net');
+
+const [host, port] = process.argv[2].split(':');
+const name = process.argv[3];
+const forever = process.argv[4] === 'forever';
+
+function frame(text) {
+  const length = Buffer.alloc(4);
+  length.writeUInt32BE(text.length);
+  return Buffer.concat([length, Buffer.from(text)]);
+}
+const message = (fields) => frame(`${fields.replaceAll(',', '\0')}\0`);
+
+function connect() {
+  const socket = net.connect({ host, port, timeout: 4000 });
+  let received = Buffer.alloc(0);
+  let greeted = false;
+  let id = 0;
+  let timer;
+  const place = () =>
+    socket.write(message(`3,${id++},265598,AAPL,STK,,0,,,SMART,,USD,,,,,BUY,1,LMT,1.5,,DAY,,,,0,${name}-${Date.now()},1`));
+  const take = (fields) => {
+    if (!greeted) {
+      greeted = true;
+      socket.write(message(`71,2,${forever ? 1 : 77},`));
+    } else if (fields[0] === '9' && id === 0) {
+      id = Number(fields[2]);
+      place();
+      timer = forever ? setInterval(place, 1000) : setTimeout(() => socket.destroy(), 1000);
+    }
+  };
+  socket.write(Buffer.concat([Buffer.from('API\0'), frame('v100..176')]));
+  socket.on('data', (bytes) => {
+    received = Buffer.concat([received, bytes]);
+    while (received.length >= 4 && received.length >= 4 + received.readUInt32BE()) {
+      const end = 4 + received.readUInt32BE();
+      take(received.toString('utf8', 4, end).split('\0'));
+      received = received.subarray(end);
+    }
+  });
+  socket.on('timeout', () => socket.destroy());
+  socket.on('error', () => {});
+  socket.on('close', () => {
+    clearInterval(timer);
+    if (forever) setTimeout(connect, 1000);
+  });
+}
+
+connect();
