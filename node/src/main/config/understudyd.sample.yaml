@@ -85,13 +85,13 @@ gateways:
   live:
     # The keys of this gateway are generated.
 
-    # How the nodes reach IBKR. Values: client-portal, ib-gateway, web-api.
+    # How the nodes reach IBKR. Values: client-portal, ib-gateway, web-api, external.
     driver: client-portal  # required
 
     # The kind of account. Values: live, paper.
     mode: live  # required
 
-    # The IBKR user name.
+    # The IBKR user name. Only with driver client-portal or ib-gateway or web-api.
     username-file: /etc/understudy/secrets/live-username  # required
 
     # Its password. Only with driver client-portal or ib-gateway.
@@ -110,10 +110,12 @@ gateways:
       # The wait for a typed code. Values: 100ms to 10m.
       code-timeout: 2m
 
-    # Whether to take the session back, once, when somebody else logs in. Values: retake, yield.
+    # Whether to take the session back, once, when somebody else logs in. Only with driver
+    # client-portal or ib-gateway or web-api. Values: retake, yield.
     competing-session: retake
 
-    # Whether standbys run the program, logged out.
+    # Whether standbys run the program, logged out. Only with driver client-portal or ib-gateway or
+    # web-api.
     warm-standby: true
 
     # IBKR's Client Portal Gateway. Only with driver client-portal.
@@ -299,6 +301,25 @@ gateways:
     #   # to programs that read it. Values: auto, true, false.
     #   count-orders: auto
 
+    # Your own IB Gateway, with a tool that logs it in. Only with driver external.
+    # external:
+    #   # Whether your tool makes the API refuse orders.
+    #   read-only: false
+    #   # Whether your tool logs in without a tap or a typed code.
+    #   unattended: true
+    #   # An account that must belong to the login. Default: any.
+    #   account: U1234567
+    #   # The server that shows IBKR's outages.
+    #   upstream: https://api.ibkr.com
+    #   # The local port behind the relay. Values: 1 to 65535.
+    #   listen-port: 5000
+    #   # The address of this host that has that port.
+    #   address: "127.0.0.1"
+    #   # The socket of the agent that runs it. Required.
+    #   socket: /run/understudy-engine-live.gateway.socket
+    #   # The agent removes this file when it has ended. Required.
+    #   marker: /run/understudy-engine/live.gateway/started.conf
+
     # Where trading programs connect.
     relay:
       # The address for trading programs.
@@ -307,19 +328,19 @@ gateways:
       loopback: false
       # The other nodes' relays. Without them, a standby trusts the address in ZooKeeper.
       peers: {b: "10.77.0.2:4001"}
-      # Simultaneous connections; with ib-gateway, 31 at most. Values: 1 to 1000.
+      # Simultaneous connections; with the TWS API, 31 at most. Values: 1 to 1000.
       connections-max: 64
 
     # How long each step may take.
     timings:
-      # The wait for the program to start. Values: 100ms to 10m. Default: 30s, with ib-gateway 90s.
+      # The wait for the program to start. Values: 100ms to 10m. Default: 30s, with the TWS API 90s.
       start-timeout: 30s
       # The limit for a whole login. Values: 100ms to 10m. Default: 90s, or 60s more than the wait
-      # for a tap or a typed code.
+      # for a tap or a typed code; with external 40s.
       login-timeout: 90s
       # The wait for the session after a login. Values: 100ms to 10m.
       verify-timeout: 60s
-      # The limit for a planned logout. Values: 100ms to 10m. Default: 5s, with ib-gateway 30s.
+      # The limit for a planned logout. Values: 100ms to 10m. Default: 5s, with the TWS API 30s.
       logout-timeout: 5s
       # The limit for killing the gateway. The default is the maximum. Values: 50ms to 30s. Default:
       # the self-fence lead (a quarter of the session timeout) less 100ms.

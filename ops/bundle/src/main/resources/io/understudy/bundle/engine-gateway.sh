@@ -128,4 +128,4 @@ stop() { # [MILLIS]
   if end_gateway "${1:-$fence_millis}"; then answer "ok $KILLED"; else answer "error: it has not ended, or Docker or systemd does not answer"; fi
   unlock
 }
-release() { ! ours || stop; }
+release() { ! ours || stop "$fence_millis"; }
