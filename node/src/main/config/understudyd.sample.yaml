@@ -336,7 +336,7 @@ gateways:
       # The wait for the program to start. Values: 100ms to 10m. Default: 30s, with the TWS API 90s.
       start-timeout: 30s
       # The limit for a whole login. Values: 100ms to 10m. Default: 90s, or 60s more than the wait
-      # for a tap or a typed code; with external 40s.
+      # for a tap or a typed code; with external 40s or 60s.
       login-timeout: 90s
       # The wait for the session after a login. Values: 100ms to 10m.
       verify-timeout: 60s

@@ -269,7 +269,7 @@ public final class Rollout {
     Survey due = survey;
     if (survey.differs()) {
       // A node that has not joined the others yet cannot hand over before its installation.
-      if ((survey.upgrades() || survey.replacesProgram())
+      if ((survey.upgrades() || survey.replacesProgram() || survey.retiresGateway())
           && target.role().node()
           && !spared(target.id())
           && !joining(target)) {

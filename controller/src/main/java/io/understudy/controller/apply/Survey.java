@@ -80,6 +80,11 @@ record Survey(
             .anyMatch(each -> each.matches("packages .*understudy-(node|runtime)_.*"));
   }
 
+  /** Whether the agent of the user's own gateway goes, without which a leader cannot log out. */
+  boolean retiresGateway() {
+    return differences.stream().anyMatch(each -> each.endsWith(".gateway.conf is gone"));
+  }
+
   boolean replacesProgram() {
     return !fresh
         && differences.stream().anyMatch(each -> each.startsWith("replacement for IBKR's program"));
@@ -91,6 +96,7 @@ record Survey(
         && (daemonDue
             || upgrades()
             || replacesProgram()
+            || retiresGateway()
             || differences.stream()
                 .anyMatch(each ->
                     each.matches("file .*/(understudyd\\.(yaml|service)|engine-[^/]*\\.conf)")));

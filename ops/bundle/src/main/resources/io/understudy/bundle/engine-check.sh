@@ -4,7 +4,7 @@
 PREVIEW=false
 VOLUMES=/var/lib/docker/volumes
 # How units, programs and images of IBKR's gateways and their login tools are called.
-GATEWAY_NAMES='(^|[^a-z0-9])(ibc|ibcstart|ibcalpha|ibcontroller|ib[-_]?gateway|ibkr[-_](gateway|docker)|gatewaystart|twsstart|clientportal|ibeam|ibga|extrange/ibkr)(-docker)?([^a-z0-9_-]|$)'
+GATEWAY_NAMES='(^|[^a-z0-9])(ibc|ibcstart|ibcalpha|ibcontroller|ib[-_]?gateway|ibkr[-_](gateway|docker)|gatewaystart|twsstart|clientportal|ibeam|ibga|ibg-controller|ibctl|extrange/ibkr)(-docker)?([^a-z0-9_-]|$)'
 
 is_gateway() { [[ ${1,,} =~ $GATEWAY_NAMES ]]; } # TEXT
 is_gateway_unit() { [[ " ${gateway_units[*]} " == *" $1 "* ]]; } # UNIT

@@ -128,7 +128,12 @@ job_services() { # JSON
 # Sets PLAIN to what `up` runs, PROJECT to that with the timers' jobs, WHOLE to that with all profiles, and SERVICES to those that a start brings up.
 resolve() {
   local jobs
-  PLAIN=$(resolved) || return
+  if [ -z "$own_service$gateway_service" ]; then
+    PLAIN=$(resolved) || return
+  else
+    # Compose's own words may quote the gateway's password.
+    PLAIN=$(resolved 2>/dev/null) || { echo "Compose cannot read $compose, or its .env" >&2; return 1; }
+  fi
   PROJECT=$PLAIN WHOLE=$PLAIN
   if has_units && is_modern; then WHOLE=$(resolved --profile '*' 2>/dev/null) || WHOLE=$PROJECT; fi
   jobs=$(job_services "$WHOLE" | cut -d' ' -f1 | xargs) || { echo "systemd does not say which containers belong to timers" >&2; return 1; }

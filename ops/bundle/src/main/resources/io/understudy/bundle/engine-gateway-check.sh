@@ -32,8 +32,8 @@ check_end() { # SERVICE
 
 # Prints the first of these variables that has a value, as NAME=VALUE in lower case, or else the first name.
 setting() { # NAME...
-  query "$PROJECT" 'services.value.environment // {} | . as $all | $ARGS.positional | (map(select($all[.] // "" | . != "")) + .)[0]
-    | "\(.)=\($all[.] // "" | ascii_downcase)"' --args "$@"
+  query "$PROJECT" 'services.value.environment // {} | . as $all | $names | split(" ") | (map(select($all[.] // "" | . != "")) + .)[0]
+    | "\(.)=\($all[.] // "" | ascii_downcase)"' --arg names "$*"
 }
 is_set() { [[ $(setting "$@") == *=?* ]]; } # NAME...
 # Reports a setting whose value matches.

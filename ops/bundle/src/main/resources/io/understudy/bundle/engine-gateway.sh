@@ -17,6 +17,7 @@ list_parts() {
   if ! has_process; then all_parts; elif own_process >/dev/null; then echo up; else echo "down $own_service has ended"; fi
 }
 
+# It also stops a gateway that was started by hand, whose ports are open and whose logins nobody counts.
 look() {
   local parts
   read_started
@@ -28,6 +29,7 @@ look() {
     answer "unknown $(last_line <<<"$parts")"
   elif [ ! -e "$run/wanted" ]; then
     report_unwanted "$parts"
+    ! alive "$parts" || (lock 0 && [ ! -e "$run/started.conf" ] && end_gateway "$fence_millis") </dev/null >&2 &
   elif alive "$parts" && [[ $parts != *down\ * ]]; then
     answer running
   else
@@ -37,7 +39,6 @@ look() {
 
 # Replacing a list of the user's file needs this version.
 can_override() { is_modern && printf '2.24.4\n%s\n' "$(within 4 "${PROGRAM[@]}" version --short | tr -d v)" | sort --check=quiet --version-sort; }
-# Compose's own words are left out, because they may quote a password.
 obstacle() (
   local unit image
   for unit in "${units[@]}"; do
@@ -46,6 +47,7 @@ obstacle() (
   has_compose || exit 0
   [ -f "$compose" ] || { echo "$compose is missing"; exit; }
   { find_compose && resolve; } >/dev/null 2>&1 || { echo "Compose cannot read $compose"; exit; }
+  can_override || { echo "Docker Compose is older than 2.24.4"; exit; }
   image=$(images_used | cut -d' ' -f2)
   [ -n "$image" ] || { echo "$compose has no service $own_service"; exit; }
   containers 4 image inspect "$image" >/dev/null 2>&1 || echo "Docker does not answer, or lacks the image $image"
@@ -63,18 +65,24 @@ hold() { # MILLIS
 }
 
 # The container gets a bridge of its own, which the firewall closes. Only its API and its screen are published.
+# IBGA's first process ignores the signal to stop. Around midnight in New York, ibg-controller would wait longer than a login may take.
 write_override() {
   local text
   text=$(query "$PROJECT" '{services: (.services | map_values({restart: "no", "depends_on!": {}, "links!": [], "networks!": ["understudy"],
-      "ports!": ([.ports[]? | select(.target | IN(3389, 5800, 5900))] + ["\($published):\($api)"])} + if .network_mode then {network_mode: "!reset"} else {} end)),
+      "ports!": ([.ports[]? | select(.target | IN(3389, 5800, 5900))] + ["\($published):\($api)"]),
+      environment: {CCP_MAINTENANCE_RECOVERY_DELAY_SECONDS: "0"}}
+      + (if .environment.IB_USERNAME then {init: true} else {} end) + if .network_mode then {network_mode: "!reset"} else {} end)),
     networks: {understudy: {name: $bridge, driver_opts: {($option): $bridge}}}}' --arg published "$published" --arg api "$api_port") &&
     keep_override <<<"${text//\"!reset\"/!reset null}"
 }
+starts() { inventory | awk '$2 != "created" { print $7 }'; }
 compose_start() (
-  local name
+  local name before after
   rm -f "$run/process"
   remove_replacements
-  find_compose && resolve && write_override && bring_up 60 --no-deps "$own_service" || exit
+  before=$(starts) && find_compose && resolve && write_override || exit
+  # A failure is free only if the tool has certainly not run.
+  bring_up 60 --no-deps "$own_service" || { [ $? = 124 ] || ! after=$(starts) || [[ $before != *"$after"* ]]; } || exit
   name=$(living) && [ -n "$name" ] || exit 0
   containers 4 inspect --format '{{.State.Pid}} {{.Id}} {{or .Config.StopSignal "TERM"}}' "$name" >"$run/process.next" && mv "$run/process.next" "$run/process"
   exit 0
@@ -91,12 +99,12 @@ signal_gateway() { # TERM|KILL
     living | while read -r name; do containers 4 kill --signal "$1" "$name"; done
   fi
 }
-# Sets KILLED. A gateway that is killed may leave its session occupied, so one that no lease covers gets all the time of a logout.
+# Sets KILLED. A gateway that is killed may leave its session occupied, so the user's last own run gets all the time of a logout.
 end_gateway() { # MILLIS
   local begun limit=$(($1 / 10)) name
   KILLED=''
   read_started
-  [ -e "$run/started.conf" ] || limit=$((stop_seconds * 100))
+  [[ -e $run/started.conf || -e $run/known ]] || limit=$((stop_seconds * 100))
   rm -f "$run/wanted"
   if [ -e "$run/starting" ]; then
     kill -KILL -- "-$(<"$run/starter")" 2>/dev/null
@@ -120,6 +128,7 @@ end_gateway() { # MILLIS
     done
   fi
   rm -f "$run"/{started.conf,process}
+  touch "$run/known"
 }
 # It does not wait for the lock: a fence must overtake a start or a logout.
 stop() { # [MILLIS]

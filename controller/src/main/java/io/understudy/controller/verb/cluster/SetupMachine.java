@@ -144,6 +144,16 @@ record SetupMachine(
     }
   }
 
+  /** Before the installation, which stops the user's containers. */
+  void requireCompose() throws IOException, InterruptedException {
+    run(
+        "The driver external needs Docker Compose 2.24.4 or later: install it.",
+        List.of(
+            "sh",
+            "-c",
+            "{ echo 2.24.4; docker compose version --short || echo 0; } | tr -d v | sort -CV"));
+  }
+
   /** Runs a program, which has to succeed. */
   void run(String failure, List<String> command) throws IOException, InterruptedException {
     if (programs.run(command) != 0) {

@@ -20,6 +20,7 @@ import io.understudy.controller.webapi.KeyFolder;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
+import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
 import java.io.IOException;
@@ -153,6 +154,9 @@ public final class SetupVerb implements Callable<Integer> {
         describe(user, folder);
       }
       cluster = described(folder);
+      if (gatewayOf(cluster).values().find(GatewayKeys.EXTERNAL_COMPOSE).isPresent()) {
+        machine.requireCompose();
+      }
       packKeys(folder, gatewayOf(cluster));
       step(1, "Making keys, certificates and services in " + folder.path());
       quietly("cluster", "render", "-f", "" + folder.file(), "--out", "" + folder.bundles());

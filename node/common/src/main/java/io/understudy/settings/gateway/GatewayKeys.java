@@ -489,10 +489,10 @@ public final class GatewayKeys {
   public static final Key<Duration> LOGIN_TIMEOUT =
       key("timings.login-timeout", STEP, "The limit for a whole login.")
           .byDefault(
-              "90s, or 60s more than the wait for a tap or a typed code; with external 40s",
+              "90s, or 60s more than the wait for a tap or a typed code; with external 40s or 60s",
               values ->
                   values.get(DRIVER) == Driver.EXTERNAL
-                      ? THREE_TOOL_LOGINS
+                      ? THREE_TOOL_LOGINS.plusSeconds(values.get(EXTERNAL_UNATTENDED) ? 0 : 20)
                       : Comparators.max(
                           ofSeconds(90), GatewayRules.secondFactorWait(values).plusSeconds(60)))
           .shown("90s");

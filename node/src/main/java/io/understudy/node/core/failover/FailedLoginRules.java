@@ -40,6 +40,11 @@ final class FailedLoginRules {
       case CREDENTIALS_REFUSED, CODE_REFUSED, VERSION_REFUSED, SUBMITTED, SESSION_RETAKEN ->
           prepareAt(cell, tries.failed(0, result.detail()), soon);
       case NO_ANSWER, FORM_RETURNED -> {
+        // Two more starts while its owner sleeps would leave none for the morning.
+        if (cell.settings.loginBudget().byTool() && cell.settings.secondFactor().needsOperator()) {
+          needOperator(cell, result);
+          return;
+        }
         // The program may hang: the next login gets a new one.
         cell.wakeAt(soon);
         cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).byIbkr(), soon));

@@ -51,6 +51,9 @@ public final class ExternalDriver extends TwsGateway {
 
   private static final Duration CLOSING_MAX = Duration.ofSeconds(20);
 
+  private static final Duration CHECK_EVERY = Duration.ofMinutes(1);
+  private static final Duration SETTLING = Duration.ofMinutes(1);
+
   /** For a gateway that has no session to end. */
   private static final Duration SHORT_STOP = Duration.ofSeconds(4);
 
@@ -88,6 +91,11 @@ public final class ExternalDriver extends TwsGateway {
   private volatile @Nullable Countdown silence;
 
   private volatile boolean readOnlyAgrees;
+
+  /** Runs while the tool may still change the gateway's settings. */
+  private volatile Countdown settling = Countdown.of(Duration.ZERO);
+
+  private volatile Countdown checked = Countdown.of(Duration.ZERO);
 
   /**
    * @param guard tells the agent, too, how long the gateway may run
@@ -143,6 +151,7 @@ public final class ExternalDriver extends TwsGateway {
       end();
       var _ = agent.stop(SHORT_STOP);
       agent.check();
+      checked = Countdown.of(CHECK_EVERY);
       if (!work.isAborted()) {
         run.set(Run.READY);
       }
@@ -165,7 +174,7 @@ public final class ExternalDriver extends TwsGateway {
     if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
       return loggingIn();
     }
-    if (seen.activity() == Activity.STOPPED && before == Run.READY) {
+    if (seen.activity() == Activity.STOPPED && before == Run.READY && couldStillStart()) {
       return GatewayStatus.of(
           ProcessState.LISTENING,
           SessionState.LOGGED_OUT,
@@ -187,6 +196,19 @@ public final class ExternalDriver extends TwsGateway {
     };
   }
 
+  /** The image may be pruned, since nothing uses it. The next start then says why it fails. */
+  private boolean couldStillStart() {
+    try {
+      if (checked.isOver()) {
+        agent.check();
+        checked = Countdown.of(CHECK_EVERY);
+      }
+      return true;
+    } catch (DriverException _) {
+      return false;
+    }
+  }
+
   private static GatewayStatus loggingIn() {
     return GatewayStatus.of(
         ProcessState.LISTENING, SessionState.UNKNOWN, "The gateway is logging in");
@@ -200,6 +222,9 @@ public final class ExternalDriver extends TwsGateway {
   private GatewayStatus session() {
     ApiSession.Health health = api.probe();
     if (health.answers()) {
+      if (silence != null) {
+        settling = Countdown.of(SETTLING);
+      }
       silence = null;
       SessionState session = health.connected() ? SessionState.ESTABLISHED : SessionState.UNKNOWN;
       return GatewayStatus.of(ProcessState.LISTENING, session, health.sentence())
@@ -230,10 +255,15 @@ public final class ExternalDriver extends TwsGateway {
         .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"));
   }
 
-  /** A tool sets this only some seconds after the login, so it is asked until it agrees. */
+  /**
+   * A tool sets this only some seconds after the login, so it is asked until it agrees. Read-only
+   * is IB Gateway's default, which the tool may still take away.
+   */
   private SettingsCheck checkReadOnly() {
     try {
-      readOnlyAgrees = readOnlyAgrees || api.use(TwsClient::isReadOnly) == settings.readOnly();
+      if (!readOnlyAgrees || (settings.readOnly() && !settling.isOver())) {
+        readOnlyAgrees = api.use(TwsClient::isReadOnly) == settings.readOnly();
+      }
       return readOnlyAgrees ? SettingsCheck.AGREES : objection("is " + !settings.readOnly());
     } catch (DriverException _) {
       return objection("is not known yet");
@@ -298,6 +328,7 @@ public final class ExternalDriver extends TwsGateway {
       return failed(work, result);
     }
     proven = Countdown.of(LOGIN_PROVES_IBKR);
+    settling = Countdown.of(SETTLING);
     run.compareAndSet(Run.LOGGING_IN, Run.LOGGED_IN);
     return result;
   }

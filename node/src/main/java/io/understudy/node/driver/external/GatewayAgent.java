@@ -53,7 +53,7 @@ final class GatewayAgent implements AutoCloseable {
 
   /** Fails if a start could not succeed, as when the image is missing. */
   void check() throws DriverException {
-    var _ = ask(control, "ready", CHECK_TIMEOUT);
+    var _ = ask(watch, "ready", CHECK_TIMEOUT);
   }
 
   void start(Epoch epoch) throws DriverException {

@@ -146,14 +146,13 @@ final class OneNode implements CoordinationDriver.Listener {
   }
 
   /** One whose gateway is logged in by the user's own tool. */
-  static OneNode begunWithTool(FakeEnsemble ensemble) throws DriverException {
+  static OneNode begunWithTool(FakeEnsemble ensemble, SecondFactorKind factor)
+      throws DriverException {
     ensemble.useBefore();
     LoginBudget budget = new LoginBudget(3, BACKOFF, Duration.ofSeconds(5), true);
     return begun(
         new OneNode(
-            ensemble,
-            cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of(), budget),
-            false));
+            ensemble, cell(factor, DrillSettings.DEFAULT, ImmutableList.of(), budget), false));
   }
 
   /** One whose time is within a window of IBKR's maintenance, for an hour. */

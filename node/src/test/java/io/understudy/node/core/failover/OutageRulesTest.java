@@ -133,7 +133,9 @@ final class OutageRulesTest {
 
   @Test
   void aToolIsStartedThreeTimesADayWithoutASession() throws DriverException {
-    node = OneNode.begunWithTool(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)));
+    node =
+        OneNode.begunWithTool(
+            new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.NONE);
     node.logsIn();
     Instant first = node.lastAttempt();
 
@@ -148,8 +150,22 @@ final class OutageRulesTest {
   }
 
   @Test
+  void aToolThatWaitsForATapKeepsItsStartsForTheOperator() throws DriverException {
+    FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
+    node = OneNode.begunWithTool(ensemble, SecondFactorKind.PUSH);
+    node.logsIn();
+
+    node.loginEnds(LoginResult.of(Kind.NO_ANSWER, "Nobody has tapped"));
+    node.waits(Duration.ofSeconds(1));
+
+    assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);
+  }
+
+  @Test
   void aToolsLastStartOfTheDayWaitsForIbkrsReturn() throws DriverException {
-    node = OneNode.begunWithTool(new FakeEnsemble(ImmutableList.of(OneNode.LIVE)));
+    node =
+        OneNode.begunWithTool(
+            new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.NONE);
     node.logsIn();
     node.ibkrIs(Reach.AWAY);
     logsInAt(failsAndAnnounces(Kind.NO_ANSWER));

@@ -55,7 +55,8 @@ final class GatewayWarnings {
   private static Stream<String> longLogin(Gateway gateway) {
     Duration safe = GatewayKeys.THREE_TOOL_LOGINS;
     return gateway.own().stream()
-        .filter(_ -> gateway.values().get(GatewayKeys.LOGIN_TIMEOUT).compareTo(safe) > 0)
+        .flatMap(_ -> gateway.values().chosen(GatewayKeys.LOGIN_TIMEOUT).stream())
+        .filter(limit -> limit.compareTo(safe) > 0)
         .map(_ ->
             "gateways.%s.timings.login-timeout: in more than %d s, your tool may submit a wrong password more than three times, and IBKR may lock the user"
                 .formatted(gateway.name(), safe.toSeconds()));

@@ -3,6 +3,7 @@ package io.understudy.bundle.foreign;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.gateway.Driver;
@@ -15,6 +16,9 @@ import java.util.TreeMap;
 final class KeptGateway {
   private static final String INSTEAD = ", or let the node log in with --driver ib-gateway";
 
+  /** The settings that matter to the node even if the tool logs in. */
+  private static final String STILL_CHECKED = "(?i).*(READ.?ONLY|MODE|REGION|TWS_SERVER).*";
+
   private KeptGateway() {}
 
   /**
@@ -25,9 +29,15 @@ final class KeptGateway {
     Container.Place place = place(setup, program, taken);
     GatewayDraft own = taken.gateways().getFirst();
     TreeMap<String, String> checks = new TreeMap<>();
+    checks.putAll(Maps.filterKeys(taken.checks(), name -> name.matches(STILL_CHECKED)));
     PortChoice ports = new PortChoice(setup, program);
     int offered = ports.offered(own.mode());
     int relay = ports.relay(own.mode(), place.bridged() ? offered : own.relayPort(), checks);
+    if (relay != own.relayPort()) {
+      checks.put(
+          "port " + own.relayPort(),
+          "is no longer published: programs on this host connect to %d instead".formatted(relay));
+    }
     if (own.readOnly()) {
       checks.put("read-only", "the gateway refuses orders, so external.read-only is set too");
     }

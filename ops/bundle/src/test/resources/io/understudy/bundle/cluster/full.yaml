@@ -64,6 +64,12 @@ gateways:
     relay-port: 4004
     program-port: 5004
     web-api: {upstream: https://ibkr.example.org, sign-query: false, client-token: true, count-orders: false, local-address: {alpha: 192.0.2.1}, public-address: {beta: 192.0.2.2}}
+  own:
+    driver: external
+    mode: paper
+    relay-port: 4005
+    program-port: 5005
+    external: {compose: /opt/own/compose.yaml}
 operators:
   anna: {role: operator, host: desk}
   bert: {role: viewer, host: laptop, devices: {phone: 192.168.7.40}}

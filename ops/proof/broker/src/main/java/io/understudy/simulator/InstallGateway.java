@@ -1,5 +1,6 @@
 package io.understudy.simulator;
 
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -28,7 +29,12 @@ public final class InstallGateway {
   private static final String PROGRAM = "ibgroup.web.core.iblink.router.clientportal.gw.jar";
   private static final List<Class<?>> LIBRARIES =
       List.of(
-          ObjectMapper.class, JsonFactory.class, JsonInclude.class, YAMLFactory.class, Yaml.class);
+          ObjectMapper.class,
+          JsonFactory.class,
+          JsonInclude.class,
+          YAMLFactory.class,
+          Yaml.class,
+          TimeBasedOneTimePasswordGenerator.class);
 
   private static final String CONF =
       """

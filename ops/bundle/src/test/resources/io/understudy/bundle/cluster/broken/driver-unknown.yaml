@@ -10,4 +10,4 @@ gateways:
 operators:
   anna: {role: operator, host: desk}
 # expected:
-#   gateways.live.driver (line 9): tws (expected: client-portal, ib-gateway, web-api)
+#   gateways.live.driver (line 9): tws (expected: client-portal, ib-gateway, web-api, external)
