@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 
 /**
  * A page of the runbooks, as far as it can be executed: the scenario that breaks the system first,
- * and in the page's order its steps and what else happens. The runbooks' README explains the
- * notation.
+ * and in the page's order its steps and what else happens. docs/development/runbooks.md explains
+ * the notation.
  *
  * @param name the file's name without its ending
  * @param stories those of the hosts' lab that do what the page says

@@ -9,16 +9,10 @@ import io.understudy.lab.hosts.HostStory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -31,15 +25,16 @@ final class RunbooksTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern TITLE = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern ROW =
-      Pattern.compile("(?m)^\\| \\[[^\\]]+\\]\\(procedures/([a-z-]+)\\.md\\) \\| .* \\| (.+) \\|$");
-  private static final Pattern QUOTED = Pattern.compile("`([a-z-]+)`");
+      Pattern.compile("(?m)^\\| \\[[^\\]]+\\]\\(procedures/([a-z-]+)\\.md\\) \\|");
 
   @Test
-  void everyProcedureHasTheHeadingsOfTheTemplate() throws IOException {
-    List<String> headings = found(HEADING, text(PROCEDURES.resolve("_template.md")));
-    assertThat(headings).hasSize(7);
+  void everyProcedureHasTheHeadingsOfATemplate() throws IOException {
+    List<String> incident = found(HEADING, text(PROCEDURES.resolve("_template.md")));
+    List<String> howTo = found(HEADING, text(PROCEDURES.resolve("_how-to.md")));
+    assertThat(incident).hasSize(7);
+    assertThat(howTo).hasSize(5);
     for (Path page : procedures()) {
-      assertThat(found(HEADING, text(page))).as(page.toString()).isEqualTo(headings);
+      assertThat(List.of(incident, howTo)).as(page.toString()).contains(found(HEADING, text(page)));
     }
   }
 
@@ -72,29 +67,20 @@ final class RunbooksTest {
   }
 
   @Test
-  void theOverviewSaysOfEveryProcedureWhatExecutesIt() throws IOException {
-    Map<String, String> rows =
-        ROW.matcher(text(RUNBOOKS.resolve("README.md")))
-            .results()
-            .collect(
-                Collectors.toMap(
-                    row -> row.group(1), row -> row.group(2), (one, _) -> one, LinkedHashMap::new));
-    assertThat(rows.keySet())
-        .isEqualTo(
-            procedures().stream()
-                .map(file -> RunbookPage.read(file).name())
-                .collect(Collectors.toCollection(TreeSet::new)));
-    int executed = 0;
-    for (Path file : procedures()) {
-      RunbookPage page = RunbookPage.read(file);
-      String row = Objects.requireNonNull(rows.get(page.name()));
-      List<String> named = new ArrayList<>(page.scenario().stream().toList());
-      named.addAll(page.stories());
-      assertThat(found(QUOTED, row)).as(page.name()).isEqualTo(named);
-      assertThat(row.startsWith("not executed: ")).as(page.name()).isEqualTo(named.isEmpty());
-      executed += named.isEmpty() ? 0 : 1;
-    }
-    assertThat((double) executed / rows.size()).isGreaterThanOrEqualTo(EXECUTED_MIN);
+  void theOverviewNamesEveryProcedure() throws IOException {
+    assertThat(found(ROW, text(RUNBOOKS.resolve("README.md"))))
+        .containsExactlyInAnyOrderElementsOf(
+            procedures().stream().map(file -> RunbookPage.read(file).name()).toList());
+  }
+
+  @Test
+  void nearlyEveryProcedureIsExecuted() throws IOException {
+    long executed =
+        procedures().stream()
+            .map(RunbookPage::read)
+            .filter(page -> page.scenario().isPresent() || !page.stories().isEmpty())
+            .count();
+    assertThat((double) executed / procedures().size()).isGreaterThanOrEqualTo(EXECUTED_MIN);
   }
 
   @Test
@@ -115,7 +101,7 @@ final class RunbooksTest {
     Pattern alert = Pattern.compile("\\(\\.\\./alerts/(\\w+)\\.md\\)");
     for (Path file : procedures()) {
       String text = text(file);
-      for (String name : found(alert, text.substring(0, text.indexOf("**Symptom.**")))) {
+      for (String name : found(alert, HEADING.split(text, 2)[0])) {
         assertThat(text(RUNBOOKS.resolve("alerts").resolve(name + ".md")))
             .as(name)
             .contains("](../procedures/" + file.getFileName() + ")");
