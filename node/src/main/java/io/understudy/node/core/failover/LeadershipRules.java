@@ -33,6 +33,10 @@ final class LeadershipRules {
   /** A busy machine may keep a program silent for a while, but not for this long. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(30);
 
+  private static final Duration OTHERS_LOGIN_MAX = Duration.ofSeconds(10);
+  private static final ImmutableList<Phase> TAKING_OVER =
+      ImmutableList.of(Phase.CLAIMING, Phase.FENCING, Phase.LOGGING_IN, Phase.VERIFYING);
+
   private LeadershipRules() {}
 
   static void standby(CellPass cell, Stage.Standby standby) {
@@ -310,10 +314,21 @@ final class LeadershipRules {
           case LISTENING -> false;
         };
     Optional<EffectId> start =
-        wanted && down && cell.due(standby.startAgainAt())
+        wanted && down && cell.due(standby.startAgainAt()) && !awaitsOthersLogin(cell)
             ? Optional.of(cell.effect(id -> new Effect.StartGateway(id, cell.gateway())))
             : Optional.empty();
     cell.stay(standby.with(start, silentSince));
+  }
+
+  /**
+   * A former leader's program and browser would start while its successor logs in, and the nodes
+   * may share a machine or a request limit.
+   */
+  private static boolean awaitsOthersLogin(CellPass cell) {
+    boolean elsewhere =
+        cell.switchover().filter(order -> !order.target().equals(cell.node.self())).isPresent()
+            || cell.elsewhere(other -> TAKING_OVER.contains(other.phase())).findAny().isPresent();
+    return elsewhere && !cell.due(cell.since().plus(OTHERS_LOGIN_MAX));
   }
 
   static void claiming(CellPass cell, Stage.Claiming claiming) {
