@@ -128,6 +128,13 @@ class RenderedNodeTest {
           web-api: {upstream: "http://127.0.0.1:8080", sign-query: false, client-token: true,
             public-address: 192.0.2.9, local-address: 192.0.2.2, upstream-timeout: 9s,
             orders-pause: 1s, count-orders: true}
+        own:
+          driver: external
+          mode: live
+          relay-port: 4004
+          program-port: 5004
+          external: {units: [ibc.service], read-only: true, unattended: false, account: U1234567,
+            upstream: "http://127.0.0.1:8080"}
       """;
 
   @SuppressWarnings("NullAway.Init") // Set before all tests.

@@ -223,6 +223,7 @@ final class BadInputTest {
   private LabNode start(String config) {
     Path file = write(config);
     return LabNode.start(
+        Optional.empty(),
         daemons,
         world().installation(),
         endpoints,
