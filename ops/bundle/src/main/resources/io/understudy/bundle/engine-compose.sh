@@ -210,7 +210,10 @@ compose_parts() {
 }
 
 # JSON is YAML, which has tags: a key that ends with "!" replaces the user's value, and is not merged with it.
-keep_override() { sed -E 's/^( *"[a-z_]+)!": /\1": !override /' >"$run/override.$BASHPID" && mv "$run/override.$BASHPID" "$run/override.yaml"; }
+keep_override() {
+  local next=$run/override.$BASHPID
+  sed -E 's/^( *"[a-z_]+)!": /\1": !override /' >"$next" && mv "$next" "$run/override.yaml"
+}
 # A service that has crashed is told so, and all lie in the slice that the copier pauses. The gateway's service gets a profile that is never
 # active, nothing depends on it, and its names lead to the relay.
 write_override() {
