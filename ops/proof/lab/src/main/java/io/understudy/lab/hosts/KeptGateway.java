@@ -25,6 +25,8 @@ record KeptGateway(FirstDay day) {
   private static final String ENGINE = "algo-trader-engine-1";
   private static final String TOOL_RUNS = "pgrep -f 'desktop[.]LoginTool'";
   private static final String BYPASS = "bypass";
+  private static final ImmutableList<String> REMEDIES =
+      ImmutableList.of("EXISTING_SESSION_DETECTED_ACTION=primaryoverride", "TWS_MASTER_CLIENT_ID=10007");
   private static final Duration CODE_STEP = Duration.ofSeconds(30);
 
   String byHand() {
@@ -39,27 +41,25 @@ record KeptGateway(FirstDay day) {
     DebianHost first = day.first();
     ImmutableList<String> lines = Readme.withOwnGateway(world().installation().root());
     var _ = day.types("cd ~/debs");
-    String shown = day.types(lines.get(1).replace("compose.yaml", HOME + "/compose.yaml"));
+    String setup = lines.get(1).replace("compose.yaml", HOME + "/compose.yaml");
+    String shown = day.terminal().typesAnyhow(FirstDay.LIMIT, setup).output();
     EngineSights.expect(shown, "What will change");
+    EngineSights.expect(shown, "follow the doctor's remedies");
+    REMEDIES.forEach(remedy -> EngineSights.expect(shown, "remedy: set " + remedy));
     if (shown.contains("at IBKR:") || first.succeeds("sh", "-c", TOOL_RUNS)) {
       throw new LabException("setup has asked for a secret, or has left the gateway running");
     }
+    followRemedies(first);
+    var _ = day.types(setup);
     lines.subList(2, lines.size()).forEach(day::types);
     awaitOrders(first, Instant.now());
     day.expectHealth(List.of(first));
-    EngineSights.expect(doctor(first), "EXISTING_SESSION_DETECTED_ACTION=primaryoverride");
-    EngineSights.expect(doctor(first), "TWS_MASTER_CLIENT_ID=10007");
-    return "the unchanged engine trades through the relay; the doctor names two settings";
+    return "the unchanged engine trades through the relay; the doctor has named two settings";
   }
 
   String grow() {
     prepare(world().host("standby"));
-    for (DebianHost node : world().nodes()) {
-      var _ =
-          node.shell(
-              "printf 'EXISTING_SESSION_DETECTED_ACTION=primaryoverride\\nTWS_MASTER_CLIENT_ID=10007\\n' >>%s/.env"
-                  .formatted(HOME));
-    }
+    followRemedies(world().host("standby"));
     Readme.in(world().installation().root()).toThree().forEach(day::types);
     DebianHost leader = leader();
     awaitOrders(leader, Instant.now());
@@ -225,8 +225,10 @@ record KeptGateway(FirstDay day) {
     return EngineCluster.leader(world());
   }
 
-  private static String doctor(DebianHost node) {
-    return node.says("understudy", "cluster", "doctor").replaceAll("\\s+", " ");
+  private static void followRemedies(DebianHost node) {
+    REMEDIES.forEach(line -> {
+      var _ = node.shell("echo %s >>%s/.env".formatted(line, HOME));
+    });
   }
 
   private static String startOf(DebianHost node, String container) {
