@@ -96,6 +96,28 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- In a bundle, the hosts' scripts lie in one folder. -->
+      <resource>
+        <directory>../host/alerts</directory>
+        <targetPath>io/understudy/bundle</targetPath>
+      </resource>
+      <resource>
+        <directory>../host/engine</directory>
+        <targetPath>io/understudy/bundle</targetPath>
+      </resource>
+      <resource>
+        <directory>../host/install</directory>
+        <targetPath>io/understudy/bundle</targetPath>
+      </resource>
+      <resource>
+        <directory>../host/network</directory>
+        <targetPath>io/understudy/bundle</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -93,7 +93,7 @@ build_is_current() {
     [ -d "$ROOT/$module/target/lib" ] && [ -d "$ROOT/$module/target/classes" ] || return 1
   done
   [ -z "$(find "$ROOT/pom.xml" "$ROOT/proto" "$ROOT/node" "$ROOT/controller" "$ROOT/ops" -name target -prune \
-    -o -type f \( -path '*/src/main/*' -o -name pom.xml \) -newer "$stamp" -print -quit)" ]
+    -o -type f \( -path '*/src/main/*' -o -path '*/ops/host/*' -o -name pom.xml \) -newer "$stamp" -print -quit)" ]
 }
 
 # After a build: makes the start-up caches. The command line's first call would otherwise make its own in the background; the others make

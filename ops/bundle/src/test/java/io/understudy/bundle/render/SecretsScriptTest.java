@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @SystemTier
 class SecretsScriptTest {
-  private static final Path SCRIPTS = Path.of("src/main/resources/io/understudy/bundle");
+  private static final Path SCRIPTS = Path.of("../host/install");
   private static final String READER =
       """
       #!/bin/bash

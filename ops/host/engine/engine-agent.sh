@@ -238,7 +238,7 @@ start() { # EPOCH HANDOVER
     rm -f "$run"/{wanted,starting,started.conf}
     answer "error: $run cannot be written (free some space in /run)"
   else
-    echo "Starting the engine of $GATEWAY: epoch=$1 handover=$2" >&2
+    if is_own_gateway; then echo "Starting the program of ${GATEWAY%.*}: epoch=$1"; else echo "Starting the engine of $GATEWAY: epoch=$1 handover=$2"; fi >&2
     set -m
     begin </dev/null >&2 &
     STARTER=$!
