@@ -278,7 +278,7 @@ public final class SetupVerb implements Callable<Integer> {
   private List<String> importChoices() {
     boolean offers = driver.isEmpty() && secondFactor.isEmpty() && (yes || questions.possible());
     boolean keeps =
-        offers && imported(true).isPresent()
+        (offers && imported(true).isPresent())
             ? answer(
                     Optional.empty(),
                     "Driver: external to keep your gateway and its login, or ib-gateway for the node's own",

@@ -114,7 +114,6 @@ class EngineAgentTest {
             1
             ok
             ok
-            ok
             stopped
             """);
   }
@@ -128,7 +127,7 @@ class EngineAgentTest {
             project '.services.trader.depends_on = {"ib-gateway": {}, migrate: {}} | .services["ib-gateway"] = {image: "a",
               ports: [{target: 4003, published: "4001"}], environment: {TWS_USERID: "trader", TWS_PASSWORD: "hunter2",
               EXISTING_SESSION_DETECTED_ACTION: "primary", RELOGIN_AFTER_TWOFA_TIMEOUT: "yes"}}'
-            start a 1 clean; grep ' up ' bin/calls; tr -d ' \\n' <$RUN/override.yaml; echo
+            start a 1 clean; grep ^up bin/calls; tr -d ' \\n' <$RUN/override.yaml; echo
             id() { echo 0; }; export -f id; AGENT=live.gateway agent a check
             """);
 

@@ -7,4 +7,4 @@ rm -r unpacked "$1"
 systemctl --quiet enable --now docker
 libraries() { ldd "$@" 2>/dev/null | grep -o '[[:space:]]/\(usr/\)\?lib[^ ]*' | tr -d '[:blank:]' | sort -u; }
 libraries java/bin/java java/lib/*.so java/lib/server/*.so | tar -chP -T - /etc/passwd | docker import - ib-gateway
-libraries /usr/bin/node | tar -chP -T - /usr/bin/node /usr/share/nodejs /etc/passwd trader.cjs | docker import - engine
+libraries /usr/bin/node | tar -chP --mtime=@0 --sort=name -T - /usr/bin/node /usr/share/nodejs trader.cjs | docker import - engine
