@@ -1,11 +1,11 @@
 package io.understudy.node;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.GatewayRecords;
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.OrderHold;

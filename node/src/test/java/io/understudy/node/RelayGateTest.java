@@ -5,7 +5,7 @@ import static io.understudy.node.testing.ClusterScript.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.core.engine.EngineRecord.Condition;
-import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleEngine;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import com.google.rpc.Status;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
-import io.understudy.node.core.failover.Command;
+import io.understudy.node.core.ports.Command;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.status.GatewayView;

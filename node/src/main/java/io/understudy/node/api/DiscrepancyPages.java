@@ -2,11 +2,11 @@ package io.understudy.node.api;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
-import io.understudy.node.core.failover.Rejection;
-import io.understudy.node.core.failover.TermResults;
+import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.TermResults;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;

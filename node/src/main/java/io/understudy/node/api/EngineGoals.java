@@ -4,7 +4,7 @@ import io.understudy.node.api.Verdict.Ending;
 import io.understudy.node.api.Verdict.Reached;
 import io.understudy.node.api.Verdict.Settling;
 import io.understudy.node.core.engine.EngineRecord;
-import io.understudy.node.core.failover.EngineView;
+import io.understudy.node.core.records.EngineView;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import io.understudy.v1.Result.Outcome;
 import java.time.Duration;

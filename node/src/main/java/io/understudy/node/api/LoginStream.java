@@ -2,10 +2,10 @@ package io.understudy.node.api;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.Rejection;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.v1.LoginRequest;

@@ -1,15 +1,15 @@
 package io.understudy.node.api;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.CommandAnswer;
-import io.understudy.node.core.failover.CommandAnswer.Accepted;
-import io.understudy.node.core.failover.CommandAnswer.Checked;
-import io.understudy.node.core.failover.CommandAnswer.Rejected;
-import io.understudy.node.core.failover.CommandAnswer.WouldDo;
-import io.understudy.node.core.failover.Rejection;
-import io.understudy.node.core.failover.UsedIds;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.CommandAnswer;
+import io.understudy.node.core.ports.CommandAnswer.Accepted;
+import io.understudy.node.core.ports.CommandAnswer.Checked;
+import io.understudy.node.core.ports.CommandAnswer.Rejected;
+import io.understudy.node.core.ports.CommandAnswer.WouldDo;
+import io.understudy.node.core.ports.Rejection;
+import io.understudy.node.core.ports.UsedIds;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.GatewayView;

@@ -1,9 +1,9 @@
 package io.understudy.node.api;
 
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.UsedIds;
 import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.UsedIds;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.GatewayView;
 import java.time.Instant;

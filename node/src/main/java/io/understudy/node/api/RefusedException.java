@@ -1,6 +1,6 @@
 package io.understudy.node.api;
 
-import io.understudy.node.core.failover.Rejection;
+import io.understudy.node.core.ports.Rejection;
 
 /** A request that is refused before it reaches the loop. */
 final class RefusedException extends Exception {

@@ -1,9 +1,9 @@
 package io.understudy.node.api;
 
-import io.understudy.node.core.failover.Rejection;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.Rejection;
+import io.understudy.node.desk.RestartDesk;
 import io.understudy.node.loop.NodeControl;
-import io.understudy.node.loop.RestartDesk;
 import io.understudy.node.spi.DriverException;
 import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.RestartProgramResponse;

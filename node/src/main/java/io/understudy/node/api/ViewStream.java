@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.understudy.node.loop.WindowDesk;
+import io.understudy.node.desk.WindowDesk;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ProgramWindows.Connection;
 import io.understudy.v1.ViewData;

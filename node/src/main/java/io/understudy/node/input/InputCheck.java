@@ -3,7 +3,7 @@ package io.understudy.node.input;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.NodeConfig;
-import io.understudy.node.core.failover.UnusableInput;
+import io.understudy.node.core.ports.UnusableInput;
 
 /**
  * Checks what a configuration refers to and a daemon can start without: gateway programs and files

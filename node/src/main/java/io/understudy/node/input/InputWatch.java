@@ -1,7 +1,7 @@
 package io.understudy.node.input;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.UnusableInput;
+import io.understudy.node.core.ports.UnusableInput;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package io.understudy.node.input;
 
 import io.understudy.node.config.PositionsConfig;
 import io.understudy.node.config.PositionsConfig.Columns;
-import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.driver.file.FilePositionSource;
 import io.understudy.node.driver.postgresql.PostgresqlPositionSource;

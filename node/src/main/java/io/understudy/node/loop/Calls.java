@@ -1,7 +1,7 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.failover.CommandAnswer;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.ports.CommandAnswer;
 import io.understudy.node.spi.DriverException;
 import java.util.Map;
 import java.util.Optional;

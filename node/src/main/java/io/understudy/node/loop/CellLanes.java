@@ -3,9 +3,6 @@ package io.understudy.node.loop;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.Observation;
-import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
@@ -13,9 +10,13 @@ import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
+import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.desk.OrderDesk;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.LeaseGuard;
@@ -137,7 +138,7 @@ final class CellLanes implements AutoCloseable {
     relay = new Lane("relay-" + cell.id(), mailbox);
     peer = new Lane("peer-" + cell.id(), mailbox);
     drill = new Lane("drill-" + cell.id(), mailbox);
-    desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks);
+    desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks::now);
     engine = cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox));
   }
 

@@ -3,18 +3,12 @@ package io.understudy.node.loop;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.NodeState;
+import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.drill.Drill;
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.CommandAnswer;
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.NodeDecider;
-import io.understudy.node.core.failover.NodeRecord;
-import io.understudy.node.core.failover.NodeSettings;
-import io.understudy.node.core.failover.NodeState;
-import io.understudy.node.core.failover.Observation;
-import io.understudy.node.core.failover.Observations;
-import io.understudy.node.core.failover.UnusableInput;
+import io.understudy.node.core.holdings.Cancellation;
+import io.understudy.node.core.holdings.Holdings;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.leadership.Prohibition;
@@ -25,10 +19,18 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.CommandAnswer;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.ports.Observation;
+import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.core.positions.BooksState;
-import io.understudy.node.core.positions.Cancellation;
 import io.understudy.node.core.positions.Discrepancy;
-import io.understudy.node.core.positions.Holdings;
+import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.rules.NodeDecider;
+import io.understudy.node.desk.RestartDesk;
+import io.understudy.node.desk.WindowDesk;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.CoordinationServers;
 import io.understudy.node.spi.DriverException;
@@ -513,10 +515,16 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   private RestartDesk restartDesk(CellDrivers cell) {
     return new RestartDesk(
-        cell,
+        cell.id(),
+        cell.gateway(),
+        cell.secondFactor(),
         () -> guard.leased(cell.id()),
-        this::status,
-        clocks,
+        () ->
+            Optional.of(status)
+                .filter(NodeStatus::connected)
+                .flatMap(NodeStatus::cluster)
+                .map(all -> all.gateways().get(cell.id())),
+        clocks::now,
         (epoch, operator, line) -> recordCommand(cell.id(), epoch, operator, line));
   }
 
@@ -534,7 +542,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   @Override
   public Holdings holdings(GatewayId gateway) throws DriverException {
-    return effects.desk(gateway).holdings(guard);
+    return effects.desk(gateway).holdings(() -> guard.leased(gateway));
   }
 
   @Override
@@ -549,7 +557,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
                 .isPresent();
     BiConsumer<Epoch, String> history =
         (epoch, line) -> recordCommand(gateway, epoch, operator, line);
-    return effects.desk(gateway).cancel(guard, isHalted, reason, history);
+    return effects.desk(gateway).cancel(() -> guard.leased(gateway), isHalted, reason, history);
   }
 
   /** How many orders of one of this node's gateways came to this by {@link #cancelOrders}. */

@@ -1,11 +1,11 @@
 package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.NodeRecord;
+import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.spi.LeaseGuard;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.desk.CallQueue;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -11,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** One thread with a bounded queue: calls to one driver, one at a time and in order. */
-final class Lane implements AutoCloseable {
+final class Lane implements CallQueue, AutoCloseable {
   private static final int CAPACITY = 256;
   private final ThreadPoolExecutor executor;
   private final Mailbox mailbox;
@@ -54,17 +55,13 @@ final class Lane implements AutoCloseable {
     });
   }
 
-  /** A task with a result. */
-  interface Call<T> {
-    T run() throws DriverException;
-  }
-
   /**
    * Runs the task after those before it, and waits for its end. Its bugs are the caller's.
    *
    * @param turnMax how long to wait until it begins
    */
-  <T> T call(Call<T> task, Duration turnMax) throws DriverException {
+  @Override
+  public <T> T call(Call<T> task, Duration turnMax) throws DriverException {
     LogSubject about = subject;
     FutureTask<T> future =
         new FutureTask<>(() -> {
@@ -95,7 +92,8 @@ final class Lane implements AutoCloseable {
   }
 
   /** Whether a task waits behind the one that runs. */
-  boolean hasWaiting() {
+  @Override
+  public boolean hasWaiting() {
     return !executor.getQueue().isEmpty();
   }
 

@@ -1,8 +1,8 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;

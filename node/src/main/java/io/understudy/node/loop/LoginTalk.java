@@ -1,10 +1,10 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.spi.CodeSource;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;

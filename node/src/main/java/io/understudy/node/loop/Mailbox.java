@@ -1,8 +1,8 @@
 package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.ports.Observation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;

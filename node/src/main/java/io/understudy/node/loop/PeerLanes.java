@@ -1,13 +1,13 @@
 package io.understudy.node.loop;
 
 import com.google.common.base.Ascii;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerProbe;
 import io.understudy.node.core.peers.TunnelStatus;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.PeerClient;
 import io.understudy.node.spi.Tunnels;

@@ -1,8 +1,8 @@
 package io.understudy.node.loop;
 
 import com.google.common.primitives.Ints;
-import io.understudy.node.core.failover.RelayRecord.Refusals;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.records.RelayRecord.Refusals;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.understudy.node.loop;
 
 import com.google.common.collect.Comparators;
-import io.understudy.node.core.failover.GatewayRecords;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;

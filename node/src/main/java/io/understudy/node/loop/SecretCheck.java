@@ -1,12 +1,12 @@
 package io.understudy.node.loop;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.HeldSecret;
 import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.Sentence;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginSecrets;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.Supervisor;
 import java.time.Duration;
 import java.util.Optional;

@@ -22,6 +22,10 @@
  *       kernel's table of sockets.
  *   <li>{@code engine-G}, {@code engine-probe-G}, {@code engine-state-G}: starts and stops the
  *       engine; probes it; takes, pulls and switches in its state. Within the drivers' timeouts.
+ *   <li>{@code prohibitions}, {@code journal}, {@code books-G}, {@code save-…}: write files and
+ *       side records, so that no pass waits for a disk.
+ *   <li>{@code endpoint-request}, {@code prepare-session}, {@code browser-…}, {@code agent-…},
+ *       {@code tws-api-…}, {@code hold-G}: belong to one driver, and end with it.
  *   <li>{@code drill-G}: the fault of a drill.
  *   <li>{@code watch-N}: probes the node, and asks for the age of its tunnel's handshake.
  *   <li>{@code watch-servers}: probes the coordination servers every 5 to 15 s.

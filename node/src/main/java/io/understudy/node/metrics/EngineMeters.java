@@ -2,7 +2,7 @@ package io.understudy.node.metrics;
 
 import com.google.common.base.Ascii;
 import io.understudy.node.core.engine.EngineRecord;
-import io.understudy.node.core.failover.EngineView;
+import io.understudy.node.core.records.EngineView;
 import io.understudy.node.loop.NodeControl;
 import java.time.Duration;
 import java.time.InstantSource;

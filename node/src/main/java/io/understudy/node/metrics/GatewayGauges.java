@@ -1,17 +1,17 @@
 package io.understudy.node.metrics;
 
 import io.micrometer.core.instrument.Tags;
-import io.understudy.node.core.failover.CellSettings;
-import io.understudy.node.core.failover.GatewayRecords;
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import java.time.Instant;

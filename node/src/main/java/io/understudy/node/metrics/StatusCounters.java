@@ -2,9 +2,9 @@ package io.understudy.node.metrics;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.core.failover.CoordinationSnapshot;
-import io.understudy.node.core.failover.GatewayRecords;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.CoordinationSnapshot;
+import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import java.time.Duration;

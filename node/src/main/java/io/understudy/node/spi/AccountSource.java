@@ -3,9 +3,9 @@ package io.understudy.node.spi;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountReading;
-import io.understudy.node.core.positions.Executions;
-import io.understudy.node.core.positions.Orders;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.holdings.Orders;
+import io.understudy.node.core.holdings.Position;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 

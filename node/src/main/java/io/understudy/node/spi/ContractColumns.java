@@ -2,8 +2,8 @@ package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.InstrumentClasses;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.InstrumentClasses;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;

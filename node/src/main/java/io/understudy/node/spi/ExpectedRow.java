@@ -1,11 +1,11 @@
 package io.understudy.node.spi;
 
 import com.google.common.base.CharMatcher;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.InstrumentClasses;
+import io.understudy.node.core.holdings.InstrumentName;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.model.Sentence;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.InstrumentClasses;
-import io.understudy.node.core.positions.InstrumentName;
-import io.understudy.node.core.positions.Position;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;

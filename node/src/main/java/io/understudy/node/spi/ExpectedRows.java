@@ -2,8 +2,8 @@ package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
-import io.understudy.node.core.positions.InstrumentName;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.InstrumentName;
+import io.understudy.node.core.holdings.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.InstrumentClasses;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.InstrumentClasses;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.YearMonth;

@@ -1,10 +1,10 @@
 package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.NodeSettings;
-import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.ports.Observation;
 
 /**
  * Every observation and decision, a line each pass, so that what happened can be replayed through

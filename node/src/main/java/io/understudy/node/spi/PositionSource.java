@@ -1,7 +1,7 @@
 package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Position;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;

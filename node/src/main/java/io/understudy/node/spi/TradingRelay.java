@@ -1,7 +1,7 @@
 package io.understudy.node.spi;
 
-import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.ports.Route;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.understudy.node.status;
 
 import io.understudy.node.core.engine.EngineRecord;
-import io.understudy.node.core.failover.EngineView;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.records.EngineView;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import java.util.Optional;
 import java.util.stream.Stream;

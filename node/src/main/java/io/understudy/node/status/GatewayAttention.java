@@ -2,11 +2,11 @@ package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.StandbyObstacle;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.GatewayView.LocatedCell;
 import io.understudy.node.wire.WireTimes;

@@ -2,7 +2,7 @@ package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.v1.HealthVerdict;
 import java.util.Optional;

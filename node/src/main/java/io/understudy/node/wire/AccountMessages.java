@@ -1,13 +1,13 @@
 package io.understudy.node.wire;
 
+import io.understudy.node.core.holdings.Cancellation;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Holdings;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.Position;
+import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.positions.Cancellation;
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Holdings;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.Position;
-import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.v1.Cancellation.Outcome;
 import io.understudy.v1.Execution.Origin;
 import io.understudy.v1.Holding;

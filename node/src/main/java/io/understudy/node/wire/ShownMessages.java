@@ -1,11 +1,8 @@
 package io.understudy.node.wire;
 
-import io.understudy.node.core.failover.NodeRecord.CellRecord;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.RelayRecord;
-import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -17,7 +14,10 @@ import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.OrderListing;
 import io.understudy.node.core.positions.ReconciliationReport;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.RelayRecord;
+import io.understudy.node.core.records.TermResults;
 import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.ComparisonFailure;

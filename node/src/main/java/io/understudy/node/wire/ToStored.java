@@ -1,7 +1,6 @@
 package io.understudy.node.wire;
 
 import io.understudy.node.core.account.HighWaterMarks;
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
@@ -12,6 +11,7 @@ import io.understudy.node.core.login.NodeLogin;
 import io.understudy.node.core.login.SecretMark;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Sentence;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.v1.Cell;
 import io.understudy.v1.StoredClaim;
 import io.understudy.v1.StoredCustody;

@@ -4,7 +4,7 @@ import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.ClusterScript;
 import java.time.Duration;

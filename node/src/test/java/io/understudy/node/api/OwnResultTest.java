@@ -6,14 +6,14 @@ import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.CommandAnswer.Accepted;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.TermResults;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.CommandAnswer.Accepted;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.TermResults;
 import io.understudy.node.status.GatewayView;
 import io.understudy.node.testing.ClusterScript;
 import java.time.Duration;

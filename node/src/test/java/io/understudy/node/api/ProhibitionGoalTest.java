@@ -6,8 +6,6 @@ import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.leadership.Prohibition;
@@ -17,6 +15,8 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.GatewaySight;
 import io.understudy.node.core.peers.PeerView;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.v1.Result;
 import io.understudy.v1.Result.Outcome;

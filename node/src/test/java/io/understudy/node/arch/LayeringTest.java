@@ -18,10 +18,17 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.understudy.node.core.failover.NodeDecider;
+import io.understudy.node.core.cell.CellFacts;
+import io.understudy.node.core.cell.CellMemory;
+import io.understudy.node.core.cell.CellPass;
+import io.understudy.node.core.cell.NodePass;
+import io.understudy.node.core.cell.Observations;
+import io.understudy.node.core.rules.NodeDecider;
+import io.understudy.node.core.rules.commands.DeskRules;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.TradingRelay;
 import java.time.Clock;
@@ -29,6 +36,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,21 +56,38 @@ class LayeringTest {
           .put("core.model", ImmutableList.of())
           .put("core.leadership", ImmutableList.of("core.model"))
           .put("core.login", ImmutableList.of("core.model"))
-          .put("core.positions", ImmutableList.of("core.model"))
+          .put("core.holdings", ImmutableList.of("core.model"))
+          .put("core.positions", ImmutableList.of("core.model", "core.holdings"))
           .put("core.peers", ImmutableList.of("core.model", "core.leadership"))
           .put("core.engine", ImmutableList.of("core.model"))
           .put("core.account", ImmutableList.of("core.model"))
           .put("core.drill", ImmutableList.of("core.model", "core.leadership", "core.login"))
           .put("core.gateway", ImmutableList.of("core.model", "core.login"))
-          .put("core.failover", ImmutableList.of("core.."))
+          .put("core.records", concepts())
+          .put("core.ports", concepts("core.records"))
+          .put("core.cell", concepts("core.records", "core.ports"))
+          .put("core.rules.watch", rules())
+          .put("core.rules.engine", rules())
+          .put("core.rules.positions", rules("core.rules.watch"))
+          .put(
+              "core.rules.phases",
+              rules("core.rules.watch", "core.rules.engine", "core.rules.positions"))
+          .put("core.rules.drill", rules("core.rules.engine"))
+          .put(
+              "core.rules.commands",
+              rules("core.rules.engine", "core.rules.phases", "core.rules.drill"))
+          .put("core.rules", rules("core.rules.*"))
           .put("spi", ImmutableList.of("core.."))
           .put("tls", ImmutableList.of("spi"))
           .put("config", ImmutableList.of("core..", "spi", "tls", SETTINGS, OAUTH, FILES))
           .put("program", ImmutableList.of("core.model", "spi"))
           .put("wire", ImmutableList.of("core..", PROTO))
-          .put("loop", ImmutableList.of("core..", "spi"))
+          .put("desk", ImmutableList.of("core..", "spi"))
+          .put("loop", ImmutableList.of("core..", "spi", "desk"))
           .put("status", ImmutableList.of("core..", "loop", "wire", PROTO))
-          .put("api", ImmutableList.of("core..", "loop", "status", "wire", "spi", "tls", PROTO))
+          .put(
+              "api",
+              ImmutableList.of("core..", "desk", "loop", "status", "wire", "spi", "tls", PROTO))
           .put(
               "http", ImmutableList.of("core..", "loop", "status", "wire", "metrics", "spi", PROTO))
           .put(
@@ -88,6 +113,29 @@ class LayeringTest {
               "rehearsal",
               ImmutableList.of("core.model", "config", "program", "driver.*", "undertaker", ROOT))
           .buildOrThrow();
+
+  /** Which rules may call a method that changes a cell's memory; any other is for the phases. */
+  private static final ImmutableMap<String, ImmutableList<String>> MEMORY_OWNERS =
+      ImmutableMap.<String, ImmutableList<String>>builder()
+          .put("poll", ImmutableList.of("watch"))
+          .put("outlive", ImmutableList.of("watch"))
+          // A former leader that still acts makes a takeover strict.
+          .put("stay", ImmutableList.of("phases", "watch"))
+          .put("watch", ImmutableList.of("positions"))
+          .put("compared", ImmutableList.of("positions"))
+          .put("notCompared", ImmutableList.of("positions"))
+          .put("notRechecked", ImmutableList.of("positions"))
+          .put("refuseOrders", ImmutableList.of("positions"))
+          // A failing engine makes its leader cede.
+          .put("engine", ImmutableList.of("engine", "phases"))
+          .put("drill", ImmutableList.of("drill"))
+          .put("pending", ImmutableList.of("commands"))
+          .put("commandAnswered", ImmutableList.of("commands"))
+          .put("orderLogin", ImmutableList.of("commands"))
+          .buildOrThrow();
+
+  private static final ImmutableList<String> SHARED_MEMORY =
+      ImmutableList.of("explain", "needNewRecords");
 
   /** What every {@code driver.<technology>} may use: never another driver. */
   private static final ImmutableList<String> DRIVER_MAY_USE =
@@ -161,6 +209,32 @@ class LayeringTest {
       new ClassFileImporter()
           .importUrl(NodeDecider.class.getProtectionDomain().getCodeSource().getLocation());
 
+  /** The packages of the core that each hold the data of one subject, and these. */
+  private static ImmutableList<String> concepts(String... more) {
+    return Stream.concat(
+            Stream.of(
+                    "model",
+                    "leadership",
+                    "login",
+                    "holdings",
+                    "positions",
+                    "peers",
+                    "engine",
+                    "account",
+                    "drill",
+                    "gateway")
+                .map("core."::concat),
+            Stream.of(more))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static ImmutableList<String> rules(String... more) {
+    return ImmutableList.<String>builder()
+        .addAll(concepts("core.records", "core.ports", "core.cell"))
+        .add(more)
+        .build();
+  }
+
   private static String absolute(String pattern) {
     return pattern.startsWith("io.understudy.") ? pattern : ROOT + "." + pattern;
   }
@@ -209,6 +283,58 @@ class LayeringTest {
                     + " only: move what both need down to where it belongs, or let the loop hand"
                     + " it over as an observation or an effect")
             .check(CLASSES));
+  }
+
+  @Test
+  void aFeaturesRulesChangeOnlyItsOwnMemory() {
+    for (JavaMethod change : CLASSES.get(CellMemory.class).getMethods()) {
+      if (change.getRawReturnType().isEquivalentTo(void.class)
+          && !SHARED_MEMORY.contains(change.getName())) {
+        assertThat(
+                change.getAccessesToSelf().stream()
+                    .map(access -> access.getOriginOwner().getPackageName()))
+            .as("who calls CellMemory.%s: ask the rules that own it", change.getName())
+            .isSubsetOf(
+                Stream.concat(
+                        Stream.of("core.cell"),
+                        MEMORY_OWNERS
+                            .getOrDefault(change.getName(), ImmutableList.of("phases"))
+                            .stream()
+                            .map("core.rules."::concat))
+                    .map(LayeringTest::absolute)
+                    .toList());
+      }
+    }
+  }
+
+  @Test
+  void theEdgesSeeNeitherAPassNorARule() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ROOT + ".core..")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage(ROOT + ".core.rules..")
+                .and(not(belongToAnyOf(NodeDecider.class, DeskRules.class)))
+                .or(
+                    belongToAnyOf(
+                        NodePass.class, CellPass.class, CellMemory.class, CellFacts.class)))
+        .because("they are public only for the other packages of the core")
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheLoopAndItsJournalSeeWhatANodeRemembers() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            ROOT + ".core..", ROOT + ".loop", ROOT + ".spi", ROOT + ".driver.journal")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage(ROOT + ".core.cell")
+                .and(not(belongToAnyOf(Observations.AccountSnapshot.class))))
+        .because("everybody else reads the published status")
+        .check(CLASSES);
   }
 
   @Test

@@ -90,7 +90,7 @@ class TidyTest {
   @Test
   void theWholeRepositoryIsChecked() {
     assertThat(javaPackages().stream().map(Path::toString))
-        .anyMatch(name -> name.endsWith("node/core/failover"))
+        .anyMatch(name -> name.endsWith("node/core/rules"))
         .anyMatch(name -> name.endsWith("io/understudy/controller/verb"))
         .anyMatch(name -> name.endsWith("io/understudy/simulator/broker"));
   }

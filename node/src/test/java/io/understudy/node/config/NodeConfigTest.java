@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.DrillSettings;
-import io.understudy.node.core.failover.CellSettings.CompetingPolicy;
 import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.CellSettings.CompetingPolicy;
 import io.understudy.node.driver.clientportal.ClientPortalSettings;
 import io.understudy.node.driver.totp.TotpVerify;
 import io.understudy.settings.ConfigException;

@@ -3,8 +3,8 @@ package io.understudy.node.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.UnusableInput;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.UnusableInput;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

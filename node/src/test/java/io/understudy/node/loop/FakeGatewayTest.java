@@ -1,9 +1,9 @@
 package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.WorkingOrder;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayProgramContract;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.ports.Route;
 import io.understudy.node.spi.TradingRelay;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PositionsConfig.Columns;
-import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.driver.file.FilePositionSource;

@@ -4,13 +4,14 @@ import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.holdings.Holdings;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.Position;
+import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Executions;
-import io.understudy.node.core.positions.Holdings;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.Position;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.desk.HoldingsReader;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,8 @@ final class HoldingsReaderTest {
   }
 
   private Holdings read() {
-    return new HoldingsReader(gateway, action, new Clocks(InstantSource.fixed(NOW)), () -> obstacle)
+    return new HoldingsReader(
+            gateway, action, new Clocks(InstantSource.fixed(NOW))::now, () -> obstacle)
         .read();
   }
 

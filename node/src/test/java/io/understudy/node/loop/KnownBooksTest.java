@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.positions.Position;
 import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRows;

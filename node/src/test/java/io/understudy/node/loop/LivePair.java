@@ -3,9 +3,9 @@ package io.understudy.node.loop;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.ComparisonSettings;
 import io.understudy.node.testing.ServerSpecs;
 import io.understudy.testing.SystemTier;
 import java.time.Duration;

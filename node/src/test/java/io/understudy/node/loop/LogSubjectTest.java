@@ -2,12 +2,12 @@ package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.Signal;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.Signal;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.records.Phase;
 import org.junit.jupiter.api.Test;
 
 class LogSubjectTest {

@@ -5,8 +5,8 @@ import static io.understudy.node.testing.ClusterScript.B;
 import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.Takeover.Name;
 import io.understudy.node.loop.Takeover.Outcome;
 import io.understudy.node.testing.ClusterScript;

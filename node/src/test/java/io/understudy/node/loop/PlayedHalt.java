@@ -1,8 +1,9 @@
 package io.understudy.node.loop;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.model.MonotonicTime;
-import io.understudy.node.core.positions.Cancellation;
+import io.understudy.node.desk.Canceller;
 import io.understudy.node.spi.GatewayDriver;
 import java.util.Optional;
 

@@ -3,12 +3,12 @@ package io.understudy.node.loop;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.CommandAnswer;
-import io.understudy.node.core.failover.ComparisonSettings;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.CommandAnswer;
+import io.understudy.node.core.ports.ComparisonSettings;
 import io.understudy.node.driver.journal.FileJournal;
 import io.understudy.node.driver.journal.JournalReplay;
 import io.understudy.node.testing.ServerSpecs;

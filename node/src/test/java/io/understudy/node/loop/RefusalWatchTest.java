@@ -2,8 +2,8 @@ package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.RelayRecord.Refusals;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.records.RelayRecord.Refusals;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.understudy.node.loop;
 import static io.understudy.node.testing.ClusterScript.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.testing.ClusterScript;
 import java.time.Duration;
 import java.time.Instant;

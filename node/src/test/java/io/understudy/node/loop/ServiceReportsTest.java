@@ -2,8 +2,8 @@ package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.Supervisor;
 import io.understudy.node.testing.ClusterScript;
 import java.time.Duration;

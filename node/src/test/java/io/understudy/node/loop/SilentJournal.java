@@ -1,10 +1,10 @@
 package io.understudy.node.loop;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.NodeSettings;
-import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.spi.Journal;
 
 /** Keeps nothing. */

@@ -3,8 +3,6 @@ package io.understudy.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.LoginPermit;
@@ -14,6 +12,8 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.spi.DriverException;

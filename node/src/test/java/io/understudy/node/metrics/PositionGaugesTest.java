@@ -4,9 +4,9 @@ import static io.understudy.node.testing.ClusterScript.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.positions.Explanation;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.Phase;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

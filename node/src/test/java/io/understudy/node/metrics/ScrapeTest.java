@@ -3,7 +3,7 @@ package io.understudy.node.metrics;
 import static io.understudy.node.testing.ClusterScript.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;

@@ -6,8 +6,8 @@ import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.MoreCollectors;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.loop.PhaseTimeline;
 import io.understudy.node.loop.Takeover;

@@ -1,6 +1,6 @@
 package io.understudy.node.page;
 
-import io.understudy.node.core.failover.CoordinationSnapshot;
+import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.FakeNodeControl;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static io.understudy.node.testing.ClusterScript.B;
 import static io.understudy.node.testing.DriverWaits.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;

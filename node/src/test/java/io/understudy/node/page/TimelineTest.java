@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.PhaseTimeline;
 import io.understudy.node.loop.Takeover;
 import io.understudy.node.loop.Takeover.Cause;

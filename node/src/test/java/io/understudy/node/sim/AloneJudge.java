@@ -1,12 +1,12 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.GatewayRecords;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.Signal;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.Signal;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.Phase;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Observation;
+import io.understudy.node.core.ports.Observation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

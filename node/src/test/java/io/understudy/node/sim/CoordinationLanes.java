@@ -1,13 +1,13 @@
 package io.understudy.node.sim;
 
 import com.google.common.collect.Iterables;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.GuardedWrite;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
+import io.understudy.node.core.records.GuardedWrite;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -1,13 +1,13 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.NodeDecider;
-import io.understudy.node.core.failover.NodeSettings;
-import io.understudy.node.core.failover.NodeState;
-import io.understudy.node.core.failover.Observations;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.NodeState;
+import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.rules.NodeDecider;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

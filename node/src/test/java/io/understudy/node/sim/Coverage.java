@@ -3,9 +3,9 @@ package io.understudy.node.sim;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Table;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.PhaseTable;
-import io.understudy.node.core.failover.Signal;
+import io.understudy.node.core.cell.PhaseTable;
+import io.understudy.node.core.cell.Signal;
+import io.understudy.node.core.records.Phase;
 import java.util.ArrayList;
 import java.util.List;
 

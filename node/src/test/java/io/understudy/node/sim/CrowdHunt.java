@@ -1,9 +1,9 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.leadership.Prohibition.Kind;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.Command;
 import java.time.Duration;
 import java.util.Optional;
 

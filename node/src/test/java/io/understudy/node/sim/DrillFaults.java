@@ -1,6 +1,6 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.ports.Effect;
 
 /**
  * The faults that a daemon makes to itself in a drill: played as the edges and the service manager

@@ -1,8 +1,8 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Command;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.Command;
 import java.util.Optional;
 
 /**

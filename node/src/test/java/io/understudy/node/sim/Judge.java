@@ -1,15 +1,15 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.NodeRecord;
-import io.understudy.node.core.failover.Signal;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.Signal;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.records.NodeRecord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.records.NodeRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

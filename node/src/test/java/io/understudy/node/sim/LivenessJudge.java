@@ -1,10 +1,10 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.NodeRecord;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 
 /** The named list: for what a gateway may wait for a person. Operators' own orders are no wait. */
 final class LivenessJudge {

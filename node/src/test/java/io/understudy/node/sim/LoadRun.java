@@ -1,7 +1,7 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.NodeRecord;
-import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.wire.StoredRecords;
 import java.util.ArrayList;
 import java.util.List;

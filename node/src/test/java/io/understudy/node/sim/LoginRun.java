@@ -1,11 +1,11 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -1,13 +1,13 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.Phase;
+import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.records.Phase;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -2,8 +2,6 @@ package io.understudy.node.sim;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.GuardedWrite;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.login.HeldSecret;
 import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.login.LoginAttempt;
@@ -11,6 +9,8 @@ import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.SecretMark;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Observation;
+import io.understudy.node.core.records.GuardedWrite;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

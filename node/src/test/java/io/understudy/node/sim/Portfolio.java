@@ -1,19 +1,19 @@
 package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Effect;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Assessor;
 import io.understudy.node.core.positions.BooksChoice;
 import io.understudy.node.core.positions.BooksVersion;
 import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Executions;
 import io.understudy.node.core.positions.Fills;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.Position;
 import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.Tolerances;
 import java.math.BigDecimal;

@@ -1,11 +1,11 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.ComparisonSettings;
-import io.understudy.node.core.failover.ComparisonSettings.OnDifference;
-import io.understudy.node.core.failover.Effect;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.ports.ComparisonSettings;
+import io.understudy.node.core.ports.ComparisonSettings.OnDifference;
+import io.understudy.node.core.ports.Effect;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

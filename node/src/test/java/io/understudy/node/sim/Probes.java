@@ -1,12 +1,12 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerProbe;
 import io.understudy.node.core.peers.PeerReport;
 import io.understudy.node.core.peers.TunnelStatus;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
 import java.time.Duration;
 import java.util.Optional;
 

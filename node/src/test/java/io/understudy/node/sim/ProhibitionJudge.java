@@ -1,13 +1,13 @@
 package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Command;
-import io.understudy.node.core.failover.CommandAnswer;
-import io.understudy.node.core.failover.Confirmations;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.CommandAnswer;
+import io.understudy.node.core.ports.Confirmations;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

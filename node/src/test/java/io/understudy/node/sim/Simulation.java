@@ -1,10 +1,10 @@
 package io.understudy.node.sim;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.NodeRecord;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.Phase;
-import io.understudy.node.core.failover.Signal;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.Signal;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.Phase;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.failover.NodeRecord;
-import io.understudy.node.core.failover.Phase;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongConsumer;

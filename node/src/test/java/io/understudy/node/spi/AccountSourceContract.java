@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Executions;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.testing.LongTier;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

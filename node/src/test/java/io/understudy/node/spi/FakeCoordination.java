@@ -2,14 +2,14 @@ package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
-import io.understudy.node.core.failover.CoordinationSnapshot;
-import io.understudy.node.core.failover.GuardedWrite;
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.ElectionTicket;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.records.CoordinationSnapshot;
+import io.understudy.node.core.records.GuardedWrite;
+import io.understudy.node.core.records.NodeRecord;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

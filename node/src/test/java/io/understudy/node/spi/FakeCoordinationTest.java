@@ -3,11 +3,11 @@ package io.understudy.node.spi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.understudy.node.core.failover.GuardedWrite.Result;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.records.GuardedWrite.Result;
 import io.understudy.node.spi.CoordinationDriver.Connection;
 import java.util.Map;
 import java.util.Objects;

@@ -2,13 +2,13 @@ package io.understudy.node.spi;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.understudy.node.core.failover.CoordinationSnapshot;
-import io.understudy.node.core.failover.GatewayRecords;
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.ElectionView;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.records.CoordinationSnapshot;
+import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.NodeRecord;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

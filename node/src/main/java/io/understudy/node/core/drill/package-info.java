@@ -1,6 +1,6 @@
 /**
  * Drills: the record of a failover that is practised, and the verdict on it. The rules that run a
- * drill are in {@code core.failover}.
+ * drill are in {@code core.rules.drill}.
  */
 @NullMarked
 @CheckReturnValue

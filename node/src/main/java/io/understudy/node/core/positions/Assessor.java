@@ -6,6 +6,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Multimaps;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.WorkingOrder;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

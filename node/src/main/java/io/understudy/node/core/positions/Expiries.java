@@ -5,6 +5,9 @@ import static com.google.common.collect.ImmutableMap.toImmutableMap;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.InstrumentName;
+import io.understudy.node.core.holdings.Position;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -2,6 +2,7 @@ package io.understudy.node.core.positions;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.model.Sentence;
 import java.time.Instant;
 import java.util.Comparator;

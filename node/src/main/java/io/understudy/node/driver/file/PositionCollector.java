@@ -1,7 +1,7 @@
 package io.understudy.node.driver.file;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import io.understudy.node.spi.ExpectedRows;

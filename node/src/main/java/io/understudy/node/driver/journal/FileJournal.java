@@ -2,12 +2,12 @@ package io.understudy.node.driver.journal;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PrivateDirectory;
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.NodeSettings;
-import io.understudy.node.core.failover.NodeState;
-import io.understudy.node.core.failover.Observation;
-import io.understudy.node.core.failover.Observations;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.NodeState;
+import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Journal;
 import java.nio.file.Path;

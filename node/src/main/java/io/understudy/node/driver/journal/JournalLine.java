@@ -1,14 +1,14 @@
 package io.understudy.node.driver.journal;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Decision;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.NodeSettings;
-import io.understudy.node.core.failover.NodeState;
-import io.understudy.node.core.failover.Observation;
-import io.understudy.node.core.failover.Observations;
+import io.understudy.node.core.cell.Decision;
+import io.understudy.node.core.cell.NodeState;
+import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.ports.Observation;
 
 /** One line of the journal. */
 sealed interface JournalLine {

@@ -8,7 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
-import io.understudy.node.core.failover.Route;
+import io.understudy.node.core.ports.Route;
 import io.understudy.node.spi.RelayTap;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

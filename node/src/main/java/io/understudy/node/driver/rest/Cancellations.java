@@ -3,7 +3,7 @@ package io.understudy.node.driver.rest;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.program.Redaction;
 import io.understudy.node.spi.DriverException;
 import java.util.ArrayList;

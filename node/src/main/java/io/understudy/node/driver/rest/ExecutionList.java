@@ -1,8 +1,8 @@
 package io.understudy.node.driver.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Instrument;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,8 +1,8 @@
 package io.understudy.node.driver.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.understudy.node.core.positions.ContractText;
-import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.holdings.ContractText;
+import io.understudy.node.core.holdings.Instrument;
 import java.util.Optional;
 
 /**

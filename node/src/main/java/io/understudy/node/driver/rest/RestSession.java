@@ -6,7 +6,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
-import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;

@@ -1,7 +1,7 @@
 package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.Mode;

@@ -1,7 +1,7 @@
 package io.understudy.node.driver.twsapi;
 
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Executions;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Executions;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.understudy.node.driver.twsapi;
 
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
 import java.time.ZoneId;

@@ -1,7 +1,7 @@
 package io.understudy.node.driver.twsapi;
 
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.WorkingOrder;
 import java.math.BigDecimal;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.understudy.node.driver.zookeeper;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.GuardedWrite.RecordName;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.GuardedWrite.RecordName;
 import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.wire.StoredRecords;

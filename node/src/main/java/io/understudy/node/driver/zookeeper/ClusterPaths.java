@@ -1,9 +1,9 @@
 package io.understudy.node.driver.zookeeper;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.GuardedWrite.RecordName;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.GuardedWrite.RecordName;
 
 /** The paths of all records, below {@code /understudy/CLUSTER}. */
 record ClusterPaths(String clusterName) {

@@ -1,7 +1,7 @@
 package io.understudy.node.driver.zookeeper;
 
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.wire.StoredRecords;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.GuardedWrite;
+import io.understudy.node.core.records.GuardedWrite;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;

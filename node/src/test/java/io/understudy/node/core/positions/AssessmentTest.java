@@ -3,7 +3,12 @@ package io.understudy.node.core.positions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.positions.Execution.Origin;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Execution.Origin;
+import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.Position;
+import io.understudy.node.core.holdings.WorkingOrder;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.testing.DefaultTier;
 import java.math.BigDecimal;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.understudy.node.core.holdings.Position;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.OptionalInt;

@@ -4,6 +4,10 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.InstrumentName;
+import io.understudy.node.core.holdings.Position;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.OptionalInt;

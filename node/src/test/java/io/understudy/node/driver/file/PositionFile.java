@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.understudy.node.config.PositionsConfig.Columns;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.spi.PositionsReading;

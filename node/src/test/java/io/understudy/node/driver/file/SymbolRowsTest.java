@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.SymbolColumns;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Position;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

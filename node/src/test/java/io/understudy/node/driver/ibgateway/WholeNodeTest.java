@@ -4,8 +4,8 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.driver.twsapi.TextClient;
 import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.spi.DriverException;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.Effect;
-import io.understudy.node.core.failover.Observation;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
 import java.math.BigDecimal;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.Postgresql;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.spi.DriverException;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;

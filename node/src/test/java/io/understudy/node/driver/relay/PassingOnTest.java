@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
-import io.understudy.node.core.failover.Route;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Route;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.settings.gateway.Dialect;

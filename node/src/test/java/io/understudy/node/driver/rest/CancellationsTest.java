@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.entry;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.WorkingOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

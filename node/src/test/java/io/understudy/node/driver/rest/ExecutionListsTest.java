@@ -3,9 +3,9 @@ package io.understudy.node.driver.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.positions.Execution;
-import io.understudy.node.core.positions.Executions;
-import io.understudy.node.core.positions.Instrument;
+import io.understudy.node.core.holdings.Execution;
+import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.spi.DriverException;
 import java.math.BigDecimal;
 import java.time.Duration;

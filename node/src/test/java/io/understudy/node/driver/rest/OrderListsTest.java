@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.positions.Orders;
-import io.understudy.node.core.positions.WorkingOrder;
+import io.understudy.node.core.holdings.Orders;
+import io.understudy.node.core.holdings.WorkingOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

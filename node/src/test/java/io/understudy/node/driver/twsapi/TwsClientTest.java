@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.positions.Instrument;
-import io.understudy.node.core.positions.Position;
+import io.understudy.node.core.holdings.Instrument;
+import io.understudy.node.core.holdings.Position;
 import io.understudy.node.spi.DriverException;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.node.core.holdings.Cancellation;
+import io.understudy.node.core.holdings.Cancellation.Outcome;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
-import io.understudy.node.core.positions.Cancellation;
-import io.understudy.node.core.positions.Cancellation.Outcome;
 import io.understudy.node.loop.PlayedHalt;
 import io.understudy.node.spi.PlayedConversation;
 import io.understudy.testing.IndependentTest;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.failover.GuardedWrite.RecordName;
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.GuardedWrite.RecordName;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.ChoiceStore.Choices;
 import io.understudy.node.spi.DriverException;

@@ -4,7 +4,6 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.leadership.Lease;
 import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.model.GatewayId;
@@ -12,6 +11,7 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.spi.RecordingListener;
 import io.understudy.testing.SystemTier;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.understudy.node.driver.zookeeper;
 
-import io.understudy.node.core.failover.GuardedWrite.RecordName;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.SessionId;
+import io.understudy.node.core.records.GuardedWrite.RecordName;
 import io.understudy.node.spi.CoordinationContract;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.testing.SystemTier;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
-import io.understudy.node.core.failover.NodeRecord;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.ServerView;
+import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RecordingListener;
 import io.understudy.node.testing.TestAuthority;

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @LongTier
 final class EngineMutantsTest {
   private static final long SEEDS_MAX = 200;
-  private static final String STEP = "core/failover/EngineStepRules.java";
-  private static final String CHOICE = "core/failover/StateChoice.java";
-  private static final String ROUTE = "core/failover/RouteRules.java";
+  private static final String STEP = "core/rules/engine/EngineStepRules.java";
+  private static final String CHOICE = "core/rules/engine/StateChoice.java";
+  private static final String ROUTE = "core/rules/phases/RouteRules.java";
 
   /** Each with the seed that found it, which is tried first. */
   static ImmutableList<Arguments> mutants() {
@@ -28,14 +28,14 @@ final class EngineMutantsTest {
         Arguments.of(
             new Mutant(
                 "the gate opens while an old instance runs",
-                "core/failover/EngineRules.java",
+                "core/rules/engine/EngineRules.java",
                 "&& engine.term().cleared()",
                 ""),
             40),
         Arguments.of(
             new Mutant(
                 "a switchover does not wait for the last copy",
-                "core/failover/EngineHandoverRules.java",
+                "core/rules/engine/EngineHandoverRules.java",
                 "stopped(engine) && copied(engine)",
                 "stopped(engine)"),
             5),
@@ -49,7 +49,7 @@ final class EngineMutantsTest {
         Arguments.of(
             new Mutant(
                 "an operator starts it on empty folders without force",
-                "core/failover/EngineRules.java",
+                "core/rules/engine/EngineRules.java",
                 "!command.force()",
                 "false"),
             15),

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** A halt, logout or pause ends by itself only when the time of each one in force is over. */
 @LongTier
 final class ExpiryMutantsTest {
-  private static final String EXPIRY = "core/failover/ExpiryRules.java";
+  private static final String EXPIRY = "core/rules/commands/ExpiryRules.java";
   private static final long SEEDS = Long.getLong("expiry.seeds", 4);
   private static final long SEEDS_MAX = 300;
 
@@ -46,7 +46,7 @@ final class ExpiryMutantsTest {
     Mutant mutant =
         new Mutant(
             "a new request does not take over the time that is left",
-            "core/failover/CommandRules.java",
+            "core/rules/commands/CommandRules.java",
             "Comparators.max(time, left)",
             "time");
     assertThat(Workshop.hunt("CrowdHunt", mutant, 1, 1)).contains("has ended early");
@@ -85,7 +85,7 @@ final class ExpiryMutantsTest {
     Mutant mutant =
         new Mutant(
             "a halt without a time ends with a timed one",
-            "core/failover/CommandRules.java",
+            "core/rules/commands/CommandRules.java",
             ".flatMap(_ -> meta.lasts())",
             ".flatMap(kind -> meta.lasts().or(() ->"
                 + " now.inForce(kind).findFirst().flatMap(one -> one.lasts())))");

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Nobody is woken for nothing, and a leader that cannot trade makes way. */
 @DefaultTier
 final class LivenessMutantsTest {
-  private static final String MAKE_WAY = "core/failover/MakeWayRules.java";
-  private static final String COMPETING = "core/failover/CompetingRules.java";
+  private static final String MAKE_WAY = "core/rules/phases/MakeWayRules.java";
+  private static final String COMPETING = "core/rules/phases/CompetingRules.java";
   private static final long SEEDS_MAX = 60;
 
   /** Each with the seed that found it, to save time, and with what is found. */
@@ -40,7 +40,7 @@ final class LivenessMutantsTest {
         arguments(
             new Mutant(
                 "a node that alone is cut off waits as in an outage",
-                "core/failover/ReachRules.java",
+                "core/rules/phases/ReachRules.java",
                 "if (!own.failed()) {",
                 "if (own != Reach.AWAY) {"),
             1L,
@@ -56,7 +56,7 @@ final class LivenessMutantsTest {
         arguments(
             new Mutant(
                 "a retry takes the session from the other program",
-                "core/failover/LoginRules.java",
+                "core/rules/phases/LoginRules.java",
                 "CompetingRules.yields(cell)",
                 "false"),
             7L,
@@ -72,7 +72,7 @@ final class LivenessMutantsTest {
         arguments(
             new Mutant(
                 "an unknown page waits for a person",
-                "core/failover/FailedLoginRules.java",
+                "core/rules/phases/FailedLoginRules.java",
                 "case PAGE_NOT_LOADED, PAGE_UNRECOGNISED -> {",
                 "case PAGE_UNRECOGNISED -> needOperator(cell, result); case PAGE_NOT_LOADED -> {"),
             6L,

@@ -39,12 +39,12 @@ final class LoginMutantsTest {
             ".filter(LoginAttempt::counts).limit(0).count();"),
         new Mutant(
             "logins that lead to no stable service go on",
-            "core/failover/LoginObstacles.java",
+            "core/rules/phases/LoginObstacles.java",
             "LoginPauses.afterLoginsInVain(logins.size())",
             "LoginPauses.afterLoginsInVain(0)"),
         new Mutant(
             "an address that waits for a person logs in again by itself",
-            "core/failover/OperatorRules.java",
+            "core/rules/phases/OperatorRules.java",
             "cell.loginOrdered() || AddressRules.confirmed(cell)",
             "cell.loginOrdered() || cell.harmless()"));
   }

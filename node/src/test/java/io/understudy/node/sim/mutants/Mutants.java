@@ -5,17 +5,17 @@ import com.google.common.collect.ImmutableList;
 /** The ways in which the core is broken on purpose. */
 final class Mutants {
   private static final String LEASE = "core/leadership/Lease.java";
-  private static final String LEADERSHIP = "core/failover/LeadershipRules.java";
-  private static final String CEDING = "core/failover/CedingRules.java";
-  private static final String LOGIN = "core/failover/LoginObstacles.java";
-  private static final String OUTAGE = "core/failover/OutageRules.java";
-  private static final String CODES = "core/failover/CodeRules.java";
-  private static final String GATE = "core/failover/GateRules.java";
-  private static final String DECIDER = "core/failover/NodeDecider.java";
-  private static final String CELL = "core/failover/CellPass.java";
-  private static final String PROHIBITIONS = "core/failover/ProhibitionRules.java";
-  private static final String ALONE = "core/failover/AloneRules.java";
-  private static final String FACTS = "core/failover/CellFacts.java";
+  private static final String LEADERSHIP = "core/rules/phases/LeadershipRules.java";
+  private static final String CEDING = "core/rules/phases/CedingRules.java";
+  private static final String LOGIN = "core/rules/phases/LoginObstacles.java";
+  private static final String OUTAGE = "core/rules/phases/OutageRules.java";
+  private static final String CODES = "core/rules/phases/CodeRules.java";
+  private static final String GATE = "core/rules/phases/GateRules.java";
+  private static final String DECIDER = "core/rules/NodeDecider.java";
+  private static final String CELL = "core/cell/CellPass.java";
+  private static final String PROHIBITIONS = "core/rules/commands/ProhibitionRules.java";
+  private static final String ALONE = "core/rules/phases/AloneRules.java";
+  private static final String FACTS = "core/cell/CellFacts.java";
 
   private Mutants() {}
 
@@ -24,7 +24,7 @@ final class Mutants {
           // ---- the lease
           new Mutant(
               "the lease is measured from the reply instead of the send",
-              "core/failover/Observations.java",
+              "core/cell/Observations.java",
               "lease, renewed.session(), renewed.sentAt(), renewed.writtenAt()",
               "lease, renewed.session(), renewed.writtenAt(), renewed.writtenAt()"),
           new Mutant(
@@ -128,18 +128,18 @@ final class Mutants {
               "if (cell.finished(fence.orElseThrow())) {"),
           new Mutant(
               "a node that has lost its lease stays elected",
-              "core/failover/CellMemory.java",
+              "core/cell/CellMemory.java",
               "withFailure(records().flatMap(r -> r.election().own()))",
               "withFailure(Optional.empty())"),
           // ---- the login
           new Mutant(
               "a node logs in with an outdated secret",
-              "core/failover/SecretRules.java",
+              "core/rules/phases/SecretRules.java",
               "cell.secrets().outdated(cell.ledger(),",
               "cell.secrets().outdated(LoginLedger.EMPTY,"),
           new Mutant(
               "a password that never worked is tried again",
-              "core/failover/VerdictRules.java",
+              "core/rules/phases/VerdictRules.java",
               "cell.secrets().passwordNeverWorked(ledger)",
               "ledger.attempts().isEmpty()"),
           new Mutant(
@@ -165,7 +165,7 @@ final class Mutants {
                       "cell.epoch().isAfter(r.epoch())"))),
           new Mutant(
               "a service counts as stable when it begins",
-              "core/failover/SessionRules.java",
+              "core/rules/phases/SessionRules.java",
               "STABLE_AFTER = Duration.ofMinutes(1)",
               "STABLE_AFTER = Duration.ofMillis(1)"),
           new Mutant(
@@ -195,12 +195,12 @@ final class Mutants {
               ".filter(login -> login.counts() || login.ibkrFault()).count();"),
           new Mutant(
               "a login without an answer waits for a person",
-              "core/failover/FailedLoginRules.java",
+              "core/rules/phases/FailedLoginRules.java",
               "cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).byIbkr(), soon));",
               "needOperator(cell, result);"),
           new Mutant(
               "a refused password is taken for a server fault",
-              "core/failover/LoginRules.java",
+              "core/rules/phases/LoginRules.java",
               "finished(cell, stage, end.result());",
               """
               finished(cell, stage, end.result().kind().verdict() == LoginAttempt.Verdict.REFUSED
@@ -229,7 +229,7 @@ final class Mutants {
               "return true;"),
           new Mutant(
               "a new gateway logs in by itself",
-              "core/failover/GatewayRecords.java",
+              "core/records/GatewayRecords.java",
               "claim.value().isEmpty() && directives.value().equals(Directives.NONE);",
               "claim.value().isEmpty() && directives.value().loggedOut();"),
           // ---- one-time codes
@@ -268,17 +268,17 @@ final class Mutants {
               ""),
           new Mutant(
               "a position that differs is let pass",
-              "core/failover/SessionRules.java",
+              "core/rules/phases/SessionRules.java",
               "} else if (compared.report().orElseThrow().clean()) {",
               "} else if (compared.report().isPresent()) {"),
           new Mutant(
               "a difference that remains opens the gate at the next comparison",
-              "core/failover/RecheckRules.java",
+              "core/rules/positions/RecheckRules.java",
               "if (report.clean()) {",
               "if (report.compared() >= 0) {"),
           new Mutant(
               "orders pass although a difference lets programs only read",
-              "core/failover/ComparisonRules.java",
+              "core/rules/positions/ComparisonRules.java",
               "cell.refuseOrders(policy == OnDifference.REFUSE_ORDERS);",
               ""),
           new Mutant(
@@ -308,12 +308,12 @@ final class Mutants {
               "return fill.origin() != Execution.Origin.OTHER"),
           new Mutant(
               "an explained difference opens the gate although it is to be held",
-              "core/failover/ComparisonRules.java",
+              "core/rules/positions/ComparisonRules.java",
               "? Leniency.EXPLAINED : Leniency.NONE",
               "? Leniency.EXPLAINED : Leniency.EXPLAINED"),
           new Mutant(
               "positions are not compared after a return of IBKR",
-              "core/failover/SessionRules.java",
+              "core/rules/phases/SessionRules.java",
               "RecheckRules.noticeAbsence(cell);",
               ""),
           // ---- prohibitions
@@ -329,50 +329,50 @@ final class Mutants {
               "        if (!learned.saved()) hold(pass, prohibition);\n      }"),
           new Mutant(
               "the record of a halt is believed to stop a leader that is cut off",
-              "core/failover/Confirmations.java",
+              "core/ports/Confirmations.java",
               "return recorded && awaited.isEmpty();",
               "return recorded;"),
           new Mutant(
               "the end of its session is believed to stop a node that serves alone",
-              "core/failover/Confirmations.java",
+              "core/ports/Confirmations.java",
               "held.alone() && kind != Prohibition.Kind.PAUSE",
               "false"),
           new Mutant(
               "an unhalt ends a halt that it has not seen",
-              "core/failover/CommandRules.java",
+              "core/rules/commands/CommandRules.java",
               "-> !seen.contains(prohibition.requestId())",
               "-> seen.size() < 0"),
           // ---- what IBKR allows
           new Mutant(
               "a comparison that failed is made again at once",
-              "core/failover/ComparisonRules.java",
+              "core/rules/positions/ComparisonRules.java",
               "COMPARE_AGAIN = Duration.ofSeconds(6)",
               "COMPARE_AGAIN = Duration.ofMillis(50)"),
           new Mutant(
               "positions are asked for while IBKR refuses everything",
-              "core/failover/SessionRules.java",
+              "core/rules/phases/SessionRules.java",
               "if (comparison.isEmpty() && AddressRules.shutOut(cell)) {",
               "if (comparison.isPresent() && AddressRules.shutOut(cell)) {"),
           new Mutant(
               "a session that does not come is asked for without a pause",
-              "core/failover/Stage.java",
+              "core/cell/Stage.java",
               "OPENING_PAUSE = Duration.ofSeconds(10)",
               "OPENING_PAUSE = Duration.ofMillis(100)"),
           // ---- drills
           new Mutant(
               "the fault of a drill is asked for again",
-              "core/failover/DrillWork.java",
+              "core/cell/DrillWork.java",
               "return new DrillWork(trail, write, drill, Optional.of(fault));",
               "return new DrillWork(trail, write, injected, Optional.of(fault));"),
           new Mutant(
               "a drill begins while another one is under way",
-              "core/failover/DrillPreflight.java",
+              "core/rules/drill/DrillPreflight.java",
               "last.underWay().isEmpty(),",
               "last.readable(),"),
           // ---- commands and the core as a function
           new Mutant(
               "an effect in flight is asked for again",
-              "core/failover/CoordinationRules.java",
+              "core/rules/watch/CoordinationRules.java",
               "return effect.filter(id -> !pass.seen.outcomes().containsKey(id));",
               "return effect.filter(id -> !pass.seen.connected());"),
           new Mutant(

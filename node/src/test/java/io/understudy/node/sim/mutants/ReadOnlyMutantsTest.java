@@ -21,7 +21,7 @@ final class ReadOnlyMutantsTest {
     Mutant mutant =
         new Mutant(
             "the gate opens although read-only is not as declared",
-            "core/failover/GateRules.java",
+            "core/rules/phases/GateRules.java",
             "!cell.status().settings().objects()",
             "true");
     assertThat(Workshop.hunt("ReadOnlyHunt", mutant, 1, SEEDS)).contains("a wrong read-only");

@@ -26,7 +26,8 @@ record KeptGateway(FirstDay day) {
   private static final String TOOL_RUNS = "pgrep -f 'desktop[.]LoginTool'";
   private static final String BYPASS = "bypass";
   private static final ImmutableList<String> REMEDIES =
-      ImmutableList.of("EXISTING_SESSION_DETECTED_ACTION=primaryoverride", "TWS_MASTER_CLIENT_ID=10007");
+      ImmutableList.of(
+          "EXISTING_SESSION_DETECTED_ACTION=primaryoverride", "TWS_MASTER_CLIENT_ID=10007");
   private static final Duration CODE_STEP = Duration.ofSeconds(30);
 
   String byHand() {

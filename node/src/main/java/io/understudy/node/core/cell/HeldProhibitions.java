@@ -1,0 +1,139 @@
+package io.understudy.node.core.cell;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.ports.Effect;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The prohibitions of one gateway that this node has not yet seen in coordination.
+ *
+ * @param held oldest first
+ * @param newsAt when the last one arrived
+ * @param expiry the count of those on record that have a time
+ */
+@Immutable
+public record HeldProhibitions(
+    ImmutableList<Prohibition> held,
+    MonotonicTime newsAt,
+    Saving saving,
+    Recording recording,
+    Expiry expiry) {
+
+  /** The limit for each kind. A script may repeat a halt for as long as there is no quorum. */
+  public static final int HELD_MAX = 4;
+
+  private static final Comparator<Prohibition> OLDEST_FIRST =
+      Comparator.comparing(Prohibition::at).thenComparing(Prohibition::requestId);
+
+  /**
+   * The progress of saving them in the state directory.
+   *
+   * @param saved what is known to be there
+   * @param failure why the last attempt failed; empty if it did not
+   */
+  @Immutable
+  public record Saving(
+      ImmutableList<Prohibition> saved,
+      Optional<Effect.SaveProhibitions> inFlight,
+      String failure,
+      MonotonicTime notBefore) {}
+
+  /** The progress of recording them in coordination. */
+  @Immutable
+  public record Recording(Optional<EffectId> write, MonotonicTime notBefore) {}
+
+  /** When each request ends, by its id, and the write of their count or their end. */
+  @Immutable
+  public record Expiry(ImmutableMap<String, MonotonicTime> ends, Recording recording) {}
+
+  public static HeldProhibitions empty(MonotonicTime now) {
+    return new HeldProhibitions(
+        ImmutableList.of(),
+        now,
+        new Saving(ImmutableList.of(), Optional.empty(), "", now),
+        new Recording(Optional.empty(), now),
+        new Expiry(ImmutableMap.of(), new Recording(Optional.empty(), now)));
+  }
+
+  /**
+   * Adds one. If its kind then has too many, the new one stays, and the shortest or latest of the
+   * others is dropped.
+   */
+  public HeldProhibitions with(Prohibition prohibition, MonotonicTime now) {
+    if (held.stream().anyMatch(prohibition::sameRequest)) {
+      return this;
+    }
+    List<Prohibition> all = new ArrayList<>(held);
+    all.add(prohibition);
+    all.sort(OLDEST_FIRST);
+    List<Prohibition> alike = all.stream().filter(one -> one.kind() == prohibition.kind()).toList();
+    if (alike.size() > HELD_MAX) {
+      all.remove(
+          alike.stream()
+              .limit(HELD_MAX)
+              .filter(one -> one.lasts().isPresent())
+              .min(Comparator.comparing(one -> one.lasts().orElseThrow()))
+              .orElse(alike.get(HELD_MAX - 1)));
+    }
+    return all.equals(held)
+        ? this
+        : new HeldProhibitions(ImmutableList.copyOf(all), now, saving, recording, expiry);
+  }
+
+  /** Drops those that are on record: from then on the record says whether they are in force. */
+  public HeldProhibitions without(Directives recorded) {
+    ImmutableList<Prohibition> rest =
+        held.stream()
+            .filter(one -> !recorded.records(one.kind(), one.requestId()))
+            .collect(toImmutableList());
+    return new HeldProhibitions(rest, newsAt, saving, recording, expiry);
+  }
+
+  /** These were read from the state directory. */
+  public HeldProhibitions found(Prohibition prohibition) {
+    ImmutableList<Prohibition> saved =
+        Stream.concat(saving.saved().stream(), Stream.of(prohibition))
+            .sorted(OLDEST_FIRST)
+            .collect(toImmutableList());
+    return saving(new Saving(saved, saving.inFlight(), saving.failure(), saving.notBefore()));
+  }
+
+  public HeldProhibitions saving(Saving next) {
+    return new HeldProhibitions(held, newsAt, next, recording, expiry);
+  }
+
+  public HeldProhibitions recording(Recording next) {
+    return new HeldProhibitions(held, newsAt, saving, next, expiry);
+  }
+
+  public HeldProhibitions expiry(Expiry next) {
+    return new HeldProhibitions(held, newsAt, saving, recording, next);
+  }
+
+  /** After a failure the files may hold the old or the new state. */
+  public boolean needsSaving() {
+    return !held.equals(saving.saved()) || !saving.failure().isEmpty();
+  }
+
+  /** Nothing is held, and nothing remains to be done. */
+  boolean over() {
+    return held.isEmpty()
+        && expiry.ends().isEmpty()
+        && expiry.recording().write().isEmpty()
+        && !needsSaving()
+        && saving.inFlight().isEmpty()
+        && recording.write().isEmpty();
+  }
+}

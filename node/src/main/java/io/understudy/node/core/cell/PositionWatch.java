@@ -1,0 +1,92 @@
+package io.understudy.node.core.cell;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.ports.Observation;
+import io.understudy.node.core.positions.Allowance;
+import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.Doubt;
+import io.understudy.node.core.rules.positions.RecheckRules;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What a cell remembers of its comparisons in this epoch, for {@link RecheckRules}.
+ *
+ * @param last the one that began last
+ * @param endedAt when the last one ended
+ * @param round how many in a row have failed or found a difference
+ * @param suspects what the last one found
+ */
+@Immutable
+public record PositionWatch(
+    Begun last,
+    Absence absence,
+    MonotonicTime endedAt,
+    int round,
+    ImmutableList<Discrepancy> suspects,
+    ImmutableList<Allowance> allowances) {
+  static final PositionWatch NONE =
+      new PositionWatch(
+          new Begun(Optional.empty(), false, 0, new MonotonicTime(0)),
+          Absence.NONE,
+          new MonotonicTime(0),
+          0,
+          ImmutableList.of(),
+          ImmutableList.of());
+
+  /**
+   * How a comparison began.
+   *
+   * @param recheck its effect, if it is in flight and no phase or operator waits for it
+   * @param books their digest at that time
+   */
+  @Immutable
+  public record Begun(Optional<EffectId> recheck, boolean strict, long books, MonotonicTime at) {}
+
+  /** How long the last one took, once it has ended. */
+  public Duration took() {
+    return endedAt.since(last.at());
+  }
+
+  public boolean doubts(Predicate<Doubt> which) {
+    return allowances.stream().flatMap(one -> one.doubt().stream()).anyMatch(which);
+  }
+
+  public PositionWatch away(MonotonicTime probe) {
+    return new PositionWatch(last, absence.seenAt(probe), endedAt, 0, suspects, allowances);
+  }
+
+  public PositionWatch back() {
+    return new PositionWatch(last, absence.over(), endedAt, round, suspects, allowances);
+  }
+
+  public PositionWatch begun(Begun next, boolean established) {
+    Absence now = established ? absence.comparing() : absence;
+    return new PositionWatch(next, now, endedAt, round, suspects, allowances);
+  }
+
+  public PositionWatch ended(Observation.PositionsCompared end, MonotonicTime now) {
+    boolean clean = end.report().filter(report -> report.clean()).isPresent();
+    return new PositionWatch(
+        new Begun(Optional.empty(), last.strict(), last.books(), last.at()),
+        absence,
+        now,
+        clean ? 0 : round + 1,
+        end.report().map(report -> report.discrepancies()).orElse(suspects),
+        end.report().isPresent() ? end.allowances() : allowances);
+  }
+
+  /** The comparison that has just ended had a clear result. */
+  public PositionWatch concluded() {
+    return new PositionWatch(last, absence.concluded(), endedAt, round, suspects, allowances);
+  }
+
+  /** The gate shuts: the pauses begin short again. */
+  public PositionWatch shut() {
+    return new PositionWatch(last, absence, endedAt, 1, suspects, allowances);
+  }
+}

@@ -1,0 +1,23 @@
+package io.understudy.node.core.cell;
+
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.rules.phases.MakeWayRules;
+import java.util.Optional;
+
+/**
+ * What {@link MakeWayRules} remember.
+ *
+ * @param since since when this leader cannot trade, and nothing excuses that
+ * @param cutOffSince since when its probe of IBKR fails while a standby would do better
+ * @param fruitless how often it has made way since it last saw a node trade
+ */
+@Immutable
+public record Stall(
+    Optional<MonotonicTime> since, Optional<MonotonicTime> cutOffSince, int fruitless) {
+  static final Stall NONE = new Stall(Optional.empty(), Optional.empty(), 0);
+
+  public Stall madeWay() {
+    return new Stall(Optional.empty(), Optional.empty(), fruitless + 1);
+  }
+}

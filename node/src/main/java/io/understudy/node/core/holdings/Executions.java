@@ -1,0 +1,69 @@
+package io.understudy.node.core.holdings;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The executions that the broker listed.
+ *
+ * @param all oldest first; a corrected execution appears once, as corrected
+ * @param completeSince no execution of an API order from this moment on is missing; empty if any
+ *     may be
+ */
+@Immutable
+public record Executions(ImmutableList<Execution> all, Optional<Instant> completeSince) {
+  public static final Executions UNKNOWN = new Executions(ImmutableList.of(), Optional.empty());
+
+  /**
+   * Sorts them, and keeps the last version of each. The id of a correction differs from that of the
+   * original only in the digits after the last full stop.
+   */
+  public static Executions of(List<Execution> reported, Optional<Instant> completeSince) {
+    Map<String, Execution> latest = new TreeMap<>();
+    for (Execution execution : reported) {
+      latest.merge(
+          original(execution.id()) + " " + execution.account(),
+          execution,
+          BinaryOperator.maxBy(Comparator.comparing(Execution::id)));
+    }
+    return new Executions(
+        ImmutableList.sortedCopyOf(Comparator.comparing(Execution::time), latest.values()),
+        completeSince);
+  }
+
+  private static String original(String id) {
+    return id.replaceFirst("\\.\\d+$", "");
+  }
+
+  /** The place in the list of the execution with this id, or of its correction. */
+  public OptionalInt place(String id) {
+    String wanted = original(id);
+    return IntStream.range(0, all.size())
+        .filter(i -> all.get(i).id().startsWith(wanted))
+        .filter(i -> original(all.get(i).id()).equals(wanted))
+        .max();
+  }
+
+  /** This list, and what a later one adds up to that moment. */
+  public Executions completedBy(Executions later, Instant until) {
+    return of(
+        Stream.concat(all.stream(), later.all.stream().filter(one -> !one.time().isAfter(until)))
+            .toList(),
+        completeSince);
+  }
+
+  /** Whether no execution at or after that moment is missing. */
+  public boolean covers(Instant since) {
+    return completeSince.filter(start -> !start.isAfter(since)).isPresent();
+  }
+}

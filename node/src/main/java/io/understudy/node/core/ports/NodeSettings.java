@@ -1,0 +1,37 @@
+package io.understudy.node.core.ports;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.leadership.LeaseTimings;
+import io.understudy.node.core.model.InstanceId;
+import io.understudy.node.core.model.NodeId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The identity and settings of this node; fixed while the process runs.
+ *
+ * @param alone the cluster is configured with this node and one voter, and nothing else
+ * @param addressSince earlier logins of this node came from another machine or address
+ */
+@Immutable
+public record NodeSettings(
+    NodeId self,
+    InstanceId instance,
+    String peerAddress,
+    String version,
+    LeaseTimings lease,
+    ImmutableList<CellSettings> cells,
+    boolean alone,
+    Optional<Instant> addressSince) {
+  /** One of several nodes. */
+  public NodeSettings(
+      NodeId self,
+      InstanceId instance,
+      String peerAddress,
+      String version,
+      LeaseTimings lease,
+      ImmutableList<CellSettings> cells) {
+    this(self, instance, peerAddress, version, lease, cells, false, Optional.empty());
+  }
+}

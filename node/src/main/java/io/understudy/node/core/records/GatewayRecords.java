@@ -1,0 +1,120 @@
+package io.understudy.node.core.records;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.account.HighWaterMarks;
+import io.understudy.node.core.drill.LastDrill;
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Custody;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.ElectionView;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.TotpStep;
+import java.util.Optional;
+
+/**
+ * A gateway's records in coordination as read together, each with the version that a guarded write
+ * checks.
+ */
+@Immutable
+public record GatewayRecords(
+    ElectionView election,
+    Versioned<Optional<Claim>> claim,
+    Versioned<Optional<Custody>> custody,
+    Versioned<LoginLedger> ledger,
+    Versioned<Directives> directives,
+    Versioned<HighWaterMarks> marks,
+    Versioned<LastDrill> drill,
+    Versioned<Optional<EngineHolder>> engine) {
+  /** The records of a gateway whose engine has never run. */
+  public GatewayRecords(
+      ElectionView election,
+      Versioned<Optional<Claim>> claim,
+      Versioned<Optional<Custody>> custody,
+      Versioned<LoginLedger> ledger,
+      Versioned<Directives> directives,
+      Versioned<HighWaterMarks> marks,
+      Versioned<LastDrill> drill) {
+    this(
+        election,
+        claim,
+        custody,
+        ledger,
+        directives,
+        marks,
+        drill,
+        new Versioned<>(Optional.empty(), 0));
+  }
+
+  GatewayRecords withSteps(ImmutableList<TotpStep> used) {
+    LoginLedger all = ledger.value();
+    for (TotpStep step : used) {
+      all = all.steps().contains(step) ? all : all.withStep(step);
+    }
+    return all.equals(ledger.value())
+        ? this
+        : new GatewayRecords(
+            election,
+            claim,
+            custody,
+            new Versioned<>(all, ledger.version()),
+            directives,
+            marks,
+            drill,
+            engine);
+  }
+
+  /**
+   * FirstLoginOnRequest: a gateway that no node has ever led, and for which no operator has ever
+   * given a command, is new. It counts as logged out, so that an operator decides when it logs in
+   * for the first time: that ends every other session of the username. The login is on record as a
+   * command, so this holds once.
+   */
+  public GatewayRecords withFirstLoginOnRequest() {
+    boolean isNew = claim.value().isEmpty() && directives.value().equals(Directives.NONE);
+    return isNew
+        ? new GatewayRecords(
+            election,
+            claim,
+            custody,
+            ledger,
+            new Versioned<>(Directives.NONE.withLoggedOut(true), directives.version()),
+            marks,
+            drill,
+            engine)
+        : this;
+  }
+
+  /** As they are shown by a node that holds these prohibitions. Never written. */
+  GatewayRecords withHeld(ImmutableList<Prohibition> held) {
+    return new GatewayRecords(
+        election,
+        claim,
+        custody,
+        ledger,
+        new Versioned<>(directives.value().withHeld(held), directives.version()),
+        marks,
+        drill,
+        engine);
+  }
+
+  /** Whether the gateway is logged out because no operator has let it log in yet. */
+  public boolean awaitsFirstLogin() {
+    return claim.value().isEmpty()
+        && directives.value().loggedOut()
+        && directives.value().completed().stream()
+            .noneMatch(request -> request.command().equals(Prohibition.Kind.LOGOUT.command()));
+  }
+
+  /** The operators' directives without those of a drill. */
+  public Directives operatorsDirectives() {
+    Directives all = directives.value();
+    return drill.value().underWay().map(own -> own.without(all)).orElse(all);
+  }
+
+  /** A value and its version in coordination. */
+  @Immutable(containerOf = "T")
+  public record Versioned<T>(T value, int version) {}
+}

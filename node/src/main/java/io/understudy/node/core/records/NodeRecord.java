@@ -1,0 +1,229 @@
+package io.understudy.node.core.records;
+
+import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.leadership.Compliance;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.InstanceId;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.positions.ReconciliationReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a node says of itself: its ephemeral record in coordination, written with every renewal.
+ *
+ * @param peerAddress host:port of its gRPC endpoint, for peers and operators
+ * @param at its wall clock when the record was made
+ * @param leaseRemaining until its lease ends; empty while it has none
+ */
+@Immutable
+public record NodeRecord(
+    NodeId node,
+    InstanceId instance,
+    String peerAddress,
+    String version,
+    Instant at,
+    Optional<Duration> leaseRemaining,
+    ImmutableList<CellRecord> cells) {
+
+  /**
+   * One cell of the node. {@code ready}: it could take over now; otherwise {@code reason} says why
+   * not. {@code gateOpen}: until its shutting is confirmed. {@code compliance}: empty from a
+   * version that does not report it. {@code engine}: empty if none is declared.
+   */
+  @Immutable
+  public record CellRecord(
+      GatewayId gateway,
+      Phase phase,
+      Epoch epoch,
+      Instant phaseSince,
+      Reason reason,
+      boolean ready,
+      boolean gateOpen,
+      GatewayStatus.ProcessState process,
+      GatewayStatus.SessionState session,
+      String gatewayDetail,
+      Optional<ReconciliationReport> reconciliation,
+      Access access,
+      RelayRecord relay,
+      Optional<TermResults> results,
+      Optional<Compliance> compliance,
+      Optional<EngineRecord> engine) {
+    /**
+     * A cell on a node that IBKR neither refuses nor distrusts, with a relay for this node alone.
+     */
+    public CellRecord(
+        GatewayId gateway,
+        Phase phase,
+        Epoch epoch,
+        Instant phaseSince,
+        Reason reason,
+        boolean ready,
+        boolean gateOpen,
+        GatewayStatus.ProcessState process,
+        GatewayStatus.SessionState session,
+        String gatewayDetail,
+        Optional<ReconciliationReport> reconciliation) {
+      this(
+          gateway,
+          phase,
+          epoch,
+          phaseSince,
+          reason,
+          ready,
+          gateOpen,
+          process,
+          session,
+          gatewayDetail,
+          reconciliation,
+          Access.PLAIN,
+          RelayRecord.LOCAL,
+          Optional.empty(),
+          Optional.of(Compliance.NONE),
+          Optional.empty());
+    }
+
+    /**
+     * Whether it is ready, or would be but for its expected positions or its engine. That is still
+     * better than a leader that cannot log in: the source may be back at any moment.
+     */
+    public boolean couldLogIn() {
+      return ready
+          || reason.is(ReasonCode.UNUSABLE_INPUT)
+          || reason.is(ReasonCode.ENGINE_NOT_READY);
+    }
+
+    /** The prohibitions that the cell has not yet seen in coordination. */
+    public ImmutableList<Prohibition> held() {
+      return compliance.map(Compliance::held).orElse(ImmutableList.of());
+    }
+
+    /** Whether it serves, but only reads, because positions differ. */
+    public boolean refusesOrders() {
+      return phase == Phase.SERVING && relay.refusesOrders();
+    }
+
+    /** Whether it lets orders pass although positions differ. */
+    public boolean drifts() {
+      return phase == Phase.SERVING
+          && !refusesOrders()
+          && reconciliation.filter(report -> !report.clean()).isPresent();
+    }
+
+    /** What the cell has done under its epoch. */
+    public TermResults recorded() {
+      return results.orElse(TermResults.NONE);
+    }
+
+    public CellRecord withReason(Reason value) {
+      return with(phase, value, ready, gateOpen, session, reconciliation);
+    }
+
+    public CellRecord withGateOpen(boolean value) {
+      return with(phase, reason, ready, value, session, reconciliation);
+    }
+
+    public CellRecord withSession(GatewayStatus.SessionState value) {
+      return with(phase, reason, ready, gateOpen, value, reconciliation);
+    }
+
+    public CellRecord withReconciliation(ReconciliationReport value) {
+      return with(phase, reason, ready, gateOpen, session, Optional.of(value));
+    }
+
+    public CellRecord withCompliance(Optional<Compliance> value) {
+      return with(value, engine);
+    }
+
+    public CellRecord withEngine(EngineRecord value) {
+      return with(compliance, Optional.of(value));
+    }
+
+    private CellRecord with(Optional<Compliance> obeyed, Optional<EngineRecord> nextEngine) {
+      return new CellRecord(
+          gateway,
+          phase,
+          epoch,
+          phaseSince,
+          reason,
+          ready,
+          gateOpen,
+          process,
+          session,
+          gatewayDetail,
+          reconciliation,
+          access,
+          relay,
+          results,
+          obeyed,
+          nextEngine);
+    }
+
+    /** The cell as a standby that could not take over. */
+    public CellRecord notReady(Reason why) {
+      return with(Phase.STANDBY, why, false, false, session, reconciliation);
+    }
+
+    private CellRecord with(
+        Phase nextPhase,
+        Reason why,
+        boolean nowReady,
+        boolean open,
+        GatewayStatus.SessionState nextSession,
+        Optional<ReconciliationReport> report) {
+      return new CellRecord(
+          gateway,
+          nextPhase,
+          epoch,
+          phaseSince,
+          why,
+          nowReady,
+          open,
+          process,
+          nextSession,
+          gatewayDetail,
+          report,
+          access,
+          relay,
+          results,
+          compliance,
+          engine);
+    }
+  }
+
+  /**
+   * How IBKR treats logins and requests that come from this node.
+   *
+   * @param shutOutUntil until when it refuses all of them; empty when it does not
+   * @param lastLogin when a login from here last succeeded, if one is known
+   * @param untried no login from this standby has succeeded for so long, if ever, that it may not
+   *     be able to take over
+   * @param reachesIbkr what its probe finds; empty if it has none, or from an older version
+   */
+  @Immutable
+  public record Access(
+      Optional<Instant> shutOutUntil,
+      Optional<Instant> lastLogin,
+      boolean untried,
+      Optional<Boolean> reachesIbkr) {
+    public static final Access PLAIN =
+        new Access(Optional.empty(), Optional.empty(), false, Optional.empty());
+  }
+
+  public Optional<CellRecord> cell(GatewayId gateway) {
+    for (CellRecord cell : cells) {
+      if (cell.gateway().equals(gateway)) {
+        return Optional.of(cell);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,34 @@
+package io.understudy.node.core.records;
+
+import com.google.errorprone.annotations.Immutable;
+import java.util.Optional;
+
+/**
+ * What a node says of one of its relays.
+ *
+ * @param address host:port where other nodes reach it, if they do
+ * @param readsClientAddress whether a node that passes a client on may name the client's address;
+ *     an older relay would take that for the client's first bytes
+ * @param refusesOrders whether programs can only read while its gate is open
+ */
+@Immutable
+public record RelayRecord(
+    Optional<String> address,
+    boolean readsClientAddress,
+    Refusals refusals,
+    boolean refusesOrders) {
+  /** A relay for its own node alone. */
+  public static final RelayRecord LOCAL =
+      new RelayRecord(Optional.empty(), false, Refusals.NONE, false);
+
+  /**
+   * The connections that it has refused in the last five minutes, although a gate was open.
+   *
+   * @param full because the connection limit was reached
+   * @param silent because the client sent nothing in time
+   */
+  @Immutable
+  public record Refusals(int full, int silent) {
+    public static final Refusals NONE = new Refusals(0, 0);
+  }
+}

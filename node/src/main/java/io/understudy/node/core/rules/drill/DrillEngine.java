@@ -1,0 +1,60 @@
+package io.understudy.node.core.rules.drill;
+
+import io.understudy.node.core.cell.CellPass;
+import io.understudy.node.core.drill.Drill;
+import io.understudy.node.core.drill.DrillMark;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.rules.engine.EngineHandoverRules;
+import io.understudy.node.core.rules.engine.EnginePass;
+import io.understudy.node.core.rules.engine.EngineReport;
+import java.util.Optional;
+
+/** The engine's part in a drill: service is back only when the engine is healthy. */
+final class DrillEngine {
+  private DrillEngine() {}
+
+  /** The mark from which a cell counts as serving again. */
+  static String servingMark(CellPass cell) {
+    return cell.settings.engine().isPresent() ? DrillMark.ENGINE_HEALTHY : DrillMark.GATE_OPEN;
+  }
+
+  /**
+   * Whether the mark is one that follows {@link DrillMark#GATE_OPEN} while that gate stays open.
+   */
+  static boolean marked(DrillMark mark) {
+    return mark.says(DrillMark.ENGINE_HEALTHY) || mark.says(DrillMark.ENGINE_STOPPING);
+  }
+
+  /** What the engine has reached since the last mark of a cell that serves. */
+  static Optional<String> reached(CellPass cell, DrillMark last) {
+    if (EngineHandoverRules.begun(cell)) {
+      return Optional.of(DrillMark.ENGINE_STOPPING).filter(what -> !last.says(what));
+    }
+    return Optional.of(DrillMark.ENGINE_HEALTHY)
+        .filter(what -> !last.says(what) && record(cell).filter(EngineRecord::healthy).isPresent());
+  }
+
+  static boolean unhealthy(CellPass cell) {
+    return record(cell).filter(engine -> !engine.healthy()).isPresent();
+  }
+
+  /** Why the drill cannot go on. */
+  static Optional<String> obstacle(CellPass cell, Drill drill) {
+    String node = "node " + cell.node.self();
+    return record(cell)
+        .flatMap(engine ->
+            engine
+                .aborted()
+                .filter(aborted ->
+                    aborted.requestId().equals(drill.switchoverRequest())
+                        || aborted.requestId().equals(drill.wayBackRequest()))
+                .map(aborted -> node + " aborted the switchover: " + aborted.sentence())
+                .or(() ->
+                    Optional.of("the engine on " + node + " does not start: " + engine.sentence())
+                        .filter(_ -> engine.stuck())));
+  }
+
+  private static Optional<EngineRecord> record(CellPass cell) {
+    return EnginePass.of(cell).map(EngineReport::record);
+  }
+}

@@ -1,0 +1,164 @@
+package io.understudy.node.core.rules.engine;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.cell.EngineWork;
+import io.understudy.node.core.engine.EngineHolder;
+import io.understudy.node.core.engine.EngineRecord;
+import io.understudy.node.core.engine.EngineSettings.AfterCrash;
+import io.understudy.node.core.engine.StateStamp;
+import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.model.NodeId;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Which state a leader's engine starts with, and what must happen first. */
+sealed interface StateChoice {
+  /** The live folders are the right ones. */
+  record Start(boolean clean) implements StateChoice {}
+
+  /** That copy is newer than the live folders. */
+  record Place(StateStamp copy) implements StateChoice {}
+
+  /** More will be known in a moment. */
+  record Wait(String sentence) implements StateChoice {}
+
+  /** The folders cannot be observed. */
+  record Broken(String sentence) implements StateChoice {}
+
+  /** Only an operator may start it. */
+  record Refuse(String sentence) implements StateChoice {}
+
+  static StateChoice of(EnginePass engine) {
+    StateChoice choice = byState(engine);
+    boolean looksFirst =
+        choice.equals(new Start(false))
+            && !engine.admitted()
+            && engine.startRequest().isEmpty()
+            && is(AfterCrash.NEVER, engine);
+    return looksFirst
+        ? new Refuse("it has not ended as planned, and start-after-crash is never")
+        : choice;
+  }
+
+  private static boolean is(AfterCrash policy, EnginePass engine) {
+    return engine.settings.state().filter(state -> state.afterCrash() == policy).isPresent();
+  }
+
+  private static StateChoice byState(EnginePass engine) {
+    if (engine.holds() && engine.copier().emptied().isPresent()) {
+      return new Refuse(engine.copier().emptied().orElseThrow() + " had files and is empty");
+    }
+    if (engine.admitted()) {
+      return new Start(engine.run().clean());
+    }
+    if (engine.settings.state().isEmpty()) {
+      return asItEnded(engine);
+    }
+    if (engine.freshProbe().isEmpty() || engine.copying().doing(EngineWork.Step.SWITCH)) {
+      return new Wait("checking its state");
+    }
+    if (engine.folders().isEmpty()) {
+      return new Broken(engine.shown().orElseThrow().failure());
+    }
+    StateStatus folders = engine.folders().orElseThrow();
+    if (engine.holds()) {
+      return asItEnded(engine);
+    }
+    return engine.holder().isEmpty() && folders.stamps().findAny().isEmpty()
+        ? first(engine, folders)
+        : fromCopy(engine, folders);
+  }
+
+  private static StateChoice asItEnded(EnginePass engine) {
+    return new Start(
+        engine.holder().map(EngineHolder::endedCleanly).orElse(true)
+            || (engine.ownRecord().isPresent() && engine.run().clean()));
+  }
+
+  /** The engine has never run under this cluster, and any node may have the user's folders. */
+  private static StateChoice first(EnginePass engine, StateStatus own) {
+    Optional<NodeId> other = mayHaveFiles(engine);
+    if (other.isEmpty() || engine.startRequest().isPresent()) {
+      return new Start(other.isEmpty());
+    }
+    NodeId peer = other.orElseThrow();
+    if (foldersAt(engine, peer).isEmpty()) {
+      return new Refuse("node " + peer + " may have its state, and has not reported on it");
+    }
+    return new Refuse(
+        own.liveEmpty()
+            ? "its state is on node %s: switch over to that node".formatted(peer)
+            : "node %s has state too: empty the folders of one node".formatted(peer));
+  }
+
+  /** If this node's folders are empty: another node that has files, or may have them. */
+  static Optional<NodeId> emptyBeside(EnginePass engine) {
+    return engine.folders().filter(StateStatus::liveEmpty).flatMap(_ -> mayHaveFiles(engine));
+  }
+
+  private static Optional<NodeId> mayHaveFiles(EnginePass engine) {
+    return peers(engine).stream()
+        .filter(peer -> foldersAt(engine, peer).filter(StateStatus::liveEmpty).isEmpty())
+        .findFirst();
+  }
+
+  private static Optional<StateStatus> foldersAt(EnginePass engine, NodeId node) {
+    return engine.stateAt(node).flatMap(EngineRecord.State::held);
+  }
+
+  private static ImmutableList<NodeId> peers(EnginePass engine) {
+    return Stream.concat(
+            engine.settings.state().orElseThrow().peers().stream(),
+            engine.cell.elsewhere(_ -> true))
+        .filter(node -> !node.equals(engine.cell.node.self()))
+        .distinct()
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static StateChoice fromCopy(EnginePass engine, StateStatus folders) {
+    Optional<StateStamp> best = folders.stamps().max(worstFirst(engine));
+    boolean whole = best.filter(engine::isWhole).isPresent();
+    if (!whole && lastCopyComes(engine)) {
+      return new Wait("fetching its last state from node " + engine.holder().orElseThrow().node());
+    }
+    if (best.isPresent() && !best.equals(folders.intact())) {
+      return new Place(best.orElseThrow());
+    }
+    if (whole) {
+      return new Start(engine.holder().orElseThrow().endedCleanly());
+    }
+    boolean current = engine.inStep() && best.equals(folders.copy());
+    if (current || is(AfterCrash.ALWAYS, engine) || engine.startRequest().isPresent()) {
+      return new Start(false);
+    }
+    return new Refuse(
+        best.map(copy ->
+                "it could repeat orders: this node was not in step, and its copy of the state is from "
+                    + copy.begunAt().truncatedTo(ChronoUnit.SECONDS))
+            .orElse("this node has no copy of the state"));
+  }
+
+  /** An epoch above the holder's is from a time before coordination lost its data. */
+  private static Comparator<StateStamp> worstFirst(EnginePass engine) {
+    return Comparator.<StateStamp, Boolean>comparing(engine::isWhole)
+        .thenComparing(stamp ->
+            engine.holder().filter(holder -> stamp.epoch().isAfter(holder.epoch())).isEmpty())
+        .thenComparing(StateStamp.OLDEST_FIRST);
+  }
+
+  /** A holder that has lost only its leadership stops its engine, and offers all that it wrote. */
+  private static boolean lastCopyComes(EnginePass engine) {
+    boolean pullFailed =
+        engine
+            .copying()
+            .failure()
+            .flatMap(EngineWork.Failure::offer)
+            .filter(StateStamp::last)
+            .isPresent();
+    return engine.holderState().filter(there -> there.failure().isEmpty()).isPresent()
+        && !pullFailed
+        && !engine.cell.due(engine.term().since().plus(engine.settings.handoverMax()));
+  }
+}

@@ -1,0 +1,59 @@
+package io.understudy.node.core.rules.phases;
+
+import io.understudy.node.core.cell.CellPass;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Route;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.RelayRecord;
+import java.util.Optional;
+
+/** Finds the node that a standby passes trading clients on to. */
+public final class RouteRules {
+  private RouteRules() {}
+
+  /**
+   * Empty unless this cell stands by and knows a leader whose gate is open. Without a lease of its
+   * own, what the node knows of the others may be of any age. SingleEngine: an instance that still
+   * runs here must not reach the leader.
+   */
+  public static Optional<Route> route(CellPass cell) {
+    boolean standsBy =
+        cell.phase() == Phase.STANDBY
+            && cell.settings.engine().isEmpty()
+            && cell.gateShut()
+            && cell.leaseHeld()
+            && !cell.seen.stopRequested();
+    return standsBy
+        ? cell.records()
+            .flatMap(records -> records.election().elected())
+            .filter(leader -> !leader.equals(cell.node.self()))
+            .flatMap(leader -> to(cell, leader))
+        : Optional.empty();
+  }
+
+  /** What this cell's record says of its relay. */
+  public static RelayRecord announcement(CellPass cell) {
+    return new RelayRecord(
+        cell.settings.relay(),
+        /* readsClientAddress= */ true,
+        cell.seen.refusals().getOrDefault(cell.gateway(), RelayRecord.Refusals.NONE),
+        cell.refusesOrders());
+  }
+
+  private static Optional<Route> to(CellPass cell, NodeId leader) {
+    return cell.seen
+        .snapshot()
+        .flatMap(snapshot -> Optional.ofNullable(snapshot.nodes().get(leader)))
+        .flatMap(record -> record.cell(cell.gateway()))
+        .filter(other -> other.phase() == Phase.SERVING && other.gateOpen())
+        .flatMap(other -> to(leader, other));
+  }
+
+  private static Optional<Route> to(NodeId leader, CellRecord serving) {
+    RelayRecord relay = serving.relay();
+    return relay
+        .address()
+        .map(address -> new Route(leader, serving.epoch(), address, relay.readsClientAddress()));
+  }
+}

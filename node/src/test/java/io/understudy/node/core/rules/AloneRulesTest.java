@@ -1,0 +1,271 @@
+package io.understudy.node.core.rules;
+
+import static io.understudy.node.core.rules.OneNode.A;
+import static io.understudy.node.core.rules.OneNode.LIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Custody;
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.InstanceId;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.ports.Command;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.ports.Observation;
+import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.GuardedWrite;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.FakeCoordination;
+import io.understudy.node.spi.FakeEnsemble;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** The only node of a cluster without coordination, and the nodes that join it. */
+class AloneRulesTest {
+  private static final NodeId B = DrilledNode.B;
+  private static final Duration LONG = OneNode.SESSION_TIMEOUT.multipliedBy(2);
+  private static final Duration MOMENT = Duration.ofSeconds(3);
+
+  private final FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(LIVE));
+  private final FakeCoordination b = ensemble.driver();
+
+  @Test
+  void itServesWithoutCoordinationAndGoesOnInANewSession() throws DriverException {
+    OneNode node = servesAlone();
+    var _ = node.transcript();
+
+    losesItsSession(node);
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.record().reason().sentence()).contains("serving alone");
+
+    node.coordination().reconnect();
+    node.waits(MOMENT);
+
+    assertThat(node.records().election().ownFirst()).isTrue();
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.transcript()).noneMatch(line -> line.matches(".*(ShutRelay|Fence|Login).*"));
+  }
+
+  @Test
+  void aNodeThatMerelySeesNoOtherFencesItself() throws DriverException {
+    OneNode node = OneNode.begun(ensemble, SecondFactorKind.NONE);
+    node.serves();
+
+    losesItsSession(node);
+
+    assertThat(node.phase()).isEqualTo(Phase.SELF_FENCING);
+  }
+
+  @Test
+  void aLoginWaitsForTheLedger() throws DriverException {
+    OneNode node = servesAlone();
+    node.forgets(Effect.StartGateway.class);
+    losesItsSession(node);
+
+    node.gatewayIs(ProcessState.STOPPED, SessionState.LOGGED_OUT);
+    node.waits(LONG);
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(node.asks(Effect.StartGateway.class)).isFalse();
+
+    node.coordination().reconnect();
+    node.waits(MOMENT);
+    node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
+    node.ends(Effect.StartGateway.class);
+    node.waits(LONG);
+
+    assertThat(node.asked(Effect.Login.class).permit().epoch()).isEqualTo(new Epoch(1));
+    assertThat(node.records().ledger().value().attempts()).hasSize(2);
+  }
+
+  @Test
+  void aDroppedSessionIsReopenedAndComparedMeanwhile() throws DriverException {
+    OneNode node = servesAlone();
+    losesItsSession(node);
+
+    node.gatewayIs(ProcessState.LISTENING, SessionState.NOT_ESTABLISHED);
+    node.waits(MOMENT);
+    node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+    node.ends(Effect.ReopenSession.class);
+    node.waits(MOMENT);
+    assertThat(node.record().gateOpen()).isFalse();
+    node.compares();
+
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  @Test
+  void aHaltAndALogoutWorkMeanwhile() throws DriverException {
+    OneNode node = servesAlone();
+    losesItsSession(node);
+
+    node.sees(new Observation.CommandReceived(1, new Command.HaltTrading(meta("halt"))));
+    assertThat(node.record().gateOpen()).isFalse();
+    assertThat(node.phase()).isEqualTo(Phase.SERVING);
+
+    node.sees(new Observation.CommandReceived(2, new Command.Logout(meta("logout"))));
+    node.gatewayIs(ProcessState.STOPPED, SessionState.LOGGED_OUT);
+    node.ends(Effect.Logout.class);
+    node.waits(MOMENT);
+    node.ends(Effect.FenceGateway.class);
+    node.coordination().reconnect();
+    node.waits(MOMENT);
+
+    assertThat(node.phase()).isEqualTo(Phase.STANDBY);
+    assertThat(custody(node).alone()).as("the right that it no longer uses").isFalse();
+  }
+
+  @Test
+  void itStopsWhenItsCustodyIsNoLongerOnRecord() throws DriverException {
+    OneNode node = servesAlone();
+    losesItsSession(node);
+    joinsAsB(node);
+    writesAsB(
+        records -> new GuardedWrite.CustodyUpdate(Optional.empty(), records.custody().version()));
+
+    node.coordination().reconnect();
+    node.pass();
+
+    assertThat(node.phase()).isEqualTo(Phase.SELF_FENCING);
+    assertThat(node.record().reason().code()).isEqualTo("CustodyLost");
+    assertThat(node.record().gateOpen()).isFalse();
+  }
+
+  @Test
+  void itWithdrawsTheRightForASecondNodeAndDoesNotUseItAgain() throws DriverException {
+    OneNode node = servesAlone();
+
+    joinsAsB(node);
+    node.waits(MOMENT);
+    assertThat(custody(node).alone()).isFalse();
+    assertThat(node.record().gateOpen()).isTrue();
+
+    b.close();
+    node.waits(MOMENT);
+    losesItsSession(node);
+
+    assertThat(node.phase()).isEqualTo(Phase.SELF_FENCING);
+  }
+
+  @Test
+  void aSecondNodeThatStaysAwayForDaysDoesNotBringTheRightBack() throws DriverException {
+    OneNode node = servesAlone();
+    joinsAsB(node);
+    node.waits(MOMENT);
+    b.close();
+    node.waits(MOMENT);
+
+    node.sleeps(Duration.ofDays(2));
+    node.gatewayIs(ProcessState.STOPPED, SessionState.LOGGED_OUT);
+    node.standsBy();
+
+    assertThat(custody(node).epoch()).isEqualTo(new Epoch(2));
+    assertThat(custody(node).alone()).isFalse();
+  }
+
+  @Test
+  void itKeepsTheRightUntilItIsElectedAgain() throws DriverException {
+    OneNode node = servesAlone();
+    losesItsSession(node);
+    joinsAsB(node);
+
+    node.coordination().reconnect();
+    node.waits(MOMENT);
+    assertThat(custody(node).alone()).isTrue();
+
+    b.leave(LIVE);
+    node.waits(MOMENT);
+
+    assertThat(custody(node).alone()).isFalse();
+    assertThat(node.record().gateOpen()).isTrue();
+  }
+
+  @Test
+  void anotherNodeStaysOutOfTheElectionWhileTheHolderIsRegistered() throws DriverException {
+    OneNode node = joinsBWhichIsAlone();
+
+    assertThat(node.records().election().candidates()).containsExactly(B);
+    assertThat(node.record().ready()).isFalse();
+  }
+
+  @Test
+  void anotherNodeClaimsFromAnAbsentHolderOnlyWhenAnOperatorForcesIt() throws DriverException {
+    OneNode node = joinsBWhichIsAlone();
+    b.close();
+    node.waits(LONG);
+    node.sees(new Observation.CommandReceived(1, new Command.Login(meta("login"))));
+    node.sees(
+        new Observation.CommandReceived(
+            2, new Command.Failover(meta("plain"), Optional.of(A), false)));
+    node.waits(MOMENT);
+    assertThat(node.records().claim().value().map(Claim::node)).contains(B);
+    assertThat(node.record().reason().sentence()).contains("understudy failover --to a --force");
+
+    node.sees(
+        new Observation.CommandReceived(
+            3, new Command.Failover(meta("forced"), Optional.of(A), true)));
+    node.waits(MOMENT);
+
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(custody(node).node()).isEqualTo(A);
+  }
+
+  private OneNode servesAlone() throws DriverException {
+    OneNode node = OneNode.begunAlone(ensemble);
+    node.serves();
+    assertThat(custody(node).alone()).isTrue();
+    return node;
+  }
+
+  private void losesItsSession(OneNode node) {
+    node.coordination().disconnect();
+    ensemble.expire(node.coordination().session().orElseThrow());
+    node.waits(LONG);
+  }
+
+  private void joinsAsB(OneNode node) throws DriverException {
+    b.start(node.standbyRecord(B, true, Optional.empty()), new DrilledNode.Deaf(), MOMENT);
+    b.join(LIVE);
+  }
+
+  private OneNode joinsBWhichIsAlone() throws DriverException {
+    OneNode node = OneNode.begun(ensemble, SecondFactorKind.NONE);
+    joinsAsB(node);
+    InstanceId life = new InstanceId("life-b");
+    Claim claim = new Claim(new Epoch(1), B, life, node.now().wall());
+    Custody custody = new Custody(B, life, claim.epoch(), claim.at(), true);
+    writesAsB(records -> new GuardedWrite.ClaimUpdate(claim, records.claim().version()));
+    writesAsB(records ->
+        new GuardedWrite.CustodyUpdate(Optional.of(custody), records.custody().version()));
+    node.standsBy();
+    return node;
+  }
+
+  private void writesAsB(Function<GatewayRecords, GuardedWrite.Update> update)
+      throws DriverException {
+    GatewayRecords records = Objects.requireNonNull(b.read().gateways().get(LIVE));
+    GuardedWrite write =
+        new GuardedWrite(
+            LIVE,
+            records.election().own(),
+            ImmutableList.of(),
+            ImmutableList.of(update.apply(records)),
+            Optional.empty());
+    assertThat(b.write(write)).isEqualTo(GuardedWrite.Result.COMMITTED);
+  }
+
+  private static Custody custody(OneNode node) throws DriverException {
+    return node.records().custody().value().orElseThrow();
+  }
+
+  private static Command.Meta meta(String request) {
+    return new Command.Meta(LIVE, request, Epoch.NONE, "why", "olga", false);
+  }
+}
