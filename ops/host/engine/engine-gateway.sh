@@ -84,7 +84,8 @@ compose_start() (
   # A failure is free only if the tool has certainly not run.
   bring_up 60 --no-deps "$own_service" || { [ $? = 124 ] || ! after=$(starts) || [[ $before != *"$after"* ]]; } || exit
   name=$(living) && [ -n "$name" ] || exit 0
-  containers 4 inspect --format '{{.State.Pid}} {{.Id}} {{or .Config.StopSignal "TERM"}}' "$name" >"$run/process.next" && mv "$run/process.next" "$run/process"
+  containers 4 inspect "$name" | jq -er '.[] | "\(.State.Pid) \(.Id) \(.Config.StopSignal // "TERM")"' >"$run/process.next" &&
+    mv "$run/process.next" "$run/process"
   exit 0
 )
 
