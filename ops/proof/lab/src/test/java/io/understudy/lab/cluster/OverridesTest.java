@@ -57,9 +57,14 @@ final class OverridesTest {
   }
 
   private static ImmutableList<String> changes(Overrides overrides) {
-    YamlTree used = YamlTree.parse(INSTALLED);
+    // A gateway with its own login has no second factor of ours.
+    String text =
+        overrides.settings().drivers().contains(Driver.EXTERNAL)
+            ? INSTALLED.replaceAll(".*second-factor.*\n", "")
+            : INSTALLED;
+    YamlTree used = YamlTree.parse(text);
     overrides.apply(used);
-    return Differences.ofDaemon(YamlTree.parse(INSTALLED), used).all().stream()
+    return Differences.ofDaemon(YamlTree.parse(text), used).all().stream()
         .map(Object::toString)
         .collect(ImmutableList.toImmutableList());
   }
