@@ -28,6 +28,8 @@ final class LivenessJudge {
       case "LoginsLocked", "LoginBudgetSpent", "LOCKED_OUT" -> wasRefused(cluster, gateway);
       case "SECOND_FACTOR_MISSED", "OperatorCodeNeeded", "CompetingSession" ->
           factor == SecondFactorKind.PUSH || factor == SecondFactorKind.OPERATOR;
+      // This is all that the node sees when the user's own tool misses its second factor.
+      case "NO_ANSWER" -> cluster.cell(gateway).loginBudget().byTool() && factor.needsOperator();
       case "ADDRESS_NOT_CONFIRMED", "SecretOutdated", "PositionsDiffer" -> true;
       default -> false;
     };
