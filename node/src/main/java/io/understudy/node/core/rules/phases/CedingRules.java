@@ -23,6 +23,7 @@ import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.GuardedWrite.RecordName;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.core.rules.engine.EngineHandoverRules;
 import java.time.Duration;
 import java.time.Instant;
@@ -217,9 +218,10 @@ public final class CedingRules {
   }
 
   private static boolean cede(CellPass cell, Stage.CedeCause cause, String code, String sentence) {
-    // A login under way would keep a logout waiting: it is cut short.
-    Stage.CedeStep first =
-        cell.phase() == Phase.LOGGING_IN ? Stage.CedeStep.FENCING : Stage.CedeStep.SHUTTING_RELAY;
+    // A login under way would keep a logout waiting, and so would a lost route to IBKR.
+    boolean hopeless =
+        cell.phase() == Phase.LOGGING_IN || code.equals(StandbyObstacle.IBKR_UNREACHABLE.code());
+    Stage.CedeStep first = hopeless ? Stage.CedeStep.FENCING : Stage.CedeStep.SHUTTING_RELAY;
     cell.transition(
         Signal.CEDE_ORDERED,
         Stage.Ceding.from(cause, first, VerdictRules.cutShort(cell), cell.now.monotonic()),
