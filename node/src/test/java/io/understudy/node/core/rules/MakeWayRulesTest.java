@@ -142,7 +142,8 @@ class MakeWayRulesTest {
     losesIbkr(Reach.UNREACHABLE);
     var _ = staysFor(60);
     node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
-    node.ends(Effect.Logout.class);
+    assertThat(node.asks(Effect.Logout.class)).as("a logout would wait for IBKR").isFalse();
+    node.ends(Effect.FenceGateway.class);
     node.waits(Duration.ofMinutes(4));
 
     assertThat(StandbyObstacle.of(node.record())).contains(StandbyObstacle.IBKR_UNREACHABLE);
