@@ -29,9 +29,9 @@ final class LoginMutantsTest {
             "NO_ANSWER(Verdict.NOT_SUBMITTED)"),
         new Mutant(
             "a start of the user's tool counts as one login",
-            "core/login/LoginBudget.java",
-            "SUBMISSIONS_OF_A_TOOL = 3",
-            "SUBMISSIONS_OF_A_TOOL = 1"),
+            "core/login/LoginAttempt.java",
+            "byTool ? LoginBudget.SUBMISSIONS_OF_A_TOOL",
+            "byTool ? 1"),
         new Mutant(
             "a permit is asked for without the budget",
             "core/login/LoginLedger.java",
