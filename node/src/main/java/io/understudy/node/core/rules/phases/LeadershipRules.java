@@ -23,7 +23,6 @@ import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.GuardedWrite.RecordName;
 import io.understudy.node.core.records.NodeRecord;
-import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.core.rules.engine.EngineReport;
 import java.time.Duration;
@@ -44,10 +43,6 @@ public final class LeadershipRules {
 
   /** A busy machine may keep a program silent for a while, but not for this long. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(30);
-
-  private static final Duration OTHERS_LOGIN_MAX = Duration.ofSeconds(10);
-  private static final ImmutableList<Phase> TAKING_OVER =
-      ImmutableList.of(Phase.CLAIMING, Phase.FENCING, Phase.LOGGING_IN, Phase.VERIFYING);
 
   private LeadershipRules() {}
 
@@ -326,21 +321,10 @@ public final class LeadershipRules {
           case LISTENING -> false;
         };
     Optional<EffectId> start =
-        wanted && down && cell.due(standby.startAgainAt()) && !awaitsOthersLogin(cell)
+        wanted && down && cell.due(standby.startAgainAt())
             ? Optional.of(cell.effect(id -> new Effect.StartGateway(id, cell.gateway())))
             : Optional.empty();
     cell.stay(standby.with(start, silentSince));
-  }
-
-  /**
-   * A former leader's program and browser would start while its successor logs in, and the nodes
-   * may share a machine or a request limit.
-   */
-  private static boolean awaitsOthersLogin(CellPass cell) {
-    boolean elsewhere =
-        cell.switchover().filter(order -> !order.target().equals(cell.node.self())).isPresent()
-            || cell.elsewhere(other -> TAKING_OVER.contains(other.phase())).findAny().isPresent();
-    return elsewhere && !cell.due(cell.since().plus(OTHERS_LOGIN_MAX));
   }
 
   public static void claiming(CellPass cell, Stage.Claiming claiming) {
