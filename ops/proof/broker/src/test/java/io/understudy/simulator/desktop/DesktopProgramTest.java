@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.simulator.InstallIbGateway;
 import io.understudy.simulator.ports.FreePorts;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The program with its real windows, on a display of its own. */
 @Timeout(120)
-@SystemTier
+@LongTier
 final class DesktopProgramTest {
   private static final Duration START_MAX = Duration.ofSeconds(100);
   private static final Duration PAUSE = Duration.ofMillis(100);
