@@ -84,7 +84,7 @@ Without(n) == SelectSeq(tk, LAMBDA m : m # n)
 Reads(n) == Up(n) /\ sess[n] = "live" /\ req[n] = NoWrite   \* its last write is over, and it reads back
 ClaimIs(n) == claim = [e |-> ep[n], n |-> n]
 CustodyIs(n) == cust = [e |-> ep[n], n |-> n]
-\* Nothing depends on the lease of a standby whose gateway is out: it renews unobserved, and is fresh when it claims.
+\* Nothing depends on the lease of a standby whose gateway is out: it renews unobserved, and more seldom than a leader. See Elected.
 AtStake(n) == gw[n] = "in" \/ ph[n] \notin {"standby", "selfFencing"}
 Set(f, n, v) == [f EXCEPT ![n] = v]
 Least(a, b) == IF a < b THEN a ELSE b
@@ -128,7 +128,9 @@ Prompt(n) ==
   /\ daemon[n] = "dead" /\ gw[n] = "in" => LeaseAge(n) + 1 < LeaseEnd    \* the service manager ends the control group
 
 -----------------------------------------------------------------------------
-(* The lease: renewals are quorum writes, one at a time, sent with every tick *)
+(* The lease: renewals are transactions of the quorum, one at a time, sent with every tick. Whether one changes the node's record does not
+   matter here, nor whether a pass follows it: every action looks at last and prev only. The thread that decides sends them, so a loop that
+   is stuck is a daemon that is not Up. *)
 
 \* Written, answered, and the sync behind it answered: one step, for nothing else looks in between. A learner ping between two renewals comes to
 \* the server before the answer of the second, and the server's answer, with the touch of the first, comes to the ensemble's leader before the sync.
@@ -258,7 +260,14 @@ Elected(n) ==
   /\ Goes(n, "claiming")
   /\ ep' = Set(ep, n, claim.e + 1)
   /\ Ask(n, "claim", claim.e + 1, 0)
-  /\ UNCHANGED <<daemon, gw, ok, stp, leaseVars, sessVars, recVars, brokerVars, slept, faults, calm>>
+  \* The lease of a standby is held, but may be as old as that allows.
+  /\ \E age \in 0..(IF calm THEN 0 ELSE SelfFenceAt - 2) :
+       /\ last' = Set(last, n, age)
+       /\ pend' = Set(pend, n, age)
+       /\ prev' = Set(prev, n, age + 1)
+       /\ seen' = Set(seen, n, age + 1)
+       /\ flow' = Set(flow, n, IF SyncBehindRenewal THEN 1 ELSE age + 1)
+  /\ UNCHANGED <<daemon, gw, ok, stp, rn, sess, ping, recVars, brokerVars, slept, faults, calm>>
 
 Claimed(n) ==
   /\ Reads(n) /\ ph[n] = "claiming" /\ LeaseHeld(n) /\ ClaimIs(n)
