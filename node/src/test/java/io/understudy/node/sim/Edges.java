@@ -415,6 +415,8 @@ final class Edges {
     Cell cell = cell(compare.gateway());
     if (forGate) {
       cluster.judge().positions().comparedForGate(cell, compare);
+    } else {
+      cluster.judge().positions().comparedWhileServing(cell, compare);
     }
     Username username = cell.program.username();
     Assessment found = username.portfolio.assess(daemon.id(), compare, username.positionsDiffer);

@@ -31,6 +31,7 @@ final class PositionJudge {
     private Optional<Epoch> differed = Optional.empty();
     private @Nullable Long dirtySince;
     private boolean away;
+    private boolean returned;
     private long firstAwayAt;
     private long lastAwayAt;
     private Optional<Long> uncomparedReturn = Optional.empty();
@@ -67,6 +68,7 @@ final class PositionJudge {
     if (away || notes.away) {
       notes.uncomparedReturn = away ? Optional.empty() : Optional.of(world.now());
     }
+    notes.returned |= notes.away && !away;
     notes.away = away;
   }
 
@@ -97,6 +99,14 @@ final class PositionJudge {
     // Fills may explain a difference, but need not: beside the books' time they are ambiguous.
     if (forbidden || username.portfolio.differs()) {
       notes.differed = Optional.of(compare.epoch());
+    }
+  }
+
+  /** One beside an open gate. After a return of IBKR, what it finds may stop orders. */
+  void comparedWhileServing(Edges.Cell cell, Effect.ComparePositions compare) {
+    Username username = cell.program.username();
+    if (cell.notes.returned && (username.positionsDiffer || username.portfolio.unexplained())) {
+      cell.notes.differed = Optional.of(compare.epoch());
     }
   }
 
