@@ -8,6 +8,7 @@ import io.understudy.node.tls.TlsMaterial;
 import io.understudy.node.tls.Watched;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -46,6 +47,11 @@ public final class PageCertificate implements Watched {
   /** The end of the page's own certificate, also when that has passed; else that of the API's. */
   public Instant ends() {
     return ownEnd.orElseGet(() -> shown.current().ends());
+  }
+
+  @Override
+  public ImmutableList<Path> files() {
+    return shown.files();
   }
 
   @Override

@@ -103,6 +103,11 @@ public final class Reloaded<T> implements Watched {
   }
 
   @Override
+  public ImmutableList<Path> files() {
+    return files;
+  }
+
+  @Override
   public void check(Instant now) {
     ImmutableMap<Path, Map<String, Object>> before = seen;
     seen = stamps(files);

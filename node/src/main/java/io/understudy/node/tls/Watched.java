@@ -1,5 +1,7 @@
 package io.understudy.node.tls;
 
+import com.google.common.collect.ImmutableList;
+import java.nio.file.Path;
 import java.time.Instant;
 
 /** Something that needs a regular check. */
@@ -7,4 +9,9 @@ import java.time.Instant;
 public interface Watched {
   /** Called by one thread at a time. Does not throw for problems with a file. */
   void check(Instant now);
+
+  /** The files whose change calls for a check. */
+  default ImmutableList<Path> files() {
+    return ImmutableList.of();
+  }
 }
