@@ -23,6 +23,7 @@ import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.GuardedWrite.RecordName;
 import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.core.rules.engine.EngineReport;
 import java.time.Duration;
@@ -43,6 +44,10 @@ public final class LeadershipRules {
 
   /** A busy machine may keep a program silent for a while, but not for this long. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+
+  private static final Duration OTHERS_LOGIN_MAX = Duration.ofSeconds(10);
+  private static final ImmutableList<Phase> TAKING_OVER =
+      ImmutableList.of(Phase.CLAIMING, Phase.FENCING, Phase.LOGGING_IN, Phase.VERIFYING);
 
   private LeadershipRules() {}
 
@@ -321,10 +326,20 @@ public final class LeadershipRules {
           case LISTENING -> false;
         };
     Optional<EffectId> start =
-        wanted && down && cell.due(standby.startAgainAt())
+        wanted && down && cell.due(standby.startAgainAt()) && !awaitsOthersLogin(cell)
             ? Optional.of(cell.effect(id -> new Effect.StartGateway(id, cell.gateway())))
             : Optional.empty();
     cell.stay(standby.with(start, silentSince));
+  }
+
+  /** The nodes may share a machine or a request limit, and the login is what trading waits for. */
+  private static boolean awaitsOthersLogin(CellPass cell) {
+    return Stream.concat(
+                cell.switchover().map(Directives.Switchover::target).stream(),
+                cell.elsewhere(other -> TAKING_OVER.contains(other.phase())))
+            .map(cell.peers()::get)
+            .anyMatch(successor -> successor != null && successor.watch().answering())
+        && !cell.due(cell.since().plus(OTHERS_LOGIN_MAX));
   }
 
   public static void claiming(CellPass cell, Stage.Claiming claiming) {
