@@ -21,6 +21,7 @@ import io.understudy.v1.DrillsGrpc;
 import io.understudy.v1.Event;
 import io.understudy.v1.PeerGrpc;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -29,6 +30,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * streams, and health. Independent of the transport.
  */
 final class ApiServices implements AutoCloseable {
+  private static final Duration STATUS_LATE = Duration.ofSeconds(2);
+
   private final NodeControl control;
   private final ImmutableMap<GatewayId, HostAndPort> relays;
   private final ApiLane lane = new ApiLane(this::tick);
@@ -41,7 +44,6 @@ final class ApiServices implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean watched;
   private NodeStatus handedOver;
-  private long passesAtTick;
 
   ApiServices(NodeControl control, Duration operationTimeout) {
     this(control, operationTimeout, ImmutableMap.of());
@@ -132,10 +134,9 @@ final class ApiServices implements AutoCloseable {
     history.tick();
     reportHealth(status);
     // A loop that has stopped hands nothing over, and health must show that soon.
-    if (status.passes() == passesAtTick) {
+    if (Duration.between(status.at(), Instant.now()).abs().compareTo(STATUS_LATE) > 0) {
       lane.hurry();
     }
-    passesAtTick = status.passes();
   }
 
   private void reportHealth(NodeStatus status) {

@@ -26,7 +26,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A command in progress and the callers that follow it. For the API lane. It only watches:
@@ -68,7 +67,7 @@ final class Operation {
   /**
    * If an earlier operation has followed the request to its end: the loop's passes until this one.
    */
-  private OptionalLong againAfter = OptionalLong.empty();
+  private Optional<NodeStatus> againAfter = Optional.empty();
 
   /** When a repetition was accepted, until the status is known to be newer than that. */
   private Optional<Instant> doubtedSince = Optional.empty();
@@ -102,7 +101,7 @@ final class Operation {
     next.first = first;
     next.recordedUnder = recordedUnder;
     next.switchover = switchover;
-    next.againAfter = OptionalLong.of(status.passes());
+    next.againAfter = Optional.of(status);
     return next;
   }
 
@@ -151,7 +150,7 @@ final class Operation {
   /** Judges the operation by the status; nothing before it was accepted or after its end. */
   void observe(NodeStatus status, MonotonicTime now) {
     // The last status of a process that was frozen can be very old.
-    if (over() || status.passes() <= againAfter.orElse(-1)) {
+    if (over() || againAfter.filter(old -> !status.isNewerThan(old)).isPresent()) {
       return;
     }
     GatewayView view = GatewayView.of(status, gateway());

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Repeats a task on a lane of one thread: four times a second for a while after each {@link
- * #hurry}, otherwise once a second.
+ * #hurry}, otherwise every five seconds.
  */
 public final class Ticker {
   static final Duration QUICK = Duration.ofMillis(250);
-  static final Duration SLOW = Duration.ofSeconds(1);
+  static final Duration SLOW = Duration.ofSeconds(5);
   static final int QUICK_TICKS = 20;
 
   private final ScheduledThreadPoolExecutor lane;

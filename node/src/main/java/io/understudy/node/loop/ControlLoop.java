@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -29,6 +30,7 @@ import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.rules.NodeDecider;
+import io.understudy.node.core.rules.Routine;
 import io.understudy.node.desk.RestartDesk;
 import io.understudy.node.desk.WindowDesk;
 import io.understudy.node.spi.CoordinationDriver;
@@ -96,6 +98,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final Map<GatewayId, WindowDesk> windows = new ConcurrentHashMap<>();
   private final Map<GatewayId, RestartDesk> restarts = new ConcurrentHashMap<>();
   private final Duration stopTimeout;
+  private final Routine routine;
   private Observations seen;
   private NodeState state;
   private ImmutableList<Observation> folded = ImmutableList.of();
@@ -151,6 +154,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     Now now = clocks.now();
     seen = Observations.none(now.monotonic());
     state = NodeState.initial(settings, now);
+    routine = new Routine(settings, now);
     journal.begin(settings, now);
     // The first mail: the core has it before it can have read coordination or hold a lease.
     ImmutableList<Prohibition> saved =
@@ -255,9 +259,8 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
       if (decision.effects().stream().anyMatch(Effect.Exit.class::isInstance)) {
         return End.STOPPED;
       }
-      ImmutableList<Observation> observed = await(decision.wakeAt());
-      now = clocks.now();
-      fold(observed, now);
+      now = rest(decision);
+      fold(routine.take(now.monotonic()), now);
       if (seen.stopRequested()) {
         if (stoppingSince.isEmpty()) {
           stoppingSince = Optional.of(now.monotonic());
@@ -271,11 +274,33 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     }
   }
 
-  private ImmutableList<Observation> await(MonotonicTime wakeAt) throws InterruptedException {
-    MonotonicTime now = clocks.monotonic();
-    MonotonicTime latest =
-        now.plus(Rest.max(status, seen.stopRequested(), reports.flatMap(ServiceReports::aliveIn)));
-    return mailbox.take(now, wakeAt.isBefore(latest) ? wakeAt : latest);
+  /** Returns when the next pass is due. Until then a calm node only renews, probes and reports. */
+  private Now rest(Decision last) throws InterruptedException {
+    MonotonicTime restEnd = restEnd();
+    while (true) {
+      ImmutableList<Observation> mail =
+          mailbox.take(clocks.monotonic(), Comparators.min(routine.wakeAt(), restEnd));
+      Now now = clocks.now();
+      mail.forEach(observation -> routine.observed(observation, now));
+      boolean rested = !now.monotonic().isBefore(restEnd);
+      if (!now.monotonic().isBefore(routine.passAt()) || (rested && !routine.calm())) {
+        return now;
+      }
+      Optional<MonotonicTime> leaseEnd = routine.lease().flatMap(l -> l.end(settings.lease()));
+      guard.prolong(leaseEnd);
+      routine.repeats(now.monotonic()).forEach(effects::run);
+      if (rested) {
+        effects.passOn(last.routes());
+        publish(last.self().asOf(now.wall(), leaseEnd.map(end -> end.since(now.monotonic()))), now);
+        restEnd = restEnd();
+      }
+    }
+  }
+
+  private MonotonicTime restEnd() {
+    Duration rest =
+        Rest.max(status, seen.stopRequested(), reports.flatMap(ServiceReports::aliveIn));
+    return clocks.monotonic().plus(Comparators.min(rest, settings.lease().readInterval()));
   }
 
   private void fold(ImmutableList<Observation> observed, Now now) {
@@ -301,12 +326,14 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     Decision decision = decide(now);
     state = decision.next();
     seen = seen.after(decision);
+    routine.decided(decision, seen, now.monotonic());
     guard.publish(seen.lease().flatMap(lease -> lease.end(settings.lease())), decision);
     decision.transitions().forEach(ControlLoop::tell);
     effects.about(decision.transitions());
     decision.effects().forEach(effects::run);
     effects.passOn(decision.routes());
-    publish(decision, now);
+    passes++;
+    publish(decision.self(), now);
     lastPass = clocks.monotonic().since(now.monotonic());
     return decision;
   }
@@ -322,10 +349,9 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
         transition.reason().sentence());
   }
 
-  private void publish(Decision decision, Now now) {
-    passes++;
+  private void publish(NodeRecord self, Now now) {
     NodeStatus before = status;
-    NodeStatus next = shown(decision.self(), now).continuing(before);
+    NodeStatus next = shown(self, now).continuing(before);
     status = next;
     PeerLog.tell(before.peers(), next.peers());
     tellHeld(before.self(), next.self());
@@ -384,7 +410,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     return StatusView.of(
         cluster,
         seen,
-        state,
+        routine,
         self,
         loginProgress,
         configuredPeers,

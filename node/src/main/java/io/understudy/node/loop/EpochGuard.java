@@ -50,6 +50,12 @@ public final class EpochGuard implements LeaseGuard {
     }
   }
 
+  /** Called by the loop between two passes, after a renewal in the same session. */
+  public void prolong(Optional<MonotonicTime> leaseEnd) {
+    View before = view;
+    view = new View(leaseEnd, before.ownLeases, before.epochs, before.self);
+  }
+
   @Override
   public void onWithdrawal(Runnable listener) {
     listeners.add(listener);

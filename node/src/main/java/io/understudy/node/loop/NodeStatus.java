@@ -23,17 +23,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What this node knows, published by the loop after each pass; immutable, read by any thread.
- * Everything that the API, the HTTP endpoints and the metrics show comes from here, never from a
- * call to the broker.
+ * What this node knows, published by the loop after each pass and each rest; immutable, read by any
+ * thread. Everything that the API, the HTTP endpoints and the metrics show comes from here, never
+ * from a call to the broker.
  *
- * @param at wall clock of the pass
+ * @param at when it was published
  * @param self this node's own record as of the pass (fresher than the one in {@code cluster})
  * @param connected whether coordination answers (not suspended, not expired)
  * @param cluster the last snapshot of coordination, whose directives also forbid what this node
  *     holds; empty before the first
  * @param clusterAge how old the snapshot was at {@code at}
- * @param lastContact per node: time since its record last changed, by our monotonic clock
+ * @param lastContact per node: time since its record last changed or it answered a probe
  * @param mayLeadIn per gateway: what is left of the leader's lease as seen here; no other node can
  *     lead before that has passed; absent where no lease is known to run
  * @param codeRequested per gateway: the login waits for a one-time code from an operator (only such
@@ -47,7 +47,7 @@ import java.util.Optional;
  * @param unusableInputs what this node cannot use of all that its configuration refers to
  * @param failuresMax the login budget's limit of failed submissions in a row
  * @param lastPass how long the loop's former pass took, from what was seen to effects handed out
- * @param passes how many passes the loop has made; it grows while the loop lives
+ * @param passes how many passes the loop has made
  * @param timelines per gateway: the phases of its leading cell up to this pass
  */
 @Immutable
@@ -97,6 +97,11 @@ public record NodeStatus(
         lastPass,
         passes,
         next);
+  }
+
+  /** A calm node publishes many statuses between two passes. */
+  public boolean isNewerThan(NodeStatus other) {
+    return passes > other.passes || (passes == other.passes && at.isAfter(other.at));
   }
 
   public PhaseTimeline timeline(GatewayId gateway) {

@@ -10,13 +10,14 @@ import java.util.Optional;
 
 /**
  * How long the loop may rest if it sees nothing and the core asks for no earlier pass. No decision
- * and no lease depends on this. The published status and the reports to the watchdog do.
+ * and no lease depends on this. The published status and the reports to the watchdog do. A calm
+ * node then publishes the status with new times, and makes no pass.
  */
 final class Rest {
   /** While something is under way: callers follow the status, and a stop has a time limit. */
   static final Duration SHORT = Duration.ofMillis(250);
 
-  /** The status shows times, health checks count passes, and the wall clock may be stepped. */
+  /** The status shows times, health checks watch them, and the wall clock may be stepped. */
   static final Duration LONG = Duration.ofSeconds(1);
 
   private Rest() {}

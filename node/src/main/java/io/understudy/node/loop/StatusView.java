@@ -1,24 +1,31 @@
 package io.understudy.node.loop;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.understudy.node.core.cell.NodeState;
+import com.google.common.collect.Maps;
 import io.understudy.node.core.cell.Observations;
+import io.understudy.node.core.leadership.Lease;
 import io.understudy.node.core.login.HeldSecrets;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerView;
+import io.understudy.node.core.peers.PeerWatch;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.rules.Routine;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the published status from what the loop holds. Pure. */
 final class StatusView {
@@ -27,7 +34,7 @@ final class StatusView {
   static NodeStatus of(
       String cluster,
       Observations seen,
-      NodeState state,
+      Routine routine,
       NodeRecord self,
       Map<GatewayId, String> loginProgress,
       ImmutableSet<NodeId> configuredPeers,
@@ -37,18 +44,29 @@ final class StatusView {
       Duration lastPass,
       long passes,
       Now now) {
+    ImmutableMap<NodeId, PeerWatch> watches = routine.peers(now);
+    ImmutableMap<NodeId, Duration> contacts = contacts(seen, watches, self, now);
+    Optional<CoordinationSnapshot> records =
+        seen.snapshot().map(_ -> withLeases(seen, watches, self, now).withHeldBy(self));
+    // A calm node has heard of no change, and the sync of its last renewal came behind any.
+    MonotonicTime confirmedAt =
+        routine
+            .lease()
+            .filter(_ -> routine.calm())
+            .map(Lease::lastSent)
+            .orElse(seen.snapshotStartedAt());
     return new NodeStatus(
         now.wall(),
         cluster,
         self,
         seen.connected(),
-        seen.snapshot().map(snapshot -> snapshot.withHeldBy(self)),
-        now.monotonic().since(seen.snapshotStartedAt()),
-        contacts(seen, now),
-        mayLeadIn(seen, self, now),
+        records,
+        now.monotonic().since(Comparators.max(confirmedAt, seen.snapshotStartedAt())),
+        contacts,
+        records.map(all -> mayLeadIn(all, contacts, self)).orElse(ImmutableMap.of()),
         codeRequested(self),
         ImmutableMap.copyOf(loginProgress),
-        peers(state, now),
+        peers(watches, now),
         configuredPeers,
         servers,
         installation,
@@ -80,23 +98,65 @@ final class StatusView {
   }
 
   /** Those that were probed; before the first probe there is nothing to say. */
-  private static ImmutableMap<NodeId, PeerView> peers(NodeState state, Now now) {
-    ImmutableMap.Builder<NodeId, PeerView> views = ImmutableMap.builder();
-    state
-        .peers()
-        .forEach((node, peer) -> {
-          if (peer.watch().known()) {
-            views.put(node, peer.watch().view(now.wall()));
-          }
-        });
-    return views.buildOrThrow();
+  private static ImmutableMap<NodeId, PeerView> peers(
+      ImmutableMap<NodeId, PeerWatch> watches, Now now) {
+    return ImmutableMap.copyOf(
+        Maps.transformValues(
+            Maps.filterValues(watches, PeerWatch::known), watch -> watch.view(now.wall())));
   }
 
-  private static ImmutableMap<NodeId, Duration> contacts(Observations seen, Now now) {
-    ImmutableMap.Builder<NodeId, Duration> ages = ImmutableMap.builder();
-    seen.contacts()
-        .forEach((node, contact) -> ages.put(node, now.monotonic().since(contact.seenAt())));
-    return ages.buildOrThrow();
+  private static ImmutableMap<NodeId, Duration> contacts(
+      Observations seen, ImmutableMap<NodeId, PeerWatch> watches, NodeRecord self, Now now) {
+    return ImmutableMap.copyOf(
+        Maps.transformEntries(
+            seen.contacts(),
+            (node, contact) ->
+                now.monotonic()
+                    .since(answeredLater(seen, watches.get(node), self).orElse(contact.seenAt()))));
+  }
+
+  /**
+   * A calm node does not write its record, so its answers to probes show that it lives. Only nodes
+   * of one version are calm together.
+   */
+  private static Optional<MonotonicTime> answeredLater(
+      Observations seen, @Nullable PeerWatch watch, NodeRecord self) {
+    if (watch == null) {
+      return Optional.empty();
+    }
+    Observations.Contact contact = seen.contacts().get(watch.node());
+    boolean otherVersion =
+        seen.snapshot()
+            .map(all -> all.nodes().get(watch.node()))
+            .filter(record -> !record.version().equals(self.version()))
+            .isPresent();
+    return watch
+        .answeredAt()
+        .map(at -> Comparators.min(at, watch.goneSince().orElse(at)))
+        .filter(at -> !otherVersion && contact != null && at.isAfter(contact.seenAt()));
+  }
+
+  /** The records with the leases that the nodes had at their last contact. */
+  private static CoordinationSnapshot withLeases(
+      Observations seen, ImmutableMap<NodeId, PeerWatch> watches, NodeRecord self, Now now) {
+    CoordinationSnapshot snapshot = seen.snapshot().orElseThrow();
+    Map<NodeId, NodeRecord> nodes =
+        Maps.transformValues(
+            snapshot.nodes(),
+            record -> {
+              PeerWatch watch = watches.get(record.node());
+              Optional<MonotonicTime> at = answeredLater(seen, watch, self);
+              if (watch == null || at.isEmpty()) {
+                return record;
+              }
+              // A node that still answers has gone on renewing. Its answer is from its last status.
+              Duration renewed =
+                  watch.answering() ? now.monotonic().since(at.orElseThrow()) : Rest.LONG.negated();
+              return record.asOf(
+                  record.at(),
+                  watch.answer().flatMap(PeerAnswer::leaseRemaining).map(renewed::plus));
+            });
+    return new CoordinationSnapshot(ImmutableMap.copyOf(nodes), snapshot.gateways());
   }
 
   /**
@@ -104,35 +164,25 @@ final class StatusView {
    * leader's word less the age of that word.
    */
   private static ImmutableMap<GatewayId, Duration> mayLeadIn(
-      Observations seen, NodeRecord self, Now now) {
+      CoordinationSnapshot records, ImmutableMap<NodeId, Duration> contacts, NodeRecord self) {
     ImmutableMap.Builder<GatewayId, Duration> waits = ImmutableMap.builder();
     for (NodeRecord.CellRecord cell : self.cells()) {
-      leaderOf(seen, cell.gateway())
+      Optional.ofNullable(records.gateways().get(cell.gateway()))
+          .flatMap(gateway -> gateway.election().elected())
+          .map(records.nodes()::get)
           .flatMap(leader ->
               leader.node().equals(self.node())
                   ? self.leaseRemaining()
-                  : leaseLeft(seen, leader, now))
+                  : leaseLeft(leader, contacts))
           .ifPresent(left -> waits.put(cell.gateway(), left));
     }
     return waits.buildOrThrow();
   }
 
-  private static Optional<NodeRecord> leaderOf(Observations seen, GatewayId gateway) {
-    Optional<CoordinationSnapshot> snapshot = seen.snapshot();
-    return snapshot
-        .flatMap(s -> Optional.ofNullable(s.gateways().get(gateway)))
-        .flatMap(records -> records.election().elected())
-        .flatMap(leader -> snapshot.map(s -> s.nodes().get(leader)));
-  }
-
-  private static Optional<Duration> leaseLeft(Observations seen, NodeRecord leader, Now now) {
-    Observations.Contact contact = seen.contacts().get(leader.node());
-    if (contact == null) {
-      return Optional.empty();
-    }
-    return leader
-        .leaseRemaining()
-        .map(left -> left.minus(now.monotonic().since(contact.seenAt())))
+  private static Optional<Duration> leaseLeft(
+      NodeRecord leader, ImmutableMap<NodeId, Duration> contacts) {
+    return Optional.ofNullable(contacts.get(leader.node()))
+        .flatMap(age -> leader.leaseRemaining().map(left -> left.minus(age)))
         .filter(left -> !left.isNegative());
   }
 

@@ -252,13 +252,13 @@ public enum MeterName {
       Kind.GAUGE,
       "seconds",
       by(),
-      "Age of the last complete read"),
+      "Time since the records were read or confirmed"),
   PEER_LAST_CONTACT(
       "understudy.peer.last.contact",
       Kind.GAUGE,
       "seconds",
       by("node"),
-      "Age of the other node's record"),
+      "Age of the other node's last record or answer"),
   PEER_UP(
       "understudy.peer.up", Kind.GAUGE, "", by("node"), "1 while the other node answers probes"),
   PEER_ROUND_TRIP(

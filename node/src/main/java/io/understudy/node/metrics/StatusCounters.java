@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class StatusCounters implements AutoCloseable {
   private static final int STATUSES_WAITING_MAX = 64;
-  private static final Duration BATCH_TIME = Duration.ofSeconds(1);
+  private static final Duration BATCH_TIME = Duration.ofSeconds(5);
 
   private final EpochHistogram passes;
   private final ImmutableList<GatewayCounters> gateways;
@@ -73,7 +73,9 @@ final class StatusCounters implements AutoCloseable {
         boolean _ = due.tryAcquire(BATCH_TIME.toNanos(), TimeUnit.NANOSECONDS);
         due.drainPermits();
         for (NodeStatus next = waiting.poll(); next != null; next = waiting.poll()) {
-          passes.observe(next.lastPass());
+          if (next.passes() != former.passes()) {
+            passes.observe(next.lastPass());
+          }
           for (GatewayCounters gateway : gateways) {
             gateway.count(former, next);
           }

@@ -31,7 +31,7 @@ public interface CoordinationDriver extends AutoCloseable {
 
   /**
    * The first half of a lease renewal: a quorum write of the node's own ephemeral record, created
-   * where it is missing.
+   * where it is missing. If the record is the one of the last call, no listener hears of it.
    *
    * @return the session in which it was acknowledged
    * @throws DriverException without an acknowledgement: nothing is known

@@ -28,6 +28,7 @@ import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.NodePass;
 import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.rules.NodeDecider;
+import io.understudy.node.core.rules.Routine;
 import io.understudy.node.core.rules.commands.DeskRules;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.TradingRelay;
@@ -315,7 +316,7 @@ class LayeringTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage(ROOT + ".core.rules..")
-                .and(not(belongToAnyOf(NodeDecider.class, DeskRules.class)))
+                .and(not(belongToAnyOf(NodeDecider.class, Routine.class, DeskRules.class)))
                 .or(
                     belongToAnyOf(
                         NodePass.class, CellPass.class, CellMemory.class, CellFacts.class)))

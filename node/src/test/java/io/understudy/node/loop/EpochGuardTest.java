@@ -110,6 +110,7 @@ class EpochGuardTest {
         ImmutableSet.of(),
         false,
         NOW.monotonic(),
+        Optional.empty(),
         new NodeRecord(
             new NodeId("a"),
             new InstanceId("life-1"),

@@ -69,6 +69,7 @@ final class FakeGateway implements GatewayDriver {
   private Optional<LoginResult> refusal = Optional.empty();
   private final Semaphore fenced = new Semaphore(0);
   private volatile Optional<ProgramRestart> restart = Optional.empty();
+  private int probes;
   private volatile boolean stalls;
   private volatile boolean immortal;
   private volatile Optional<DriverException> broken = Optional.empty();
@@ -106,6 +107,10 @@ final class FakeGateway implements GatewayDriver {
   }
 
   /** No program can be started, for that reason. */
+  synchronized int probes() {
+    return probes;
+  }
+
   void cannotStart(DriverException cause) {
     broken = Optional.of(cause);
   }
@@ -122,6 +127,7 @@ final class FakeGateway implements GatewayDriver {
 
   @Override
   public synchronized GatewayStatus probe() {
+    probes++;
     if (!running) {
       return GatewayStatus.of(ProcessState.STOPPED, SessionState.LOGGED_OUT, "stopped");
     }

@@ -31,12 +31,14 @@ import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeProhibitionStore;
 import io.understudy.node.spi.Journal;
+import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.PeerClient;
 import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
 import io.understudy.node.spi.Tunnels;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -54,6 +56,7 @@ final class TestNode {
   final FakeGateway gateway;
   final FakeRelay relay = new FakeRelay();
   final ControlLoop loop;
+  final LeaseGuard guard;
   private final CoordinationDriver coordination;
   private final Thread thread;
   private final AtomicReference<ImmutableList<Position>> expected =
@@ -119,6 +122,7 @@ final class TestNode {
             "test",
             LeaseTimings.of(sessionTimeout),
             ImmutableList.of(cell));
+    AtomicReference<LeaseGuard> given = new AtomicReference<>();
     loop =
         new ControlLoop(
             "test",
@@ -130,10 +134,14 @@ final class TestNode {
                 Tunnels.NONE,
                 ImmutableList::of,
                 () -> new Installation(ImmutableMap.of(), ImmutableMap.of())),
-            guard -> ImmutableList.of(drivers(factor)),
+            own -> {
+              given.set(own);
+              return ImmutableList.of(drivers(factor));
+            },
             new FakeProhibitionStore(),
             journal,
             Duration.ofSeconds(5));
+    guard = Objects.requireNonNull(given.get());
     thread =
         Thread.ofPlatform()
             .name("control-loop-" + name)

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 final class Cluster {
   private static final int[] SESSION_TIMEOUTS = {2, 4, 6, 6, 6, 10, 20, 30, 60};
 
-  /** In how many of the runs: with a probe a second a run takes half as many passes again. */
+  /** In how many of the runs peers answer probes. Only then can several nodes be calm. */
   private static final double WATCHING = 1.0 / 6;
 
   /** The share of runs in which no gateway has ever logged in. */

@@ -3,13 +3,18 @@ package io.understudy.node.sim;
 import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.cell.NodeState;
 import io.understudy.node.core.cell.Observations;
+import io.understudy.node.core.model.EffectId;
+import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.model.SessionId;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.NodeSettings;
+import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.rules.NodeDecider;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -53,8 +58,37 @@ final class CoreJudge {
     Duration rest = decision.wakeAt().since(now.monotonic()).dividedBy(2);
     if (rest.compareTo(AT_ONCE) > 0) {
       Now meanwhile = new Now(now.wall().plus(rest), now.monotonic().plus(rest));
-      mustRest(node, rest, NodeDecider.decide(settings, after, decision.next(), meanwhile));
+      Decision early = NodeDecider.decide(settings, after, decision.next(), meanwhile);
+      mustRest(node, rest, early.effects(), early);
     }
+    decision.calmUntil().ifPresent(end -> mustStayCalm(node, settings, after, decision, now, end));
+  }
+
+  /** No rule of a calm node may rely on the passes that renewals and probes would cause. */
+  private void mustStayCalm(
+      NodeId node,
+      NodeSettings settings,
+      Observations seen,
+      Decision decision,
+      Now now,
+      MonotonicTime end) {
+    Duration rest = end.since(now.monotonic()).minus(AT_ONCE);
+    Duration apart = settings.lease().renewInterval();
+    if (rest.compareTo(apart.multipliedBy(2)) < 0) {
+      return;
+    }
+    Now late = new Now(now.wall().plus(rest), now.monotonic().plus(rest));
+    Observations renewed = seen;
+    for (MonotonicTime at : List.of(late.monotonic().minus(apart), late.monotonic())) {
+      SessionId session = seen.lease().orElseThrow().session();
+      renewed = renewed.with(new Observation.LeaseRenewed(new EffectId(0), session, at, at), late);
+    }
+    Decision early = NodeDecider.decide(settings, renewed, decision.next(), late);
+    mustRest(
+        node,
+        rest,
+        early.effects().stream().filter(e -> !(e instanceof Effect.ReadCoordination)).toList(),
+        early);
   }
 
   static boolean wantsToRest(Decision decision, Now now) {
@@ -85,17 +119,17 @@ final class CoreJudge {
         });
   }
 
-  /** Half of the time that the core wants to be left alone has gone by. */
-  private void mustRest(NodeId node, Duration rest, Decision early) {
+  /** A part of the time that the core wants to be left alone has gone by. */
+  private void mustRest(NodeId node, Duration rest, List<Effect> effects, Decision early) {
     checks.add(Promise.WOKEN_IN_TIME, 1);
-    if (!early.effects().isEmpty() || !early.transitions().isEmpty()) {
+    if (!effects.isEmpty() || !early.transitions().isEmpty()) {
       throw new PromiseBroken(
           Promise.WOKEN_IN_TIME,
           node
-              + " wants to be woken in "
-              + rest.multipliedBy(2)
-              + ", and would have after half of that "
-              + early.effects()
+              + " wants to be woken later, and would have after "
+              + rest
+              + " "
+              + effects
               + " and "
               + early.transitions());
     }

@@ -34,6 +34,7 @@ import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.rules.CellStates;
 import io.understudy.node.core.rules.NodeDecider;
+import io.understudy.node.core.rules.Routine;
 import io.understudy.node.loop.EpochGuard;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,6 +65,7 @@ final class Daemon {
   private final EpochGuard guard;
   private final Client client;
   private final Edges edges;
+  private final Routine routine;
   private final List<Observation> mailbox = new ArrayList<>();
   private final Map<Long, Consumer<CommandAnswer>> commands = new LinkedHashMap<>();
   private final Map<Long, Consumer<Optional<String>>> relinquishments = new LinkedHashMap<>();
@@ -99,6 +101,7 @@ final class Daemon {
     seen = Observations.none(now.monotonic());
     state = NodeState.initial(settings, now);
     self = NodeDecider.decide(settings, seen, state, now).self();
+    routine = new Routine(settings, now);
     lastValidLease = world.now();
     edges = new Edges(world, cluster, this);
     client = new Client(world, cluster.ensemble(), this, settings.lease().sessionTimeout());
@@ -186,7 +189,7 @@ final class Daemon {
         self,
         seen.snapshot(),
         ImmutableMap.copyOf(
-            Maps.transformValues(state.peers(), peer -> peer.watch().view(self.at()))));
+            Maps.transformValues(routine.peers(machine.now()), watch -> watch.view(self.at()))));
   }
 
   /** Later in this run; postponed while the process is frozen. */
@@ -228,20 +231,34 @@ final class Daemon {
           () -> {
             if (world.now() >= passAt) {
               passAt = Long.MAX_VALUE;
-              pass();
+              turn();
             }
           });
     }
   }
 
-  private void pass() {
-    lastPassAt = world.now();
+  private void turn() {
     Now now = machine.now();
-    boolean news = !mailbox.isEmpty();
-    for (Observation observation : mailbox) {
+    mailbox.forEach(observation -> routine.observed(observation, now));
+    mailbox.clear();
+    if (!routine.calm() || !now.monotonic().isBefore(routine.passAt())) {
+      pass(now);
+    } else {
+      guard.prolong(noteLease());
+      routine.repeats(now.monotonic()).forEach(edges::carryOut);
+    }
+    if (alive) {
+      passWithin(Math.max(0, machine.until(routine.wakeAt())) + chance.millis(0, 0.2));
+    }
+  }
+
+  private void pass(Now now) {
+    lastPassAt = world.now();
+    ImmutableList<Observation> observed = routine.take(now.monotonic());
+    boolean news = !observed.isEmpty();
+    for (Observation observation : observed) {
       seen = seen.with(observation, now);
     }
-    mailbox.clear();
     long begun = System.nanoTime();
     Decision decision = NodeDecider.decide(settings, seen, state, now);
     deciding += System.nanoTime() - begun;
@@ -255,7 +272,8 @@ final class Daemon {
     seen = seen.after(decision);
     self = decision.self();
     routes = decision.routes();
-    publish(decision);
+    routine.decided(decision, seen, now.monotonic());
+    guard.publish(noteLease(), decision);
     for (Decision.Transition transition : decision.transitions()) {
       world.note(() ->
           id()
@@ -281,7 +299,6 @@ final class Daemon {
     }
     if (alive) {
       judge.prohibitions().published(this);
-      passWithin(Math.max(0, machine.until(decision.wakeAt())) + chance.millis(0, 0.2));
     }
   }
 
@@ -305,18 +322,19 @@ final class Daemon {
 
   // ---- the guard
 
-  private void publish(Decision decision) {
-    Optional<MonotonicTime> end = seen.lease().flatMap(lease -> lease.end(settings.lease()));
-    guard.publish(end, decision);
-    leaseSession = seen.lease().map(Lease::session);
+  /** Returns its end. */
+  private Optional<MonotonicTime> noteLease() {
+    Optional<MonotonicTime> end = routine.lease().flatMap(lease -> lease.end(settings.lease()));
+    leaseSession = routine.lease().map(Lease::session);
     leaseEnd = end.map(MonotonicTime::nanos).orElse(NEVER);
-    Optional<MonotonicTime> counted = seen.lease().flatMap(Lease::previousSent);
+    Optional<MonotonicTime> counted = routine.lease().flatMap(Lease::previousSent);
     if (counted.isPresent()) {
       long from = counted.orElseThrow().nanos();
       while (!renewals.isEmpty() && renewals.getFirst().sentAt() < from) {
         renewals.removeFirst();
       }
     }
+    return end;
   }
 
   /** Remembers how long the machine had slept when this renewal went out. */

@@ -282,6 +282,16 @@ public class CellFacts {
     nodePass.wakeAt(time);
   }
 
+  /** See {@link NodePass#wakeUnlessCalmAt}. */
+  public void wakeUnlessCalmIn(Duration duration) {
+    nodePass.wakeUnlessCalmAt(now.monotonic().plus(duration));
+  }
+
+  /** See {@link NodePass#stayAwake}. */
+  public void stayAwake() {
+    nodePass.stayAwake();
+  }
+
   public void wakeIn(Duration duration) {
     nodePass.wakeAt(now.monotonic().plus(duration));
   }

@@ -12,6 +12,7 @@ import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import java.util.Optional;
 
 /**
  * What one pass decided.
@@ -23,6 +24,8 @@ import io.understudy.node.core.records.Phase;
  * @param readBegun a read of coordination is among the effects
  * @param wakeAt until then nothing changes, unless something is seen: decide again at this time at
  *     the latest
+ * @param calmUntil present while the node is calm: it replaces {@code wakeAt} for a loop that keeps
+ *     the lease fresh and repeats the probes, see {@code Routine}
  * @param self this node's record as of this pass
  * @param routes for the gateways that another node serves: where trading clients are passed on to
  * @param ownLeases for the gateways that this node serves alone: until when, even without a lease
@@ -35,6 +38,7 @@ public record Decision(
     ImmutableSet<Long> answered,
     boolean readBegun,
     MonotonicTime wakeAt,
+    Optional<MonotonicTime> calmUntil,
     NodeRecord self,
     ImmutableMap<GatewayId, Route> routes,
     ImmutableMap<GatewayId, MonotonicTime> ownLeases) {

@@ -58,6 +58,7 @@ public final class NodePass {
   private final List<Long> answered = new ArrayList<>();
   private long nextEffect;
   private MonotonicTime wakeAt;
+  private Optional<MonotonicTime> calmUntil;
 
   public NodePass(NodeSettings settings, Observations seen, Now now, NodeState state) {
     this.settings = settings;
@@ -70,6 +71,7 @@ public final class NodePass {
     holdings = state.holdings();
     nextEffect = state.nextEffect();
     wakeAt = now.monotonic().plus(WAKE_MAX);
+    calmUntil = Optional.of(wakeAt);
   }
 
   @CanIgnoreReturnValue
@@ -105,7 +107,24 @@ public final class NodePass {
   }
 
   public void wakeAt(MonotonicTime time) {
+    wakeUnlessCalmAt(time);
+    if (calmUntil.isPresent() && time.isBefore(calmUntil.orElseThrow())) {
+      calmUntil = Optional.of(time);
+    }
+  }
+
+  /** For what a calm node does not need: its lease is renewed, and it hears of each change. */
+  public void wakeUnlessCalmAt(MonotonicTime time) {
     wakeAt = time.isBefore(wakeAt) ? time : wakeAt;
+  }
+
+  /** A rule awaits an answer, even one that is the same as the last. */
+  void stayAwake() {
+    calmUntil = Optional.empty();
+  }
+
+  public Optional<MonotonicTime> calmUntil() {
+    return calmUntil;
   }
 
   void transitioned(Decision.Transition transition) {

@@ -136,6 +136,21 @@ public record GatewayStatus(
     COMPETING
   }
 
+  /** Whether both say the same. IBKR's clock is measured to a second, and only a login uses it. */
+  public boolean sameAs(GatewayStatus other) {
+    return other.equals(
+        new GatewayStatus(
+            process,
+            session,
+            detail,
+            other.brokerClockOffset,
+            shutOutUntil,
+            reach,
+            settings,
+            openWindow,
+            program));
+  }
+
   public boolean usable() {
     return session == SessionState.ESTABLISHED;
   }

@@ -18,6 +18,12 @@ import java.util.Optional;
  * the leader by that. So the lease runs from the <em>send</em> time of the last-but-one renewal
  * that counts. One renewal alone gives no lease. A new session starts without a lease.
  *
+ * <p>The argument needs a transaction that goes through the ensemble's leader, not a change of
+ * data. So a renewal that has nothing to publish only checks the version of the node's record,
+ * which fires no watch. It also needs no renewal before the last two that count. So a calm node
+ * prolongs its lease without a pass, and the next pass gets those two. The thread that would have
+ * to fence sends each renewal: while it is stuck, the lease runs out.
+ *
  * @param session whose renewals these are
  * @param lastSent send time of the last renewal that counts
  * @param lastWritten when the answer to its write was seen

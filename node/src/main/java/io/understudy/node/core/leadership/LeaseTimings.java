@@ -107,9 +107,16 @@ public record LeaseTimings(
   }
 
   /**
-   * How long a node that hears of no change waits until it reads the records anyway. Each renewal
-   * of another node is such a change.
+   * How often a calm node renews while it leads no gateway: as seldom as keeps the lease, 1.5 s
+   * with the defaults. It then claims at once when it is elected. Without renewals, ZooKeeper's
+   * client would ping every T/3 instead.
    */
+  public Duration standbyRenewInterval() {
+    Duration steady = sessionTimeout.minus(safetyMargin).minus(selfFenceLead);
+    return Comparators.min(sessionTimeout.dividedBy(4), steady.multipliedBy(2).dividedBy(5));
+  }
+
+  /** How long a node that is not calm, and hears of no change, waits until it reads anyway. */
   public Duration readInterval() {
     return Comparators.max(renewInterval, sessionTimeout.dividedBy(6));
   }

@@ -3,17 +3,31 @@ package io.understudy.node.core.peers;
 import com.google.errorprone.annotations.Immutable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * An answered probe.
  *
  * @param roundTrip without the time that the peer took; never negative
  * @param clockOffset the peer's wall clock minus ours; wrong by half the round trip at most
+ * @param leaseRemaining until the peer's lease ends, as of its last status; empty while it has none
  */
 @Immutable
-public record PeerAnswer(PeerReport report, Duration roundTrip, Duration clockOffset) {
+public record PeerAnswer(
+    PeerReport report,
+    Duration roundTrip,
+    Duration clockOffset,
+    Optional<Duration> leaseRemaining) {
   /** No two clocks are further apart; within it each unit of time fits a number. */
   public static final Duration CLOCKS_APART_MAX = Duration.ofDays(36_500);
+
+  public PeerAnswer(PeerReport report, Duration roundTrip, Duration clockOffset) {
+    this(report, roundTrip, clockOffset, Optional.empty());
+  }
+
+  public PeerAnswer withLease(Duration remaining) {
+    return new PeerAnswer(report, roundTrip, clockOffset, Optional.of(bounded(remaining)));
+  }
 
   /**
    * Measures round trip and clock offset as NTP does, assuming that both ways take the same time.

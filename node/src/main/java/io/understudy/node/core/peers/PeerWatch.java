@@ -183,6 +183,18 @@ public record PeerWatch(
     return answeredAt.isPresent() || misses > 0;
   }
 
+  /** Whether it has answered the last probe. */
+  public boolean answering() {
+    return reachable && misses == 0;
+  }
+
+  /** Whether the last probe adds nothing to an earlier watch, and shows no such skew. */
+  public boolean saysSameAs(PeerWatch earlier, Duration clockSkewMax) {
+    return misses == earlier.misses
+        && answer().map(PeerAnswer::report).equals(earlier.answer().map(PeerAnswer::report))
+        && answer().filter(last -> last.certainOffset().compareTo(clockSkewMax) > 0).isEmpty();
+  }
+
   /** Whether enough probes in a row were lost for it to count as unreachable. */
   boolean lost() {
     return misses >= MISSES_MAX;
@@ -205,7 +217,7 @@ public record PeerWatch(
   }
 
   /** The last answer; empty while it is out of reach. */
-  Optional<PeerAnswer> answer() {
+  public Optional<PeerAnswer> answer() {
     return Optional.ofNullable(Iterables.getLast(answers, null));
   }
 

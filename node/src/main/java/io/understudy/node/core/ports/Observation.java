@@ -170,7 +170,13 @@ public sealed interface Observation {
       String failure,
       long opening,
       Optional<String> skipped)
-      implements Observation {}
+      implements Observation {
+    /** Whether another probe has found the same. */
+    public boolean sameAs(EngineProbed other) {
+      return other.equals(
+          new EngineProbed(other.effect, status, folders, failure, opening, skipped));
+    }
+  }
 
   /** A snapshot of the engine's state is whole. */
   @Immutable

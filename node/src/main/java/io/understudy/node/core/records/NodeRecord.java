@@ -218,6 +218,11 @@ public record NodeRecord(
         new Access(Optional.empty(), Optional.empty(), false, Optional.empty());
   }
 
+  /** The same record at another time. */
+  public NodeRecord asOf(Instant time, Optional<Duration> lease) {
+    return new NodeRecord(node, instance, peerAddress, version, time, lease, cells);
+  }
+
   public Optional<CellRecord> cell(GatewayId gateway) {
     for (CellRecord cell : cells) {
       if (cell.gateway().equals(gateway)) {

@@ -53,6 +53,7 @@ import io.understudy.node.core.rules.phases.SessionRules;
 import io.understudy.node.core.rules.phases.VerifyingRules;
 import io.understudy.node.core.rules.phases.VersionRules;
 import io.understudy.node.core.rules.watch.AccountRules;
+import io.understudy.node.core.rules.watch.CalmRules;
 import io.understudy.node.core.rules.watch.CoordinationRules;
 import io.understudy.node.core.rules.watch.PeerRules;
 import java.time.Duration;
@@ -103,7 +104,8 @@ public final class NodeDecider {
     }
     refuseUnknown(settings, pass);
     wakeForLease(pass);
-    NodeRecord self = record(pass, passes.build());
+    ImmutableList<CellPass> decided = passes.build();
+    NodeRecord self = record(pass, decided);
     NodeState.Renewals renewals = CoordinationRules.renew(pass, state.renewals(), self);
     NodeState.Reads reads = CoordinationRules.read(pass, state.reads(), recordsNeeded);
     boolean exit = stopped && !state.exiting();
@@ -126,6 +128,7 @@ public final class NodeDecider {
         pass.answeredCalls(),
         reads.inFlight().isPresent() && !reads.inFlight().equals(state.reads().inFlight()),
         pass.wakeAt(),
+        CalmRules.until(pass, decided, self, renewals),
         self,
         routes.buildOrThrow(),
         ownLeases.buildOrThrow());
@@ -234,7 +237,7 @@ public final class NodeDecider {
 
   private static void wakeForLease(NodePass pass) {
     if (pass.leaseHeld) {
-      pass.selfFenceAt.ifPresent(pass::wakeAt);
+      pass.selfFenceAt.ifPresent(pass::wakeUnlessCalmAt);
     }
   }
 

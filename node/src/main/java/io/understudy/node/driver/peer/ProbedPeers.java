@@ -125,12 +125,16 @@ final class ProbedPeers {
   }
 
   private static PeerAnswer answer(ProbeResponse response, Instant sentAt, Duration elapsed) {
-    return PeerAnswer.measured(
-        report(response),
-        sentAt,
-        elapsed,
-        clockReading(response.getReceivedAt(), sentAt),
-        clockReading(response.getAnsweredAt(), sentAt));
+    PeerAnswer answer =
+        PeerAnswer.measured(
+            report(response),
+            sentAt,
+            elapsed,
+            clockReading(response.getReceivedAt(), sentAt),
+            clockReading(response.getAnsweredAt(), sentAt));
+    return response.hasLeaseRemaining()
+        ? answer.withLease(WireTimes.duration(response.getLeaseRemaining()))
+        : answer;
   }
 
   private static Instant clockReading(Timestamp said, Instant sentAt) {

@@ -5,11 +5,13 @@ import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.wire.StoredRecords;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -29,7 +31,12 @@ final class RegisteredNode {
   /** The record as last written; renewals come from one lane. */
   private volatile Optional<Written> written = Optional.empty();
 
-  private record Written(SessionId session, int version) {}
+  private record Written(SessionId session, int version, NodeRecord record) {
+    /** Version 0 proves nothing: a record that another session has just made has it too. */
+    boolean holds(NodeRecord self) {
+      return version > 0 && record.equals(self);
+    }
+  }
 
   RegisteredNode(String path, Duration sessionTimeout) {
     this.path = path;
@@ -38,9 +45,9 @@ final class RegisteredNode {
 
   /**
    * Takes the node's name. A record that changes belongs to a running node of the same name: an
-   * error. One that does not change was left by a previous run, and this waits until its session
-   * has expired. If that takes longer than 2T (its own T, rounded up by the servers, and an
-   * election), its owner is still alive, even if frozen.
+   * error. One that does not change may be left from a previous run, and this waits until its
+   * session has expired. If that takes longer than 2T (its own T, rounded up by the servers, and an
+   * election), its owner is still alive: calm, or frozen.
    */
   void register(CoordinationSession session, NodeRecord self, Deadline deadline)
       throws DriverException {
@@ -53,7 +60,7 @@ final class RegisteredNode {
       if (other.isPresent()) {
         Stat stat = other.get().stat();
         if (session.owns(stat)) {
-          written = Optional.of(new Written(session.id(), stat.getVersion()));
+          written = Optional.of(new Written(session.id(), stat.getVersion(), self));
           return;
         }
         if (expiry.passed()
@@ -66,11 +73,14 @@ final class RegisteredNode {
     }
   }
 
-  /** One acknowledged quorum write of the record in this session. */
+  /** One acknowledged transaction in this session. It writes the record if that has changed. */
   SessionId renew(CoordinationSession session, NodeRecord self, Deadline deadline)
       throws DriverException {
     Optional<Written> last = written.filter(w -> w.session().equals(session.id()));
-    if (last.isPresent() && overwrite(session, self, last.get().version(), deadline)) {
+    if (last.isPresent()
+        && (last.get().holds(self)
+            ? touch(session, last.get().version(), deadline)
+            : overwrite(session, self, last.get().version(), deadline))) {
       return session.id();
     }
     // Not yet written in this session, or the answer to an earlier write was lost.
@@ -104,13 +114,24 @@ final class RegisteredNode {
           session.create(path, StoredRecords.encode(self), CreateMode.EPHEMERAL),
           deadline,
           "register the node");
-      written = Optional.of(new Written(session.id(), 0));
+      written = Optional.of(new Written(session.id(), 0, self));
       return true;
     } catch (KeeperException e) {
       if (e.code() == Code.NODEEXISTS) {
         return false;
       }
       throw session.failure(e, "register the node");
+    }
+  }
+
+  /** A transaction of one check needs the quorum as any other, but fires no watch. */
+  private boolean touch(CoordinationSession session, int version, Deadline deadline)
+      throws DriverException {
+    try {
+      session.await(session.transaction(List.of(Op.check(path, version))), deadline, RENEW);
+      return true;
+    } catch (KeeperException e) {
+      return renewedDespite(session, e);
     }
   }
 
@@ -124,14 +145,20 @@ final class RegisteredNode {
       if (!session.owns(stat)) {
         throw foreign(stat);
       }
-      written = Optional.of(new Written(session.id(), stat.getVersion()));
+      written = Optional.of(new Written(session.id(), stat.getVersion(), self));
       return true;
     } catch (KeeperException e) {
-      if (e.code() == Code.BADVERSION || e.code() == Code.NONODE) {
-        return false;
-      }
-      throw session.failure(e, RENEW);
+      return renewedDespite(session, e);
     }
+  }
+
+  /** False if the record is not the one that was expected; any other error is thrown. */
+  private static boolean renewedDespite(CoordinationSession session, KeeperException error)
+      throws DriverException {
+    if (error.code() == Code.BADVERSION || error.code() == Code.NONODE) {
+      return false;
+    }
+    throw session.failure(error, RENEW);
   }
 
   private DriverException foreign(Stat stat) {

@@ -395,6 +395,20 @@ final class ZooKeeperCoordinationTest {
   }
 
   @Test
+  void aRenewalWithoutNewsIsATransactionThatChangesNoRecord() throws Exception {
+    ZooKeeperCoordination a = started(A);
+    SessionId session = renewed(a);
+    raw.create("/mark", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+    int version = raw.exists(paths.node(A), false).getVersion();
+    long before = raw.setData("/mark", new byte[0], -1).getMzxid();
+
+    assertThat(renewed(a)).isEqualTo(session);
+
+    assertThat(raw.setData("/mark", new byte[0], -1).getMzxid()).isEqualTo(before + 2);
+    assertThat(raw.exists(paths.node(A), false).getVersion()).isEqualTo(version);
+  }
+
+  @Test
   void aRecordThatSomebodyDeletedIsMadeAgainByTheNextRenewal() throws Exception {
     ZooKeeperCoordination a = started(A);
     SessionId session = renewed(a);

@@ -101,6 +101,8 @@ final class ZooKeeperEnsembleTest {
     ZooKeeperCoordination a = started(A, cluster.getConnectString());
     a.join(LIVE);
     ElectionTicket ticket = election(a).own().orElseThrow();
+    // The next renewal only checks the record.
+    SessionId _ = a.renew(record(A));
     ImmutableList<InstanceSpec> servers = ImmutableList.copyOf(cluster.getInstances());
     assertThat(cluster.killServer(servers.get(0))).isTrue();
     assertThat(cluster.killServer(servers.get(1))).isTrue();

@@ -12,6 +12,7 @@ final class Mutants {
   private static final String CODES = "core/rules/phases/CodeRules.java";
   private static final String GATE = "core/rules/phases/GateRules.java";
   private static final String DECIDER = "core/rules/NodeDecider.java";
+  private static final String ROUTINE = "core/rules/Routine.java";
   private static final String CELL = "core/cell/CellPass.java";
   private static final String PROHIBITIONS = "core/rules/commands/ProhibitionRules.java";
   private static final String ALONE = "core/rules/phases/AloneRules.java";
@@ -63,6 +64,26 @@ final class Mutants {
               CEDING,
               "if (cell.leaseHeld() && !deposed && !asked) {",
               "if (!deposed && !asked) {"),
+          // ---- a calm node
+          new Mutant(
+              "a calm node counts its lease from the reply",
+              ROUTINE,
+              "Lease.renewed(lease, renewed.session(), renewed.sentAt(), renewed.writtenAt());",
+              "new Lease(renewed.session(), renewed.sentAt(), renewed.writtenAt(),"
+                  + " Optional.of(renewed.writtenAt()));"),
+          new Mutant(
+              "a calm node holds back a status that has changed",
+              ROUTINE,
+              "last != null && last.status().sameAs(status)",
+              "last != null"),
+          new Mutant(
+              "a calm node waits for its next pass although no renewal succeeds",
+              ImmutableList.of(
+                  new Mutant.Edit(ROUTINE, "      default -> false;", "      default -> true;"),
+                  new Mutant.Edit(
+                      ROUTINE,
+                      "Comparators.min(overdue, decision.calmUntil().orElseThrow())",
+                      "decision.calmUntil().orElseThrow()"))),
           // ---- a single node
           new Mutant(
               "a node that sees no other believes itself alone",

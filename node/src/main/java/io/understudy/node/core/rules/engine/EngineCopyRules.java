@@ -153,6 +153,9 @@ final class EngineCopyRules {
                 : lapsed
             : (engine.run().instance().isPresent() || !engine.run().failure().isEmpty())
                 && (lapsed || (engine.offer().isEmpty() && cell.due(copying.nextAt())));
+    if (due) {
+      cell.stayAwake();
+    }
     if (due && recordIsRecent(cell)) {
       Epoch epoch = engine.holder().orElseThrow().epoch();
       EffectId effect = cell.effect(id -> new Effect.TakeSnapshot(id, cell.gateway(), epoch, last));

@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class EnginePass {
   public static final String START_COMMAND = "engine start";
 
-  private static final Duration PROBE_EVERY = Duration.ofSeconds(1);
+  public static final Duration PROBE_EVERY = Duration.ofSeconds(1);
 
   /** The time of the next probe while one is in flight that no call has overtaken. */
   private static final MonotonicTime NEVER = new MonotonicTime(Long.MAX_VALUE);

@@ -82,7 +82,7 @@ public final class AloneRules {
     if (!cell.alone()) {
       return Optional.empty();
     }
-    cell.wakeIn(cell.node.lease().renewInterval());
+    cell.wakeUnlessCalmIn(cell.node.lease().renewInterval());
     return Optional.of(ownLeaseEnd(cell));
   }
 

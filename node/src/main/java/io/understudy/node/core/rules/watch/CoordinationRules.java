@@ -93,7 +93,10 @@ public final class CoordinationRules {
     boolean wanted = pass.seen.readWanted() || needed;
     MonotonicTime at = wanted ? earlier(notBefore, before.nextAt()) : before.nextAt();
     if (now.isBefore(at)) {
-      pass.wakeAt(at);
+      pass.wakeUnlessCalmAt(at);
+      if (wanted) {
+        pass.wakeAt(at);
+      }
       return waiting;
     }
     return new NodeState.Reads(

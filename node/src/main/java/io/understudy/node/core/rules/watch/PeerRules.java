@@ -9,6 +9,7 @@ import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.CellState;
 import io.understudy.node.core.cell.NodePass;
 import io.understudy.node.core.cell.NodeState;
+import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.cell.WatchedPeer;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -18,6 +19,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Now;
 import io.understudy.node.core.peers.GatewaySight;
 import io.understudy.node.core.peers.LocalView;
 import io.understudy.node.core.peers.PeerCondition;
@@ -44,7 +46,7 @@ import java.util.Optional;
  * ended, the takeover reports that and compares positions strictly.
  */
 public final class PeerRules {
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  public static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /** Probes carry a new prohibition and its confirmation, for which an operator waits. */
@@ -153,6 +155,23 @@ public final class PeerRules {
             surroundings(pass, state, peer.watch().node()),
             pass.now);
     return told(pass, new WatchedPeer(watch, Optional.empty(), peer.probeAt(), peer.told()));
+  }
+
+  /** Whether a probe has found what is known already, and nothing to suspect. */
+  public static boolean unchanged(
+      NodeSettings settings,
+      Observations seen,
+      NodeState state,
+      Observation.PeerProbed probed,
+      Now now) {
+    WatchedPeer peer = state.peers().get(probed.node());
+    if (peer == null) {
+      return false;
+    }
+    PeerWatch next = peer.watch().probed(probed.probe(), now);
+    LocalView here = surroundings(new NodePass(settings, seen, now, state), state, probed.node());
+    return next.saysSameAs(peer.watch(), CLOCK_SKEW_MAX)
+        && Suspicions.judge(next, here, now).unsuspected();
   }
 
   private static WatchedPeer probe(NodePass pass, WatchedPeer peer) {

@@ -1,0 +1,72 @@
+package io.understudy.node.loop;
+
+import static io.understudy.node.testing.DriverWaits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
+import io.understudy.testing.IndependentTest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+
+/** Two real loops with the installed session timeout, while nothing happens. */
+final class CalmPairTest extends LivePair {
+  private static final Duration T = Duration.ofSeconds(6);
+
+  CalmPairTest() {
+    super(SecondFactorKind.NONE, T);
+  }
+
+  @IndependentTest
+  void anIdleMinuteHasAtMostFifteenDecisionsOnEitherNode() throws Exception {
+    awaitCalm();
+    long leader = a.loop.status().passes();
+    long standby = b.loop.status().passes();
+    int probes = a.gateway.probes();
+    Instant end = Instant.now().plusSeconds(60);
+
+    await("a minute has passed")
+        .atMost(Duration.ofSeconds(70))
+        .until(() -> {
+          assertThat(a.serves() && b.standsBy()).as("a serves, and b is ready").isTrue();
+          assertThat(b.loop.status().lastContact().get(a.id)).isLessThan(T);
+          return Instant.now().isAfter(end);
+        });
+
+    assertThat(a.loop.status().passes() - leader).as("the leader's").isBetween(1L, 15L);
+    assertThat(b.loop.status().passes() - standby).as("the standby's").isBetween(1L, 15L);
+    assertThat(a.gateway.probes() - probes).as("probes, 200 ms apart").isGreaterThan(200);
+  }
+
+  @IndependentTest
+  void aStuckLoopRenewsNothing() throws Exception {
+    awaitCalm();
+    Semaphore stuck = new Semaphore(0);
+    NodeControl.Subscription hold = a.loop.subscribe(_ -> stuck.acquireUninterruptibly());
+    try {
+      await("the lease has run out")
+          .atMost(PATIENCE)
+          .until(() -> !a.guard.permits(TestNode.LIVE, a.cell().epoch()));
+      assertThat(a.cell().phase()).as("without a pass").isEqualTo(Phase.SERVING);
+    } finally {
+      hold.close();
+      stuck.release();
+    }
+    await("a has fenced itself").until(() -> a.cell().phase() != Phase.SERVING);
+  }
+
+  /** Until neither record has been written for two seconds. */
+  private void awaitCalm() {
+    await("both nodes are calm").atMost(PATIENCE).until(() -> unwritten(b, a) && unwritten(a, b));
+  }
+
+  private static boolean unwritten(TestNode reader, TestNode writer) {
+    NodeStatus status = reader.loop.status();
+    NodeRecord record =
+        Objects.requireNonNull(status.cluster().orElseThrow().nodes().get(writer.id));
+    return record.at().isBefore(status.at().minusSeconds(2));
+  }
+}
