@@ -56,8 +56,20 @@ final class PeerService extends PeerGrpc.PeerImplBase {
             .setReceivedAt(WireTimes.timestamp(receivedAt))
             .setVersion(status.self().version())
             .setInstance(status.self().instance().value())
-            .setConnected(status.connected());
-    status.self().leaseRemaining().map(WireTimes::duration).ifPresent(response::setLeaseRemaining);
+            .setConnected(status.connected())
+            .setMissesCaller(
+                status.peers().values().stream()
+                    .anyMatch(peer ->
+                        !peer.reachable() && peer.node().value().equals(request.getNode())));
+    // The last status of a loop that is stuck would show a lease permanently.
+    Duration age = Duration.between(status.at(), receivedAt).abs();
+    status
+        .self()
+        .leaseRemaining()
+        .map(left -> left.minus(age))
+        .filter(Duration::isPositive)
+        .map(WireTimes::duration)
+        .ifPresent(response::setLeaseRemaining);
     status
         .self()
         .cells()

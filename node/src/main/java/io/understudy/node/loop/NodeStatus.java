@@ -33,7 +33,7 @@ import java.util.Optional;
  * @param cluster the last snapshot of coordination, whose directives also forbid what this node
  *     holds; empty before the first
  * @param clusterAge how old the snapshot was at {@code at}
- * @param lastContact per node: time since its record last changed or it answered a probe
+ * @param lastContact per node: time since its record last changed or a probe found its lease
  * @param mayLeadIn per gateway: what is left of the leader's lease as seen here; no other node can
  *     lead before that has passed; absent where no lease is known to run
  * @param codeRequested per gateway: the login waits for a one-time code from an operator (only such

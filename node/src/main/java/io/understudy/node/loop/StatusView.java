@@ -14,6 +14,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.PeerAnswer;
+import io.understudy.node.core.peers.PeerProbe;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.PeerWatch;
 import io.understudy.node.core.peers.ServerView;
@@ -45,9 +46,9 @@ final class StatusView {
       long passes,
       Now now) {
     ImmutableMap<NodeId, PeerWatch> watches = routine.peers(now);
-    ImmutableMap<NodeId, Duration> contacts = contacts(seen, watches, self, now);
+    ImmutableMap<NodeId, Duration> contacts = contacts(seen, routine, self, now);
     Optional<CoordinationSnapshot> records =
-        seen.snapshot().map(_ -> withLeases(seen, watches, self, now).withHeldBy(self));
+        seen.snapshot().map(_ -> withLeases(seen, routine, watches, self, now).withHeldBy(self));
     // A calm node has heard of no change, and the sync of its last renewal came behind any.
     MonotonicTime confirmedAt =
         routine
@@ -106,57 +107,60 @@ final class StatusView {
   }
 
   private static ImmutableMap<NodeId, Duration> contacts(
-      Observations seen, ImmutableMap<NodeId, PeerWatch> watches, NodeRecord self, Now now) {
+      Observations seen, Routine routine, NodeRecord self, Now now) {
     return ImmutableMap.copyOf(
         Maps.transformEntries(
             seen.contacts(),
             (node, contact) ->
                 now.monotonic()
-                    .since(answeredLater(seen, watches.get(node), self).orElse(contact.seenAt()))));
+                    .since(
+                        newerThanRecord(seen, routine, node, self)
+                            .map(PeerProbe::sentAt)
+                            .orElse(contact.seenAt()))));
   }
 
   /**
-   * A calm node does not write its record, so its answers to probes show that it lives. Only nodes
-   * of one version are calm together.
+   * A calm node does not write its record, so its answers to probes show its lease. Only nodes of
+   * one version are calm together.
    */
-  private static Optional<MonotonicTime> answeredLater(
-      Observations seen, @Nullable PeerWatch watch, NodeRecord self) {
-    if (watch == null) {
-      return Optional.empty();
-    }
-    Observations.Contact contact = seen.contacts().get(watch.node());
-    boolean otherVersion =
-        seen.snapshot()
-            .map(all -> all.nodes().get(watch.node()))
-            .filter(record -> !record.version().equals(self.version()))
-            .isPresent();
-    return watch
-        .answeredAt()
-        .map(at -> Comparators.min(at, watch.goneSince().orElse(at)))
-        .filter(at -> !otherVersion && contact != null && at.isAfter(contact.seenAt()));
+  private static Optional<PeerProbe> newerThanRecord(
+      Observations seen, Routine routine, NodeId node, NodeRecord self) {
+    Observations.Contact contact = seen.contacts().get(node);
+    return routine
+        .lastLeased(node)
+        .filter(probe -> contact != null && probe.sentAt().isAfter(contact.seenAt()))
+        .filter(probe -> probe.answer().orElseThrow().report().version().equals(self.version()));
   }
 
   /** The records with the leases that the nodes had at their last contact. */
   private static CoordinationSnapshot withLeases(
-      Observations seen, ImmutableMap<NodeId, PeerWatch> watches, NodeRecord self, Now now) {
+      Observations seen,
+      Routine routine,
+      ImmutableMap<NodeId, PeerWatch> watches,
+      NodeRecord self,
+      Now now) {
     CoordinationSnapshot snapshot = seen.snapshot().orElseThrow();
     Map<NodeId, NodeRecord> nodes =
         Maps.transformValues(
             snapshot.nodes(),
-            record -> {
-              PeerWatch watch = watches.get(record.node());
-              Optional<MonotonicTime> at = answeredLater(seen, watch, self);
-              if (watch == null || at.isEmpty()) {
-                return record;
-              }
-              // A node that still answers has gone on renewing. Its answer is from its last status.
-              Duration renewed =
-                  watch.answering() ? now.monotonic().since(at.orElseThrow()) : Rest.LONG.negated();
-              return record.asOf(
-                  record.at(),
-                  watch.answer().flatMap(PeerAnswer::leaseRemaining).map(renewed::plus));
-            });
+            record ->
+                newerThanRecord(seen, routine, record.node(), self)
+                    .map(probe ->
+                        record.asOf(record.at(), lease(probe, watches.get(record.node()), now)))
+                    .orElse(record));
     return new CoordinationSnapshot(ImmutableMap.copyOf(nodes), snapshot.gateways());
+  }
+
+  /**
+   * Until a probe says otherwise, the node has gone on renewing: a short lease may end in between.
+   */
+  private static Optional<Duration> lease(PeerProbe probe, @Nullable PeerWatch watch, Now now) {
+    boolean latest =
+        watch != null
+            && watch.answering()
+            && watch.answeredAt().equals(Optional.of(probe.sentAt()));
+    Duration renewed = latest ? now.monotonic().since(probe.sentAt()) : Duration.ZERO;
+    return probe.answer().flatMap(PeerAnswer::leaseRemaining).map(renewed::plus);
   }
 
   /**

@@ -74,14 +74,11 @@ public final class FileWatch implements AutoCloseable {
               StandardWatchEventKinds.ENTRY_MODIFY,
               StandardWatchEventKinds.ENTRY_DELETE);
     }
-    for (boolean changed = true; true; ) {
+    while (true) {
       check();
-      if (changed) {
-        Thread.sleep(AGAIN);
-        check();
-      }
+      Thread.sleep(AGAIN);
+      check();
       WatchKey key = kernel.poll(pollEvery.toNanos(), TimeUnit.NANOSECONDS);
-      changed = key != null;
       if (key != null) {
         var _ = key.pollEvents();
         key.reset();

@@ -7,14 +7,17 @@ import com.google.protobuf.Timestamp;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.FakeNodeControl;
+import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.PeerGrpc;
 import io.understudy.v1.PeerGrpc.PeerBlockingStub;
 import io.understudy.v1.ProbeRequest;
 import io.understudy.v1.ProbeResponse;
 import io.understudy.v1.RelinquishRequest;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +43,7 @@ class PeerServiceTest {
   }
 
   @Test
-  void aProbeTellsCellsLeaseAndClock() {
+  void aProbeTellsCellsAndClock() {
     ProbeResponse response =
         peer.probe(
             ProbeRequest.newBuilder()
@@ -53,7 +56,20 @@ class PeerServiceTest {
         .satisfies(cell -> assertThat(cell.getGateway()).isEqualTo("live"));
     assertThat(response.hasReceivedAt()).isTrue();
     assertThat(response.hasAnsweredAt()).isTrue();
-    assertThat(response.getLeaseRemaining().getSeconds()).isEqualTo(5);
+    assertThat(response.hasLeaseRemaining()).as("by a status of long ago").isFalse();
+  }
+
+  @Test
+  void aProbeTellsTheLeaseThatIsLeftNow() {
+    NodeStatus recent = new ClusterScript().at(Instant.now().minusSeconds(1)).status();
+    try (InProcessApi live = new InProcessApi(new FakeNodeControl(recent))) {
+      ProbeResponse response =
+          PeerGrpc.newBlockingStub(live.as(CallerRole.NODE, "b"))
+              .probe(ProbeRequest.newBuilder().setNode("b").build());
+      assertThat(WireTimes.duration(response.getLeaseRemaining()))
+          .isPositive()
+          .isLessThanOrEqualTo(recent.self().leaseRemaining().orElseThrow().minusSeconds(1));
+    }
   }
 
   @Test

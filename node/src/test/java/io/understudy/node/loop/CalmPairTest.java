@@ -58,6 +58,16 @@ final class CalmPairTest extends LivePair {
     await("a has fenced itself").until(() -> a.cell().phase() != Phase.SERVING);
   }
 
+  @IndependentTest
+  void aNodeWhoseProbesAloneArriveWritesItsRecordAgain() {
+    awaitCalm();
+    a.answersNoProbe();
+    await("b misses a")
+        .until(() -> !Objects.requireNonNull(b.loop.status().peers().get(a.id)).reachable());
+    assertThat(b.loop.status().lastContact().get(a.id)).as("from the last answer").isLessThan(T);
+    await("a writes its record").until(() -> !unwritten(b, a));
+  }
+
   /** Until neither record has been written for two seconds. */
   private void awaitCalm() {
     await("both nodes are calm").atMost(PATIENCE).until(() -> unwritten(b, a) && unwritten(a, b));

@@ -17,6 +17,7 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerReport;
+import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.CommandAnswer;
@@ -64,6 +65,7 @@ final class TestNode {
   private final AtomicReference<Optional<ControlLoop.End>> end =
       new AtomicReference<>(Optional.empty());
   private volatile boolean positionsLost;
+  private volatile boolean deaf;
 
   /** Starts the node, which keeps no journal; {@code all} is how nodes find each other. */
   TestNode(
@@ -201,18 +203,21 @@ final class TestNode {
           NodeId node, String address, ImmutableList<Prohibition> held, Duration timeout)
           throws DriverException {
         TestNode peer = all.get(node);
-        if (peer == null || peer.end().isPresent()) {
+        if (peer == null || peer.end().isPresent() || peer.deaf) {
           throw DriverException.transientError("node " + node + " does not answer " + self);
         }
         NodeStatus status = peer.loop.status();
+        PeerView caller = status.peers().get(self);
+        boolean misses = caller != null && !caller.reachable();
         return new PeerAnswer(
-            new PeerReport(
-                Optional.of(status.self().instance()),
-                status.self().version(),
-                status.connected(),
-                ImmutableList.of()),
-            Duration.ofMillis(1),
-            Duration.ZERO);
+                new PeerReport(
+                    Optional.of(status.self().instance()),
+                    status.self().version(),
+                    status.connected(),
+                    ImmutableList.of()),
+                Duration.ofMillis(1),
+                Duration.ZERO)
+            .with(status.self().leaseRemaining(), misses);
       }
 
       @Override
@@ -222,6 +227,10 @@ final class TestNode {
 
   void expects(ImmutableList<Position> positions) {
     expected.set(positions);
+  }
+
+  void answersNoProbe() {
+    deaf = true;
   }
 
   void cannotReadPositions() {

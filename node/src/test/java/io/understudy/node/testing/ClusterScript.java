@@ -123,6 +123,11 @@ public final class ClusterScript {
     return this;
   }
 
+  public ClusterScript at(Instant time) {
+    now = time;
+    return this;
+  }
+
   public Instant now() {
     return now;
   }

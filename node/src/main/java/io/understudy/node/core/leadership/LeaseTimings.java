@@ -107,13 +107,13 @@ public record LeaseTimings(
   }
 
   /**
-   * How often a calm node renews while it leads no gateway: as seldom as keeps the lease, 1.5 s
-   * with the defaults. It then claims at once when it is elected. Without renewals, ZooKeeper's
-   * client would ping every T/3 instead.
+   * How often a calm node renews while it leads no gateway: every T/6, if that keeps the lease. It
+   * then claims at once when it is elected. Without renewals, ZooKeeper's client would ping every
+   * T/3.
    */
   public Duration standbyRenewInterval() {
     Duration steady = sessionTimeout.minus(safetyMargin).minus(selfFenceLead);
-    return Comparators.min(sessionTimeout.dividedBy(4), steady.multipliedBy(2).dividedBy(5));
+    return Comparators.min(readInterval(), steady.multipliedBy(2).dividedBy(5));
   }
 
   /** How long a node that is not calm, and hears of no change, waits until it reads anyway. */

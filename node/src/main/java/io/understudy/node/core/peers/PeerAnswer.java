@@ -10,23 +10,25 @@ import java.util.Optional;
  *
  * @param roundTrip without the time that the peer took; never negative
  * @param clockOffset the peer's wall clock minus ours; wrong by half the round trip at most
- * @param leaseRemaining until the peer's lease ends, as of its last status; empty while it has none
+ * @param leaseRemaining until the peer's lease ends, at least; empty while it has none
+ * @param missesUs its own probes of this node get no answer
  */
 @Immutable
 public record PeerAnswer(
     PeerReport report,
     Duration roundTrip,
     Duration clockOffset,
-    Optional<Duration> leaseRemaining) {
+    Optional<Duration> leaseRemaining,
+    boolean missesUs) {
   /** No two clocks are further apart; within it each unit of time fits a number. */
   public static final Duration CLOCKS_APART_MAX = Duration.ofDays(36_500);
 
   public PeerAnswer(PeerReport report, Duration roundTrip, Duration clockOffset) {
-    this(report, roundTrip, clockOffset, Optional.empty());
+    this(report, roundTrip, clockOffset, Optional.empty(), false);
   }
 
-  public PeerAnswer withLease(Duration remaining) {
-    return new PeerAnswer(report, roundTrip, clockOffset, Optional.of(bounded(remaining)));
+  public PeerAnswer with(Optional<Duration> lease, boolean misses) {
+    return new PeerAnswer(report, roundTrip, clockOffset, lease.map(PeerAnswer::bounded), misses);
   }
 
   /**

@@ -192,6 +192,7 @@ public record PeerWatch(
   public boolean saysSameAs(PeerWatch earlier, Duration clockSkewMax) {
     return misses == earlier.misses
         && answer().map(PeerAnswer::report).equals(earlier.answer().map(PeerAnswer::report))
+        && answer().map(PeerAnswer::missesUs).equals(earlier.answer().map(PeerAnswer::missesUs))
         && answer().filter(last -> last.certainOffset().compareTo(clockSkewMax) > 0).isEmpty();
   }
 

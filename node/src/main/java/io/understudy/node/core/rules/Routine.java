@@ -15,6 +15,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
+import io.understudy.node.core.peers.PeerProbe;
 import io.understudy.node.core.peers.PeerWatch;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.NodeSettings;
@@ -68,6 +69,7 @@ public final class Routine {
   /** The renewals that counted since the last pass. The lease depends on the last two only. */
   private final List<Observation> renewals = new ArrayList<>();
 
+  private final Map<NodeId, PeerProbe> leased = new TreeMap<>();
   private Optional<Lease> lease = Optional.empty();
   private Decision decision;
   private Observations seen;
@@ -87,6 +89,7 @@ public final class Routine {
     seen = after;
     decidedAt = now;
     lease = after.lease();
+    leased.keySet().retainAll(next.next().peers().keySet());
     for (Effect effect : next.effects()) {
       if (effect instanceof Effect.ReadCoordination || every(effect).isPresent()) {
         errands.put(effect.id(), new Errand(effect, now));
@@ -115,9 +118,22 @@ public final class Routine {
                     : peer.watch()));
   }
 
+  /** The last probe that found the node connected and with a lease, held back or not. */
+  public Optional<PeerProbe> lastLeased(NodeId node) {
+    return Optional.ofNullable(leased.get(node));
+  }
+
   // ---- what comes in
 
   public void observed(Observation observation, Now now) {
+    if (observation instanceof Observation.PeerProbed probed
+        && probed
+            .probe()
+            .answer()
+            .filter(answer -> answer.report().connected() && answer.leaseRemaining().isPresent())
+            .isPresent()) {
+      leased.put(probed.node(), probed.probe());
+    }
     Errand errand = ended(observation).map(errands::get).orElse(null);
     if (errand == null) {
       news.add(observation);

@@ -132,9 +132,9 @@ final class ProbedPeers {
             elapsed,
             clockReading(response.getReceivedAt(), sentAt),
             clockReading(response.getAnsweredAt(), sentAt));
-    return response.hasLeaseRemaining()
-        ? answer.withLease(WireTimes.duration(response.getLeaseRemaining()))
-        : answer;
+    return answer.with(
+        Optional.of(WireTimes.duration(response.getLeaseRemaining())).filter(Duration::isPositive),
+        response.getMissesCaller());
   }
 
   private static Instant clockReading(Timestamp said, Instant sentAt) {

@@ -177,7 +177,7 @@ final class RegisteredNode {
   private static void pause(NodeRecord self, Deadline deadline) throws DriverException {
     if (deadline.remainingNanos() < LAST_POLL_NEEDS.toNanos()) {
       throw DriverException.transientError(
-          "The session of the previous run of node '%s' has not expired within %d ms"
+          "The session of the previous run of node '%s' has not expired within %d ms: if another running node has that id, stop it or give this one another"
               .formatted(self.node(), deadline.limit().toMillis()));
     }
     try {

@@ -81,6 +81,7 @@ final class MutantsTest {
           .put("positions are not compared after a return of IBKR", 34L)
           .put("a calm node counts its lease from the reply", 3L)
           .put("a calm node holds back a status that has changed", 164L)
+          .put("a calm node waits for its next pass although no renewal succeeds", 815L)
           .buildOrThrow();
 
   static ImmutableList<Mutant> mutants() {

@@ -11,6 +11,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Lease;
 import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerWatch;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
@@ -88,6 +89,7 @@ public final class CalmRules {
     return watch.unsuspected()
         && (record == null
             || (watch.answering()
+                && watch.answer().filter(PeerAnswer::missesUs).isEmpty()
                 && record.version().equals(pass.settings.version())
                 && settled(record)));
   }
