@@ -9,12 +9,14 @@ import java.util.function.Function;
 import org.openqa.selenium.By;
 import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.InvalidSelectorException;
+import org.openqa.selenium.JavascriptException;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriver;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.remote.RemoteWebDriver;
 
 /**
  * IBKR's login page: what it shows, and how to use it. Decides nothing.
@@ -26,6 +28,15 @@ import org.openqa.selenium.WebElement;
 final class LoginPage {
   /** The form with one step has Login where the form with two steps has Continue. */
   private static final String LOGIN_BUTTON = "xyz-button-login";
+
+  /** A child may be drawn although its parent has no box of its own. */
+  private static final String ANY_DRAWN =
+      """
+      return [...document.querySelectorAll(arguments[0])]
+          .filter(block => !block.matches(arguments[1]))
+          .some(block => getComputedStyle(block).display === 'contents'
+              || [block, ...block.querySelectorAll('*')].some(e => e.getClientRects().length > 0));
+      """;
 
   /** What the page can show besides an error text. */
   enum PageState {
@@ -104,6 +115,9 @@ final class LoginPage {
 
   /** The visible error texts, each once; general notices are not errors. */
   ImmutableList<String> errors() {
+    if (drawsNoError()) {
+      return ImmutableList.of();
+    }
     List<WebElement> found = all(PageElement.ERROR).stream().filter(LoginPage::isVisible).toList();
     if (found.isEmpty()) {
       return ImmutableList.of();
@@ -270,6 +284,21 @@ final class LoginPage {
     }
   }
 
+  /**
+   * Whether the browser draws no box for any error. The page has many hidden ones, and asking
+   * Chromium about each takes most of a second.
+   */
+  private boolean drawsNoError() {
+    try {
+      return driver instanceof RemoteWebDriver chromium
+          && Boolean.FALSE.equals(
+              chromium.executeScript(
+                  ANY_DRAWN, together(PageElement.ERROR), together(PageElement.NOTICE)));
+    } catch (JavascriptException | InvalidSelectorException _) {
+      return false;
+    }
+  }
+
   private Optional<WebElement> visible(PageElement where) {
     return all(where).stream().filter(LoginPage::isVisible).findFirst();
   }
@@ -281,7 +310,7 @@ final class LoginPage {
   private List<WebElement> all(PageElement where) {
     ImmutableList<String> each = selectors.apply(where);
     try {
-      List<WebElement> together = driver.findElements(By.cssSelector(String.join(", ", each)));
+      List<WebElement> together = driver.findElements(By.cssSelector(together(where)));
       if (together.size() < 2 || each.size() == 1) {
         return together;
       }
@@ -289,6 +318,10 @@ final class LoginPage {
       // One of them is not a valid selector: the others still count.
     }
     return each.stream().flatMap(selector -> find(selector).stream()).toList();
+  }
+
+  private String together(PageElement where) {
+    return String.join(", ", selectors.apply(where));
   }
 
   private List<WebElement> find(String selector) {

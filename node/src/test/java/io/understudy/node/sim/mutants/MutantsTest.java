@@ -80,7 +80,7 @@ final class MutantsTest {
           .put("a fill of unknown origin explains a difference", 23L)
           .put("positions are not compared after a return of IBKR", 34L)
           .put("a calm node counts its lease from the reply", 3L)
-          .put("a calm node holds back a status that has changed", 164L)
+          .put("a calm node holds back a status that has changed", 251L)
           .put("a calm node waits for its next pass although no renewal succeeds", 815L)
           .buildOrThrow();
 
