@@ -10,22 +10,20 @@ import java.util.stream.Stream;
 
 /** What happens in a week. */
 enum Event {
-  DAILY_RESTART("IB Gateway restarts itself, or IBKR resets the Web API's sessions.", 1),
-  WEEKLY_LOGIN("IBKR ends every session and token, so that only a whole login helps.", 1),
-  WEEKEND("IBKR ends every session, and is away for minutes.", 2),
-  SWITCHOVER("The leader hands over on command.", 1),
-  DAEMON_KILLED("The leader's daemon is killed, and its supervisor starts it again.", 1),
-  STANDBY_LOST("The standby's host loses its power while the engine trades through it.", 0),
-  LEADER_LOST("The leader's host loses its power.", 1),
-  WITNESS_LOST("The witness's host loses its power.", 0),
-  PLANTED_DIFFERENCE("Shares are sold behind the engine's back, before a daily restart.", 1);
+  DAILY_RESTART("IB Gateway restarts itself, or IBKR resets the Web API's sessions."),
+  WEEKLY_LOGIN("IBKR ends every session and token, so that only a whole login helps."),
+  WEEKEND("IBKR ends every session, and is away for minutes."),
+  SWITCHOVER("The leader hands over on command."),
+  DAEMON_KILLED("The leader's daemon is killed, and its supervisor starts it again."),
+  STANDBY_LOST("The standby's host loses its power while the engine trades through it."),
+  LEADER_LOST("The leader's host loses its power."),
+  WITNESS_LOST("The witness's host loses its power."),
+  PLANTED_DIFFERENCE("Shares are sold behind the engine's back, before a daily restart.");
 
   private final String description;
-  private final int logins;
 
-  Event(String description, int logins) {
+  Event(String description) {
     this.description = description;
-    this.logins = logins;
   }
 
   /**
@@ -44,11 +42,6 @@ enum Event {
 
   String description() {
     return description;
-  }
-
-  /** How many logins it may take. */
-  int logins() {
-    return logins;
   }
 
   /** As the command line takes it. */

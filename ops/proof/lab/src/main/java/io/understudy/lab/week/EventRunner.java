@@ -21,18 +21,13 @@ import java.util.function.BooleanSupplier;
 final class EventRunner {
   private static final Duration NIGHTLY_RESET = Duration.ofSeconds(10);
 
-  /** Three failed logins, with the pauses between them, would fit into it. */
+  /** Two failed logins, with the pause between them, would fit into it. */
   private static final Duration WEEKEND = Duration.ofMinutes(3);
 
   private static final Duration RESUMES_AFTER_WEEKEND = Duration.ofMinutes(2);
 
   /** The client id is free within 30 s; the rest is for an engine that also tries the lost host. */
   private static final Duration RESUMES_WITHOUT_STANDBY = Duration.ofSeconds(60);
-
-  /** The cluster stops after so many logins of which none has led to a minute of service. */
-  private static final int LOGINS_IN_VAIN_MAX = 3;
-
-  private static final Duration CALM = Duration.ofSeconds(65);
 
   /** Long enough for the nodes to notice a lost server, or to compare positions again. */
   private static final Duration WATCHED = Duration.ofSeconds(20);
@@ -45,7 +40,6 @@ final class EventRunner {
   private final Trading trading;
   private final Narrator narrator;
   private LabNode leader;
-  private int sessionsBeforeCalm;
 
   EventRunner(LabCluster cluster, SupervisedHosts hosts, Trading trading, Narrator narrator) {
     this.cluster = cluster;
@@ -62,12 +56,11 @@ final class EventRunner {
         "The lab begins each event itself, and these times are shortened:",
         "- IBKR's nightly reset: %d s (in life: minutes)".formatted(NIGHTLY_RESET.toSeconds()),
         "- the weekend: %d s (in life: hours)".formatted(WEEKEND.toSeconds()),
-        "- the time between events: at most %d s (in life: a day)".formatted(CALM.toSeconds()));
+        "- the time between events: seconds (in life: a day)");
   }
 
   /** Returns the time without trading, in words. */
   String play(Event event) {
-    calmDownBefore(event);
     if (event == Event.STANDBY_LOST) {
       trading.connectThrough(cluster.other(leader));
     }
@@ -94,15 +87,6 @@ final class EventRunner {
     narrator.say("Without trading: " + gap.strip());
     trading.checkBooks();
     return gap;
-  }
-
-  /** In life, a day lies between two logins. The rule on logins in vain needs a minute of it. */
-  private void calmDownBefore(Event event) {
-    if (sessionsBegun() - sessionsBeforeCalm + event.logins() > LOGINS_IN_VAIN_MAX) {
-      narrator.say("The engine trades undisturbed for %d s.".formatted(CALM.toSeconds()));
-      trading.goOnFor(CALM);
-      sessionsBeforeCalm = sessionsBegun();
-    }
   }
 
   private void restartWithinSession() {
@@ -258,11 +242,6 @@ final class EventRunner {
 
   private int logins() {
     return broker.report().at("/logins/succeeded").asInt();
-  }
-
-  /** IB Gateway's restart needs no password, but the cluster counts it as a login. */
-  private int sessionsBegun() {
-    return logins() + broker.report().at("/logins/byOutcome/restarted").asInt();
   }
 
   private boolean hasIbGateway() {
