@@ -195,7 +195,7 @@ const API = { rest: 'REST: ', tws: 'IB Gateway: ' };
 function table() {
   const row = fact => [`\`${fact.name}\``, (API[fact.api] ?? '') + fact.assumed, fact.differs, fact.needs ? `no: needs ${fact.needs}` : 'yes'];
   const lines = FACTS.map(fact => `| ${row(fact).join(' | ')} |`);
-  return ['| fact | assumption | if it is wrong | checked |', '|---|---|---|---|', ...lines].join('\n');
+  return ['| fact | assumption | if it is wrong | in `paper-check` |', '|---|---|---|---|', ...lines].join('\n');
 }
 
 module.exports = { FACTS, table };

@@ -7,7 +7,8 @@
  *
  * <ul>
  *   <li>{@code control-loop}: folds observations, decides, hands out effects. Waits for its
- *       mailbox, until the core wants to be woken or {@link io.understudy.node.loop.Rest} ends.
+ *       mailbox, until the core wants to be woken or {@link io.understudy.node.loop.Rest} ends. On
+ *       a calm node it also repeats the renewal and the probes.
  *   <li>{@code lease}: renewals. T/8 at most for the write and for the sync, more while no server
  *       answers in time.
  *   <li>{@code coordination}: reads and transactions, in order. T/2 at most for each.
