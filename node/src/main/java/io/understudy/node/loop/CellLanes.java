@@ -54,7 +54,6 @@ final class CellLanes implements AutoCloseable {
   private final CellDrivers cell;
   private final Comparer comparer;
   private final SecretCheck secrets;
-  private final Supplier<Reach> reach;
   private final PeerClient peers;
   private final LeaseGuard guard;
   private final Clocks clocks;
@@ -69,6 +68,7 @@ final class CellLanes implements AutoCloseable {
   private final Lane drill;
   private final OrderDesk desk;
   private final Optional<EngineLanes> engine;
+  private volatile Supplier<Reach> reach;
   private volatile @Nullable LoginTalk talk;
 
   /** What may keep the gateway busy; none once something else is asked of it. */
@@ -124,7 +124,7 @@ final class CellLanes implements AutoCloseable {
     this.cell = cell;
     this.comparer = new Comparer(cell, () -> clocks.now().wall());
     this.secrets = new SecretCheck(cell.id(), cell.secrets(), mailbox);
-    this.reach = Suppliers.memoizeWithExpiration(cell.gateway()::reach, GatewayDriver.REACH_EVERY);
+    this.reach = keptReach(cell);
     this.peers = peers;
     this.guard = guard;
     this.clocks = clocks;
@@ -140,6 +140,10 @@ final class CellLanes implements AutoCloseable {
     drill = new Lane("drill-" + cell.id(), mailbox);
     desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks::now);
     engine = cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox));
+  }
+
+  private static Supplier<Reach> keptReach(CellDrivers cell) {
+    return Suppliers.memoizeWithExpiration(cell.gateway()::reach, GatewayDriver.REACH_EVERY);
   }
 
   /** What the lines of the effects that come from now on are about. */
@@ -237,6 +241,8 @@ final class CellLanes implements AutoCloseable {
               : LoginResult.of(LoginResult.Kind.ABANDONED, "this node no longer leads");
       progress.accept("");
       if (!result.reportsSuccess()) {
+        // An answer from before this failure would look like IBKR's return, and cost a password.
+        reach = keptReach(cell);
         log.warn(
             "Could not log in gateway={} result={} reason=\"{}\"",
             cell.id(),

@@ -13,6 +13,7 @@ import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
@@ -70,6 +71,7 @@ final class FakeGateway implements GatewayDriver {
   private final Semaphore fenced = new Semaphore(0);
   private volatile Optional<ProgramRestart> restart = Optional.empty();
   private int probes;
+  private volatile Reach reach = Reach.UNKNOWN;
   private volatile boolean stalls;
   private volatile boolean immortal;
   private volatile Optional<DriverException> broken = Optional.empty();
@@ -107,6 +109,15 @@ final class FakeGateway implements GatewayDriver {
   }
 
   /** No program can be started, for that reason. */
+  void finds(Reach value) {
+    reach = value;
+  }
+
+  @Override
+  public Reach reach() {
+    return reach;
+  }
+
   synchronized int probes() {
     return probes;
   }
