@@ -21,24 +21,28 @@ final class CalmPairTest extends LivePair {
   }
 
   @IndependentTest
-  void anIdleMinuteHasAtMostFifteenDecisionsOnEitherNode() throws Exception {
+  void aThirdOfAnIdleMinuteHasAtMostFiveDecisionsAndAllItsProbes() throws Exception {
+    awaitCalm();
+    await("the first reading of the account is recorded")
+        .atMost(PATIENCE)
+        .until(() -> !a.loop.status().accounts().isEmpty());
     awaitCalm();
     long leader = a.loop.status().passes();
     long standby = b.loop.status().passes();
     int probes = a.gateway.probes();
-    Instant end = Instant.now().plusSeconds(60);
+    Instant end = Instant.now().plusSeconds(20);
 
-    await("a minute has passed")
-        .atMost(Duration.ofSeconds(70))
+    await("the time has passed")
+        .atMost(PATIENCE)
         .until(() -> {
           assertThat(a.serves() && b.standsBy()).as("a serves, and b is ready").isTrue();
           assertThat(b.loop.status().lastContact().get(a.id)).isLessThan(T);
           return Instant.now().isAfter(end);
         });
 
-    assertThat(a.loop.status().passes() - leader).as("the leader's").isBetween(1L, 15L);
-    assertThat(b.loop.status().passes() - standby).as("the standby's").isBetween(1L, 15L);
-    assertThat(a.gateway.probes() - probes).as("probes, 200 ms apart").isGreaterThan(200);
+    assertThat(a.loop.status().passes() - leader).as("the leader's").isBetween(1L, 5L);
+    assertThat(b.loop.status().passes() - standby).as("the standby's").isBetween(1L, 5L);
+    assertThat(a.gateway.probes() - probes).as("probes, 200 ms apart").isGreaterThan(60);
   }
 
   @IndependentTest

@@ -302,6 +302,14 @@ final class Daemon {
     }
   }
 
+  boolean calm() {
+    return routine.calm();
+  }
+
+  long passes() {
+    return passes;
+  }
+
   /** Real milliseconds that a pass of the core took on average. */
   double passMillis() {
     return deciding / 1e6 / Math.max(1, passes);
