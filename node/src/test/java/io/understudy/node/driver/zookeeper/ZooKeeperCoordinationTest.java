@@ -398,7 +398,11 @@ final class ZooKeeperCoordinationTest {
   void aRenewalWithoutNewsIsATransactionThatChangesNoRecord() throws Exception {
     ZooKeeperCoordination a = started(A);
     SessionId session = renewed(a);
-    raw.create("/mark", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+    raw.create(
+        "/mark",
+        new byte[0],
+        Collections.singletonList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone"))),
+        CreateMode.EPHEMERAL);
     int version = raw.exists(paths.node(A), false).getVersion();
     long before = raw.setData("/mark", new byte[0], -1).getMzxid();
 
