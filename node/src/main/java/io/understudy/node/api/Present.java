@@ -45,7 +45,7 @@ final class Present {
 
   /**
    * Whether the status lacks no command from before {@code since}. A node that is cut off notices
-   * that only after a while, so one that does not lead must have read a later record of its own.
+   * that only after a while, so one that does not lead must have heard from ZooKeeper since.
    */
   static boolean known(Command command, NodeStatus status, Instant since) {
     GatewayView view = GatewayView.of(status, command.meta().gateway());
@@ -60,6 +60,8 @@ final class Present {
             .map(all -> all.nodes().get(status.self().node()))
             .filter(own -> own.at().isAfter(since))
             .isPresent();
+    // A calm node does not write its record, but each renewal confirms what it has read.
+    readSince |= status.at().minus(status.clusterAge()).isAfter(since);
     return serves || (status.connected() && (elected || readSince));
   }
 

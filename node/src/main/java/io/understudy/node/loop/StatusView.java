@@ -49,11 +49,10 @@ final class StatusView {
     ImmutableMap<NodeId, Duration> contacts = contacts(seen, routine, self, now);
     Optional<CoordinationSnapshot> records =
         seen.snapshot().map(_ -> withLeases(seen, routine, watches, self, now).withHeldBy(self));
-    // A calm node has heard of no change, and the sync of its last renewal came behind any.
     MonotonicTime confirmedAt =
         routine
             .lease()
-            .filter(_ -> routine.calm())
+            .filter(_ -> routine.upToDate())
             .map(Lease::lastSent)
             .orElse(seen.snapshotStartedAt());
     return new NodeStatus(

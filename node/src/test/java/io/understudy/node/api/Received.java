@@ -47,7 +47,9 @@ public final class Received<M> implements ClientResponseObserver<Object, M> {
     try {
       M message = messages.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
       if (message == null) {
-        throw new AssertionError("no message in time; end: " + end);
+        throw new AssertionError(
+            "no message in time; end: "
+                + (end.isCompletedExceptionally() ? end.exceptionNow() : end));
       }
       return message;
     } catch (InterruptedException e) {

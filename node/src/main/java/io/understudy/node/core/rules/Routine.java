@@ -101,6 +101,14 @@ public final class Routine {
     return decision.calmUntil().isPresent();
   }
 
+  /** Whether no change is known that the records lack. A renewal's sync comes behind any. */
+  public boolean upToDate() {
+    return calm()
+        && !seen.readWanted()
+        && errands.values().stream()
+            .noneMatch(e -> e.underWay && e.effect instanceof Effect.ReadCoordination);
+  }
+
   /** The lease with all renewals so far. The next pass finds the same. */
   public Optional<Lease> lease() {
     return lease;
