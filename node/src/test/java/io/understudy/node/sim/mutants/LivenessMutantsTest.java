@@ -43,7 +43,7 @@ final class LivenessMutantsTest {
                 "core/rules/phases/ReachRules.java",
                 "if (!own.failed()) {",
                 "if (own != Reach.AWAY) {"),
-            1L,
+            15L,
             "alone cannot reach IBKR"),
         arguments(
             new Mutant(

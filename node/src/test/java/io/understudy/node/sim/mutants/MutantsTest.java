@@ -76,7 +76,7 @@ final class MutantsTest {
           .put("an old file counts although the cluster has newer books", 5L)
           .put("a difference that remains opens the gate at the next comparison", 11L)
           .put("a manual trade explains a difference", 12L)
-          .put("an explained difference opens the gate although it is to be held", 54L)
+          .put("an explained difference opens the gate although it is to be held", 16L)
           .put("a fill of unknown origin explains a difference", 23L)
           .put("positions are not compared after a return of IBKR", 34L)
           .put("a calm node counts its lease from the reply", 3L)
