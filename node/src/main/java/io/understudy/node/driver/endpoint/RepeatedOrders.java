@@ -42,6 +42,9 @@ final class RepeatedOrders implements RequestStage {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
+  /** An answer that takes longer may be lost. An earlier read could void a question in it. */
+  private static final Duration ANSWER_OVERDUE = Duration.ofSeconds(2);
+
   private final GatewayId gateway;
   private final RequestStage next;
   private final OrderBook book;
@@ -120,11 +123,24 @@ final class RepeatedOrders implements RequestStage {
                 .orElseGet(() -> placeUnlessFound(placement, request, caller, deadline)));
   }
 
-  /** Runs when no other request with one of the ids is under way. */
+  /**
+   * Runs when no other request with one of the ids is under way. That one's answer may never come,
+   * so the lists may end the wait too.
+   */
   private Response alone(
       Placement placement, Caller caller, Countdown deadline, Supplier<Response> work) {
-    if (!await(() -> take(placement), caller, deadline)) {
-      return notSent(caller, "another request with the same id is still under way");
+    Countdown overdue = Countdown.of(ANSWER_OVERDUE);
+    long mark = book.mark();
+    while (!take(placement)) {
+      if (isPlaced(placement)) {
+        return firstResult(placement, caller, deadline);
+      }
+      if (overdue.isOver() && !book.isRead(placement.account(), mark)) {
+        var _ = search.pursue(placement.account(), mark, caller);
+      }
+      if (!pause(caller, deadline)) {
+        return notSent(caller, "another request with the same id is still under way");
+      }
     }
     try {
       return work.get();
@@ -338,10 +354,15 @@ final class RepeatedOrders implements RequestStage {
 
   private static boolean await(BooleanSupplier condition, Caller caller, Countdown deadline) {
     while (!condition.getAsBoolean()) {
-      if (deadline.isOver() || !caller.isWanted() || !deadline.pause(POLL_INTERVAL)) {
+      if (!pause(caller, deadline)) {
         return false;
       }
     }
     return true;
+  }
+
+  /** Returns whether the wait may go on. */
+  private static boolean pause(Caller caller, Countdown deadline) {
+    return !deadline.isOver() && caller.isWanted() && deadline.pause(POLL_INTERVAL);
   }
 }

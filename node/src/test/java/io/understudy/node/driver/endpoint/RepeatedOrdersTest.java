@@ -344,6 +344,22 @@ final class RepeatedOrdersTest {
   }
 
   @Test
+  void aRepetitionIsAnsweredFromTheListWhileTheFirstAnswerDoesNotCome() {
+    CompletableFuture<Response> withheld = new CompletableFuture<>();
+    ibkr.answers(PLACE, withheld::join);
+    var first = CompletableFuture.supplyAsync(() -> send(order("one")), Thread::startVirtualThread);
+    await("the order is under way").until(() -> ibkr.bodies(PLACE).size() == 1);
+    ibkr.answers(LIST, LISTED);
+
+    Response repeated = send(order("one"));
+
+    withheld.complete(LOST);
+    assertThat(repeated.text()).contains("\"7\"", "PreSubmitted");
+    assertThat(first.join().status()).isEqualTo(LOST.status());
+    assertThat(ibkr.bodies(PLACE)).hasSize(1);
+  }
+
+  @Test
   void aRepetitionSharesTheOpenQuestionAndItsResult() {
     ibkr.answers(PLACE, question("q1"));
     ibkr.answers("reply/q1", ACCEPTED);
