@@ -47,9 +47,9 @@ import org.slf4j.LoggerFactory;
  * Runs a brokerage session through IBKR's Client Portal Gateway.
  *
  * <p>IBKR is called only while a login made by this driver may still be valid, except for the login
- * page that a standby keeps open; probing a warm standby stays on the machine. A logout alone is
- * not a fence, since the program opens the brokerage session again by itself when one of its own
- * calls fails: its cookies are cleared and the process is ended each time.
+ * page that is kept open for the next one; probing a warm standby stays on the machine. A logout
+ * alone is not a fence, since the program opens the brokerage session again by itself when one of
+ * its own calls fails: its cookies are cleared and the process is ended each time.
  */
 public final class ClientPortalDriver implements GatewayDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPortalDriver.class);
@@ -98,6 +98,9 @@ public final class ClientPortalDriver implements GatewayDriver {
 
   /** Whether the last login was submitted and never answered: the program may be stuck. */
   private volatile boolean unanswered;
+
+  /** Whether the last login met a fault of IBKR, and so left no session that a page could harm. */
+  private volatile boolean ibkrFailed;
 
   /** Present if the last login succeeded. */
   private volatile Optional<Opening> opening = Optional.empty();
@@ -164,8 +167,8 @@ public final class ClientPortalDriver implements GatewayDriver {
     AbortSignal.Work work = aborts.begin();
     Optional<Running> present = host.running().filter(gateway -> gateway.process().isAlive());
     if (present.isPresent()) {
-      if (present.get().calls().get("/", timings.localCall()) instanceof Reply.Answered) {
-        if (!mayHoldSession) {
+      if (answers(present.get())) {
+        if (!mayHoldSession || ibkrFailed) {
           logins.keepReady(present.get(), work);
         }
         return probe();
@@ -218,7 +221,7 @@ public final class ClientPortalDriver implements GatewayDriver {
               + gateway.process().exitCode().orElse(-1)
               + gateway.process().lastWords());
     }
-    if (!(gateway.calls().get("/", timings.localCall()) instanceof Reply.Answered)) {
+    if (!answers(gateway)) {
       return session.status(
           ProcessState.STARTING,
           mayHoldSession ? SessionState.UNKNOWN : SessionState.LOGGED_OUT,
@@ -235,10 +238,14 @@ public final class ClientPortalDriver implements GatewayDriver {
     return askSession(gateway);
   }
 
+  private boolean answers(Running gateway) {
+    return gateway.calls().get("/", timings.localCall()) instanceof Reply.Answered;
+  }
+
   @Override
   public Reach reach() {
     return host.running()
-        .filter(gateway -> !ending && gateway.process().isAlive())
+        .filter(gateway -> !ending && gateway.process().isAlive() && answers(gateway))
         .map(gateway -> reach(gateway.calls()))
         .orElse(Reach.UNKNOWN);
   }
@@ -298,6 +305,7 @@ public final class ClientPortalDriver implements GatewayDriver {
               limits.loginGoesOn(settings.gateway());
             });
     opening = Optional.of(Opening.after(authDelay)).filter(_ -> result.reportsSuccess());
+    ibkrFailed = result.kind() == LoginResult.Kind.SERVER_FAULT;
     unanswered =
         result.kind() == LoginResult.Kind.NO_ANSWER
             || result.kind() == LoginResult.Kind.FORM_RETURNED;

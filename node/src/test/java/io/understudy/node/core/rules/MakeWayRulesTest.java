@@ -110,6 +110,19 @@ class MakeWayRulesTest {
   }
 
   @Test
+  void itDoesSoAlthoughItsProgramHangsWithoutIbkr() throws DriverException {
+    node.serves();
+    var _ = standby(true);
+    node.gatewayIs(ProcessState.STARTING, SessionState.UNKNOWN);
+    node.ibkrIs(Reach.UNREACHABLE);
+
+    var _ = staysFor(60);
+    var _ = staysFor(30);
+
+    assertHandsOver("this node cannot reach IBKR");
+  }
+
+  @Test
   void itDoesSoDuringIbkrsMaintenanceToo() throws DriverException {
     ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
     node = OneNode.begunInMaintenance(ensemble);

@@ -145,6 +145,28 @@ final class ReadyBrowserTest {
   }
 
   @Test
+  void browserWaitsAgainAfterAFaultOfIbkr() throws Exception {
+    try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
+        ClientPortalDriver driver = ibkr.driver(change -> change.browser(KEPT))) {
+      var _ = driver.start();
+      awaitReady(1);
+      ibkr.fault("{\"kind\": \"outage\", \"unseen\": true}");
+      assertThat(driver.login(LoginTest.PERMIT, new PlayedConversation()).kind())
+          .isEqualTo(Kind.SERVER_FAULT);
+
+      var _ = driver.start();
+      awaitReady(2);
+      ibkr.noFaults();
+      PlayedConversation conversation = new PlayedConversation(ibkr.freshCode());
+      LoginResult result = driver.login(LoginTest.PERMIT, conversation);
+
+      assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
+      assertThat(conversation.sentences()).doesNotContain("Starting the browser");
+      driver.fence(END);
+    }
+  }
+
+  @Test
   void fenceEndsTheBrowserThatWaits() throws Exception {
     try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
         ClientPortalDriver driver = ibkr.driver(change -> change.browser(KEPT))) {

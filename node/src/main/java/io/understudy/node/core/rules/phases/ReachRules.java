@@ -10,6 +10,7 @@ import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.StandbyObstacle;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,22 +34,27 @@ public final class ReachRules {
   public static void observe(CellPass cell) {
     Reach found = cell.status().usable() ? Reach.THERE : cell.status().reach();
     IbkrRoute route = cell.ibkrRoute();
-    if (found != Reach.UNKNOWN && listens(cell)) {
+    if (found != Reach.UNKNOWN && mayProbe(cell)) {
       route = route.found(found, cell.probedAt().orElseThrow());
     }
     boolean old = route.reach() != Reach.UNKNOWN && cell.due(route.foundAt().plus(VALID_FOR));
     cell.ibkrRoute(old ? route.found(Reach.UNKNOWN, route.foundAt()) : route);
   }
 
-  /** A probe may go through the program, so one that is starting would seem to be cut off. */
-  private static boolean listens(CellPass cell) {
-    return cell.status().process() == ProcessState.LISTENING;
+  /**
+   * A probe may go through the program, so one that is starting would seem to be cut off. But a
+   * program with a session may hang because it is cut off.
+   */
+  private static boolean mayProbe(CellPass cell) {
+    return cell.status().process() == ProcessState.LISTENING
+        || cell.phase() == Phase.RECONCILING
+        || cell.phase() == Phase.SERVING;
   }
 
   /** Whether the next probe of the gateway also asks IBKR; {@link OutageRules} adds to that. */
   static boolean wantsProbe(CellPass cell) {
     IbkrRoute route = cell.ibkrRoute();
-    return listens(cell)
+    return mayProbe(cell)
         && switch (cell.stage()) {
           case Stage.Standby _ ->
               route.reach().failed()
