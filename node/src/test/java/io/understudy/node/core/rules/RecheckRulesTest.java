@@ -101,6 +101,20 @@ final class RecheckRulesTest {
   }
 
   @Test
+  void changedBooksAreComparedAtOnceAndLessOftenWhileTheyDiffer() {
+    node.reconciles();
+    node.compares(differs(5));
+
+    long digest = 7;
+    for (int pause : new int[] {1, 2, 3, 4, 5, 6, 6}) {
+      node.sees(
+          new Observation.BooksRead(OneNode.LIVE, new BooksState.Read(digest++, Optional.empty())));
+      assertThat(secondsUntilItCompares()).isEqualTo(pause);
+      node.compares(differs(5));
+    }
+  }
+
+  @Test
   void correctedBooksOpenTheGateSoon() {
     node.reconciles();
     node.compares(differs(5));

@@ -132,7 +132,7 @@ class VerifyingRulesTest {
   @Test
   void comparisonsThatFailAreMadeAgainMoreAndMoreSeldom() {
     node.reconciles();
-    for (int seconds : new int[] {6, 12, 18, 24, 30}) {
+    for (int seconds : new int[] {6, 6, 6, 6, 6, 12, 18, 24, 30}) {
       node.cannotCompare();
       node.waits(Duration.ofSeconds(seconds).minusMillis(100));
       assertThat(node.asks(Effect.ComparePositions.class)).as("after %s s", seconds).isFalse();

@@ -29,8 +29,11 @@ public final class SessionRules {
   /** After this many unanswered probes in a row, the program counts as dead. */
   private static final int HANGS_MAX = 5;
 
-  /** The pause grows with each failed comparison in a row, up to this. */
+  /** The pause after failed comparisons grows up to this, once the first ones are over. */
   private static final Duration COMPARE_AGAIN_MAX = Duration.ofSeconds(30);
+
+  /** So many follow each other quickly: no order passes, and most faults of lists are short. */
+  private static final int QUICK_COMPARISONS = 5;
 
   private SessionRules() {}
 
@@ -66,7 +69,9 @@ public final class SessionRules {
     ComparisonRules.record(cell, compared);
     if (compared.report().isEmpty()) {
       cell.explain(ReasonCode.NOT_COMPARED, compared.sentence());
-      Duration pause = ComparisonRules.COMPARE_AGAIN.multipliedBy(stage.failures() + 1);
+      Duration pause =
+          ComparisonRules.COMPARE_AGAIN.multipliedBy(
+              Math.max(1, stage.failures() + 2 - QUICK_COMPARISONS));
       MonotonicTime again =
           cell.now
               .monotonic()

@@ -67,7 +67,11 @@ public final class RecheckRules {
    */
   private static Duration pauseWhileShut(CellPass cell) {
     if (booksChanged(cell)) {
-      return ComparisonRules.COMPARE_AGAIN;
+      // An engine that may read corrects its books within seconds, and its orders wait.
+      return cell.results().failure().isPresent()
+          ? ComparisonRules.COMPARE_AGAIN
+          : Comparators.min(
+              Duration.ofSeconds(cell.watch().round()), ComparisonRules.COMPARE_AGAIN);
     }
     boolean many = cell.report().filter(report -> report.differing() > FEW_MAX).isPresent();
     return many ? PAUSE_MAX : doubled(cell.watch().round() - 1);
