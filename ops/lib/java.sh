@@ -62,7 +62,7 @@ find_maven() {
 }
 
 # What the build is made of, for git.
-SOURCES=(':(glob)**/src/main/**' ':(glob)**/pom.xml')
+SOURCES=(':(glob)**/src/main/**' ':(glob)**/pom.xml' ops/host)
 
 pom_version() {
   sed -n '/<artifactId>understudy<\/artifactId>/{n;s/.*<version>\(.*\)<\/version>.*/\1/p;q}' "$ROOT/pom.xml"

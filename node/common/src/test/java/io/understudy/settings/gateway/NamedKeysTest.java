@@ -131,6 +131,7 @@ final class NamedKeysTest {
         "node/src/main",
         "controller/src/main",
         "ops/bundle/src/main",
+        "ops/host",
         "docs",
         "runbooks",
         "README.md",
