@@ -19,24 +19,31 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.understudy.node.core.cell.CellFacts;
 import io.understudy.node.core.cell.CellMemory;
 import io.understudy.node.core.cell.CellPass;
+import io.understudy.node.core.cell.HeldProhibitions;
 import io.understudy.node.core.cell.NodePass;
 import io.understudy.node.core.cell.Observations;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.rules.NodeDecider;
 import io.understudy.node.core.rules.Routine;
 import io.understudy.node.core.rules.commands.DeskRules;
+import io.understudy.node.core.rules.engine.EnginePass;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.TradingRelay;
 import java.time.Clock;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,13 +122,17 @@ class LayeringTest {
               ImmutableList.of("core.model", "config", "program", "driver.*", "undertaker", ROOT))
           .buildOrThrow();
 
-  /** Which rules may call a method that changes a cell's memory; any other is for the phases. */
+  /** Which rules may call a method that changes what is remembered; any other is for the phases. */
   private static final ImmutableMap<String, ImmutableList<String>> MEMORY_OWNERS =
       ImmutableMap.<String, ImmutableList<String>>builder()
           .put("poll", ImmutableList.of("watch"))
           .put("outlive", ImmutableList.of("watch"))
           // A former leader that still acts makes a takeover strict.
           .put("stay", ImmutableList.of("phases", "watch"))
+          // The result of a comparison opens the gate, or calls an operator.
+          .put("advance", ImmutableList.of("phases", "positions"))
+          .put("transition", ImmutableList.of("phases", "positions"))
+          .put("needOperator", ImmutableList.of("phases", "positions"))
           .put("watch", ImmutableList.of("positions"))
           .put("compared", ImmutableList.of("positions"))
           .put("notCompared", ImmutableList.of("positions"))
@@ -129,6 +140,8 @@ class LayeringTest {
           .put("refuseOrders", ImmutableList.of("positions"))
           // A failing engine makes its leader cede.
           .put("engine", ImmutableList.of("engine", "phases"))
+          .put("keep", ImmutableList.of("engine", "phases"))
+          .put("hold", ImmutableList.of("commands"))
           .put("drill", ImmutableList.of("drill"))
           .put("pending", ImmutableList.of("commands"))
           .put("commandAnswered", ImmutableList.of("commands"))
@@ -288,13 +301,20 @@ class LayeringTest {
 
   @Test
   void aFeaturesRulesChangeOnlyItsOwnMemory() {
-    for (JavaMethod change : CLASSES.get(CellMemory.class).getMethods()) {
+    List<JavaMethod> methods =
+        Stream.of(CellMemory.class, CellPass.class, EnginePass.class)
+            .flatMap(pass -> CLASSES.get(pass).getMethods().stream())
+            .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+            .collect(Collectors.toCollection(ArrayList::new));
+    methods.add(
+        CLASSES.get(NodePass.class).getMethod("hold", GatewayId.class, HeldProhibitions.class));
+    for (JavaMethod change : methods) {
       if (change.getRawReturnType().isEquivalentTo(void.class)
           && !SHARED_MEMORY.contains(change.getName())) {
         assertThat(
                 change.getAccessesToSelf().stream()
                     .map(access -> access.getOriginOwner().getPackageName()))
-            .as("who calls CellMemory.%s: ask the rules that own it", change.getName())
+            .as("who calls %s: ask the rules that own it", change.getFullName())
             .isSubsetOf(
                 Stream.concat(
                         Stream.of("core.cell"),
@@ -306,6 +326,16 @@ class LayeringTest {
                     .toList());
       }
     }
+  }
+
+  @Test
+  void noRuleChangesWhatANodeKnowsOfItsPeers() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(NodePass.class, NodeDecider.class)
+        .should()
+        .setField(NodePass.class, "peers")
+        .check(CLASSES);
   }
 
   @Test

@@ -16,7 +16,6 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.TermResults;
-import io.understudy.node.core.rules.phases.AloneRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -202,7 +201,7 @@ public class CellMemory extends CellFacts {
     return harmless;
   }
 
-  /** The cell uses its right to keep the session without a lease: see {@link AloneRules}. */
+  /** The cell uses its right to keep the session without a lease: see {@code AloneRules}. */
   public boolean alone() {
     return alone;
   }

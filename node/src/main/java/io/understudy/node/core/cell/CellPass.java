@@ -17,13 +17,12 @@ import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.GuardedWrite.Condition;
 import io.understudy.node.core.records.GuardedWrite.Update;
 import io.understudy.node.core.records.Phase;
-import io.understudy.node.core.rules.NodeDecider;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * One pass over one cell: the facts it decides from, the state it builds, the effects it asks for.
- * Lives within one call of {@link NodeDecider#decide}; mutable inside, pure outside. The rules of
+ * Lives within one call of {@code NodeDecider.decide}; mutable inside, pure outside. The rules of
  * each phase are in the {@code …Rules} classes.
  */
 public final class CellPass extends CellMemory {

@@ -8,13 +8,12 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Doubt;
-import io.understudy.node.core.rules.positions.RecheckRules;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What a cell remembers of its comparisons in this epoch, for {@link RecheckRules}.
+ * What a cell remembers of its comparisons in this epoch, for {@code RecheckRules}.
  *
  * @param last the one that began last
  * @param endedAt when the last one ended

@@ -2,11 +2,10 @@ package io.understudy.node.core.cell;
 
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.MonotonicTime;
-import io.understudy.node.core.rules.phases.MakeWayRules;
 import java.util.Optional;
 
 /**
- * What {@link MakeWayRules} remember.
+ * What {@code MakeWayRules} remember.
  *
  * @param since since when this leader cannot trade, and nothing excuses that
  * @param cutOffSince since when its probe of IBKR fails while a standby would do better

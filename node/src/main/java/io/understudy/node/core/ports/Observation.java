@@ -3,7 +3,6 @@ package io.understudy.node.core.ports;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.account.AccountReading;
-import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
@@ -27,7 +26,7 @@ import io.understudy.node.core.records.RelayRecord;
 import java.util.Optional;
 
 /**
- * Something that was seen, in the past tense. Folded into {@link Observations}; never decides
+ * Something that was seen, in the past tense. Folded into {@code Observations}; never decides
  * anything by itself.
  */
 @Immutable

@@ -22,17 +22,15 @@ import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.Phase;
-import io.understudy.node.core.rules.phases.EngineTroubleRules;
-import io.understudy.node.core.rules.phases.RouteRules;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * SingleEngine: the engine runs only on the leader, and a gate opens under a new epoch only after
- * every earlier instance on that node has ended. {@link RouteRules} keeps an instance on another
+ * every earlier instance on that node has ended. {@code RouteRules} keeps an instance on another
  * node away from it. The engine follows the leadership, not the gate. Its agent restarts a single
- * service, and {@link EngineTroubleRules} decides when that is not enough.
+ * service, and {@code EngineTroubleRules} decides when that is not enough.
  */
 public final class EngineRules {
   private static final Duration STOP_AGAIN = Duration.ofSeconds(2);

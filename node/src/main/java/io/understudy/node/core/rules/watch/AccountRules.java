@@ -13,13 +13,12 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.Phase;
-import io.understudy.node.core.rules.phases.MakeWayRules;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Reads the account once a minute, while this node serves and nothing else is asked of the gateway,
- * and keeps the high-water marks. A failed read is simply followed by the next, but {@link
+ * and keeps the high-water marks. A failed read is simply followed by the next, but {@code
  * MakeWayRules} act on a gateway that stays silent.
  */
 public final class AccountRules {
