@@ -55,16 +55,26 @@ public final class SupervisedHosts implements AutoCloseable {
 
   /**
    * What stands for the daemon's control group: every process on its host but those that the lab
-   * itself started there, such as the ZooKeeper server. The gateway leads a session of its own.
+   * itself started there, such as the ZooKeeper server, and the commands of that server's start
+   * script. The gateway leads a session of its own.
    */
   private ImmutableList<Long> group(String host) {
     long daemon = cluster.node(host).daemon().pid();
     ImmutableSet<Long> started = cluster.processes().pids();
+    long server = cluster.zookeeper().server(host).pid();
     return network.processes(host).stream()
         .filter(LabProcess::acts)
+        .filter(process -> !descends(process, server))
         .map(ProcessHandle::pid)
         .filter(pid -> pid == daemon || !started.contains(pid))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  private static boolean descends(ProcessHandle process, long ancestor) {
+    return process
+        .parent()
+        .filter(parent -> parent.pid() == ancestor || descends(parent, ancestor))
+        .isPresent();
   }
 
   /** Nothing starts the daemon on that host when it ends, nor ends what it has started. */
