@@ -125,6 +125,11 @@ final class BrowserLogin implements AutoCloseable {
     ready.keep(gateway, work);
   }
 
+  /** Returns when that browser has its page or has failed, and at once if there is none. */
+  void awaitReady(AbortSignal.Work work) {
+    ready.awaitPage(work, settings.timings().page());
+  }
+
   /** Prepares for a login without opening any page of the gateway; returns at once. */
   void prepare() {
     if (settings.browser().engine() == Engine.HTMLUNIT && prepared.compareAndSet(false, true)) {

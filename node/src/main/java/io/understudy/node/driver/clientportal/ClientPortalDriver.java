@@ -99,8 +99,11 @@ public final class ClientPortalDriver implements GatewayDriver {
   /** Whether the last login was submitted and never answered: the program may be stuck. */
   private volatile boolean unanswered;
 
-  /** Whether the last login met a fault of IBKR, and so left no session that a page could harm. */
-  private volatile boolean ibkrFailed;
+  /**
+   * Whether IBKR has ended the last login, or failed in it. Otherwise the login page could make the
+   * program open a session without a permit.
+   */
+  private volatile boolean signedOff;
 
   /** Present if the last login succeeded. */
   private volatile Optional<Opening> opening = Optional.empty();
@@ -162,16 +165,22 @@ public final class ClientPortalDriver implements GatewayDriver {
         Optional.empty());
   }
 
+  /**
+   * It includes the browser's start. A login counts as failed if its node is lost meanwhile, so the
+   * slow part comes before the permit.
+   */
   @Override
   public GatewayStatus start() throws DriverException {
     AbortSignal.Work work = aborts.begin();
     Optional<Running> present = host.running().filter(gateway -> gateway.process().isAlive());
     if (present.isPresent()) {
       if (answers(present.get())) {
-        if (!mayHoldSession || ibkrFailed) {
+        if (!mayHoldSession || signedOff) {
           logins.keepReady(present.get(), work);
         }
-        return probe();
+        GatewayStatus status = probe();
+        logins.awaitReady(work);
+        return status;
       }
       LOG.warn(
           "Ending a gateway program that does not answer gateway={} pid={} port={}",
@@ -180,6 +189,7 @@ public final class ClientPortalDriver implements GatewayDriver {
           settings.port());
     }
     restartProgram(work, settings.upstream().authDelay());
+    logins.awaitReady(work);
     return session.status(ProcessState.LISTENING, SessionState.LOGGED_OUT, listeningSentence());
   }
 
@@ -305,7 +315,7 @@ public final class ClientPortalDriver implements GatewayDriver {
               limits.loginGoesOn(settings.gateway());
             });
     opening = Optional.of(Opening.after(authDelay)).filter(_ -> result.reportsSuccess());
-    ibkrFailed = result.kind() == LoginResult.Kind.SERVER_FAULT;
+    signedOff = result.kind() == LoginResult.Kind.SERVER_FAULT;
     unanswered =
         result.kind() == LoginResult.Kind.NO_ANSWER
             || result.kind() == LoginResult.Kind.FORM_RETURNED;
@@ -466,6 +476,9 @@ public final class ClientPortalDriver implements GatewayDriver {
       }
     } else if (reading.mayBeLoggedOut() && wasEstablished) {
       reading = reading.with(gateway.calls().get(RestSession.VALIDATE, timings.call()));
+    }
+    if (reading.state() != SessionState.UNKNOWN) {
+      signedOff = reading.state() == SessionState.LOGGED_OUT;
     }
     return session.status(reading);
   }

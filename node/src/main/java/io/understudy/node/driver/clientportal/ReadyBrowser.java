@@ -76,6 +76,16 @@ final class ReadyBrowser implements AutoCloseable {
     keeper.thread.start();
   }
 
+  /** Waits until the browser that is kept has tried its page once. */
+  void awaitPage(AbortSignal.Work work, Duration timeout) {
+    Countdown deadline = Countdown.of(timeout);
+    boolean goesOn = true;
+    while (goesOn && current().filter(kept -> !kept.tried).isPresent()) {
+      goesOn =
+          !work.isAborted() && !deadline.isOver() && deadline.pause(Duration.ofMillis(POLL_MILLIS));
+    }
+  }
+
   /**
    * Hands the browser over once its own thread has finished with it.
    *
@@ -129,6 +139,9 @@ final class ReadyBrowser implements AutoCloseable {
     /** Written by its own thread only. */
     private volatile @Nullable LoginWindow window;
 
+    /** Whether its first attempt to open the page is over. Likewise. */
+    private volatile boolean tried;
+
     /** Held where only some gateways of a node may have a browser. For its own thread. */
     private Optional<Turns.Turn> place = Optional.empty();
 
@@ -179,6 +192,7 @@ final class ReadyBrowser implements AutoCloseable {
       try {
         do {
           prepare();
+          tried = true;
         } while (!isWanted());
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

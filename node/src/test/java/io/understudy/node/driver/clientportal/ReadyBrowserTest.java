@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -167,6 +169,26 @@ final class ReadyBrowserTest {
   }
 
   @Test
+  void startEndsWithAnOpenPageOnlyWhileNoLoginIsValid() throws Exception {
+    try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
+        ClientPortalDriver driver = ibkr.driver(change -> change.browser(KEPT))) {
+      var _ = driver.start();
+      assertThat(pagesOpened()).isEqualTo(1);
+      var _ = driver.login(LoginTest.PERMIT, new PlayedConversation(ibkr.freshCode()));
+      await().until(() -> driver.probe().usable());
+
+      var _ = driver.start();
+      assertThat(browsers()).isEmpty();
+
+      ibkr.fault("{\"kind\": \"outage\", \"unseen\": true}");
+      await().until(() -> driver.probe().session() == SessionState.LOGGED_OUT);
+      var _ = driver.start();
+      assertThat(pagesOpened()).isEqualTo(2);
+      driver.fence(END);
+    }
+  }
+
+  @Test
   void fenceEndsTheBrowserThatWaits() throws Exception {
     try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
         ClientPortalDriver driver = ibkr.driver(change -> change.browser(KEPT))) {
@@ -203,7 +225,7 @@ final class ReadyBrowserTest {
   void driverThatClosesLeavesNoBrowserThatIsJustStarting() throws Exception {
     try (PlayedIbkr ibkr = PlayedIbkr.open(folder)) {
       try (ClientPortalDriver driver = ibkr.driver(change -> change.browser(KEPT))) {
-        var _ = driver.start();
+        Thread.startVirtualThread(new FutureTask<>(driver::start));
         await().until(() -> !browsers().isEmpty());
       }
 
@@ -279,13 +301,13 @@ final class ReadyBrowserTest {
   }
 
   private void awaitReady(int times) {
-    await()
-        .until(() ->
-            List.copyOf(log.list).stream()
-                    .filter(
-                        event -> event.getFormattedMessage().startsWith("Opened the login page"))
-                    .count()
-                == times);
+    await().until(() -> pagesOpened() == times);
+  }
+
+  private long pagesOpened() {
+    return List.copyOf(log.list).stream()
+        .filter(event -> event.getFormattedMessage().startsWith("Opened the login page"))
+        .count();
   }
 
   private static Path profile(PlayedIbkr ibkr) {
