@@ -99,6 +99,22 @@ final class OrderSearch {
             && clock.instant().isBefore(reading.lastStart.plus(RETRY_WAIT_MAX)));
   }
 
+  /**
+   * Has the orders of an account read from that time on, for as long as the caller waits. Returns
+   * at once. A failure counts against no search.
+   */
+  void watch(String account, Duration from, Caller caller) {
+    Thread.ofVirtual()
+        .name("order-watch")
+        .start(() -> {
+          for (Duration pause = from;
+              Countdown.of(pause).pause(pause) && caller.isWanted();
+              pause = PAUSE) {
+            readOrders(account, caller);
+          }
+        });
+  }
+
   /** IBKR takes no orders either, so the lists may return with them: the next order tries them. */
   synchronized void retrySoon(String account) {
     Reading reading = readings.get(account);
@@ -118,7 +134,7 @@ final class OrderSearch {
               caller.gate(),
               () -> mayAsk.getAsBoolean() && !book.areOrdersRead(account, reading.mark));
       if (forOrders.isWanted()) {
-        var _ = next.send(Request.of("GET", OrderPages.LIST + "?accountId=" + account), forOrders);
+        readOrders(account, forOrders);
       }
       if (mayAsk.getAsBoolean() && !book.areExecutionsRead(reading.mark)) {
         readExecutions(account, new Caller(caller.gate(), mayAsk));
@@ -131,6 +147,10 @@ final class OrderSearch {
       // It was not the lists that failed.
       readings.remove(account, reading);
     }
+  }
+
+  private void readOrders(String account, Caller caller) {
+    var _ = next.send(Request.of("GET", OrderPages.LIST + "?accountId=" + account), caller);
   }
 
   private void readExecutions(String account, Caller caller) {

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -129,18 +130,10 @@ final class RepeatedOrders implements RequestStage {
    */
   private Response alone(
       Placement placement, Caller caller, Countdown deadline, Supplier<Response> work) {
-    Countdown overdue = Countdown.of(ANSWER_OVERDUE);
-    long mark = book.mark();
-    while (!take(placement)) {
-      if (isPlaced(placement)) {
-        return firstResult(placement, caller, deadline);
-      }
-      if (overdue.isOver() && !book.isRead(placement.account(), mark)) {
-        var _ = search.pursue(placement.account(), mark, caller);
-      }
-      if (!pause(caller, deadline)) {
-        return notSent(caller, "another request with the same id is still under way");
-      }
+    if (!take(placement) && !takeLater(placement, caller, deadline)) {
+      return isPlaced(placement)
+          ? firstResult(placement, caller, deadline)
+          : notSent(caller, "another request with the same id is still under way");
     }
     try {
       return work.get();
@@ -148,6 +141,21 @@ final class RepeatedOrders implements RequestStage {
       synchronized (underWay) {
         placement.ids().forEach(underWay::remove);
       }
+    }
+  }
+
+  private boolean takeLater(Placement placement, Caller caller, Countdown deadline) {
+    AtomicBoolean waits = new AtomicBoolean(true);
+    search.watch(placement.account(), ANSWER_OVERDUE, new Caller(caller.gate(), waits::get));
+    try {
+      while (!isPlaced(placement) && pause(caller, deadline)) {
+        if (take(placement)) {
+          return true;
+        }
+      }
+      return false;
+    } finally {
+      waits.set(false);
     }
   }
 
