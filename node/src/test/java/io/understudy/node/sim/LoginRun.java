@@ -230,7 +230,11 @@ final class LoginRun {
 
   private void success() {
     if (program.unconfirmed) {
-      // The page says so, and IBKR does not count it as a login.
+      // The page says so, and IBKR does not count it as a login. Its cookies replace the former
+      // ones.
+      if (program.life() == life) {
+        program.signedOff();
+      }
       then(chance.millis(20, 600), () -> finish(LoginResult.Kind.SUBMITTED));
       return;
     }
