@@ -116,8 +116,8 @@ class MakeWayRulesTest {
     node.gatewayIs(ProcessState.STARTING, SessionState.UNKNOWN);
     node.ibkrIs(Reach.UNREACHABLE);
 
-    var _ = staysFor(60);
-    var _ = staysFor(30);
+    int untilItsRestart = staysFor(60);
+    var _ = staysFor(60 - untilItsRestart);
 
     assertHandsOver("this node cannot reach IBKR");
   }

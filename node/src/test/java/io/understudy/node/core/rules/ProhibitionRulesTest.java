@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.cell.HeldProhibitions;
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -333,8 +335,13 @@ final class ProhibitionRulesTest {
     var _ = ask(Kind.LOGOUT, "lent", Optional.of(Duration.ofSeconds(10)));
     node.waits(Duration.ofSeconds(9));
     assertThat(recorded().loggedOut()).isTrue();
+    node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
+    node.ends(Effect.Logout.class);
     node.waits(Duration.ofSeconds(3));
     assertThat(recorded().loggedOut()).isFalse();
+
+    node.runsPrograms(Duration.ofSeconds(5));
+    assertThat(node.asks(Effect.Login.class)).isTrue();
   }
 
   @Test
