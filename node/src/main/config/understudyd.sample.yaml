@@ -149,7 +149,7 @@ gateways:
         # HtmlUnit cannot use IBKR's real page. Values: chromium, htmlunit. Default: chromium if
         # binary and driver are installed, otherwise htmlunit.
         engine: chromium
-        # Whether a standby's Chromium waits on the login page; with auto, if memory allows. Values:
+        # Whether an unused Chromium waits on the login page; with auto, if memory allows. Values:
         # auto, always, never.
         keep-ready: auto
       # The pause between login and brokerage session. Values: 100ms to 30s.

@@ -33,7 +33,8 @@ import java.util.function.BooleanSupplier;
  */
 public interface GatewayDriver extends AccountSource, AutoCloseable {
   /**
-   * Starts the program unless it runs, and returns when it answers on its port. Never logs in.
+   * Starts the program unless it runs, and returns when it answers on its port and is ready for a
+   * login. Never logs in.
    *
    * @throws DriverException permanent where the same call cannot succeed before an operator has
    *     changed something; the message names the setting

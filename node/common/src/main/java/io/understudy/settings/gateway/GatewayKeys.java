@@ -209,7 +209,7 @@ public final class GatewayKeys {
       key(
               "client-portal.browser.keep-ready",
               oneOf(KeepReady.class),
-              "Whether a standby's Chromium waits on the login page; with auto, if memory allows.")
+              "Whether an unused Chromium waits on the login page; with auto, if memory allows.")
           .byDefault(KeepReady.AUTO);
   // Without any pause the program never opens the session.
   public static final Key<Duration> PORTAL_AUTH_DELAY =

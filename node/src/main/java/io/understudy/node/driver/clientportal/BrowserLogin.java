@@ -125,9 +125,9 @@ final class BrowserLogin implements AutoCloseable {
     ready.keep(gateway, work);
   }
 
-  /** Returns when that browser has its page or has failed, and at once if there is none. */
+  /** Returns when that browser is ready or has failed, and at once if there is none. */
   void awaitReady(AbortSignal.Work work) {
-    ready.awaitPage(work, settings.timings().page());
+    ready.awaitPage(work, settings.timings().page().plus(settings.timings().preSubmit()));
   }
 
   /** Prepares for a login without opening any page of the gateway; returns at once. */
@@ -151,8 +151,8 @@ final class BrowserLogin implements AutoCloseable {
     Optional<LoginWindow> window = Optional.ofNullable(open.get()).or(ready::window);
     if (window.isEmpty()) {
       throw DriverException.transientError(
-          "No login page is open on this node: there is one only during a login, and on a standby"
-              + " that keeps it ready");
+          "No login page is open on this node: there is one only during a login, and while a"
+              + " browser waits for the next one");
     }
     try (Secret username = requireNotBlank(settings.username().read(), "username")) {
       return window.get().camera().picture(username.reveal());

@@ -99,11 +99,11 @@ public final class ClientPortalDriver implements GatewayDriver {
   /** Whether the last login was submitted and never answered: the program may be stuck. */
   private volatile boolean unanswered;
 
-  /**
-   * Whether IBKR has ended the last login, or failed in it. Otherwise the login page could make the
-   * program open a session without a permit.
-   */
+  /** Whether IBKR has ended the last login, or failed in it. */
   private volatile boolean signedOff;
+
+  /** Whether the program did not answer its last local call. It then says nothing about IBKR. */
+  private volatile boolean hangs;
 
   /** Present if the last login succeeded. */
   private volatile Optional<Opening> opening = Optional.empty();
@@ -166,8 +166,8 @@ public final class ClientPortalDriver implements GatewayDriver {
   }
 
   /**
-   * It includes the browser's start. A login counts as failed if its node is lost meanwhile, so the
-   * slow part comes before the permit.
+   * It includes the browser's start, and the pause after the typing. A login counts as failed if
+   * its node is lost meanwhile, so the slow part comes before the permit.
    */
   @Override
   public GatewayStatus start() throws DriverException {
@@ -175,6 +175,10 @@ public final class ClientPortalDriver implements GatewayDriver {
     Optional<Running> present = host.running().filter(gateway -> gateway.process().isAlive());
     if (present.isPresent()) {
       if (answers(present.get())) {
+        if (mayHoldSession && signedOff) {
+          // With cookies that IBKR still takes, the page would open a session without a permit.
+          clear(present.get(), Countdown.of(timings.localCall()));
+        }
         if (!mayHoldSession || signedOff) {
           logins.keepReady(present.get(), work);
         }
@@ -198,6 +202,7 @@ public final class ClientPortalDriver implements GatewayDriver {
     mayHoldSession = false;
     ending = false;
     unanswered = false;
+    hangs = false;
     logins.prepare();
     // Made before the turn, which other gateways wait for.
     var _ = host.certificate(work);
@@ -249,13 +254,15 @@ public final class ClientPortalDriver implements GatewayDriver {
   }
 
   private boolean answers(Running gateway) {
-    return gateway.calls().get("/", timings.localCall()) instanceof Reply.Answered;
+    boolean answered = gateway.calls().get("/", timings.localCall()) instanceof Reply.Answered;
+    hangs = !answered;
+    return answered;
   }
 
   @Override
   public Reach reach() {
     return host.running()
-        .filter(gateway -> !ending && gateway.process().isAlive() && answers(gateway))
+        .filter(gateway -> !ending && gateway.process().isAlive() && !hangs)
         .map(gateway -> reach(gateway.calls()))
         .orElse(Reach.UNKNOWN);
   }

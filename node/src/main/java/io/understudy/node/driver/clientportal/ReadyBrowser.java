@@ -76,11 +76,11 @@ final class ReadyBrowser implements AutoCloseable {
     keeper.thread.start();
   }
 
-  /** Waits until the browser that is kept has tried its page once. */
+  /** Waits until the browser that is kept has tried its page once, and may submit it. */
   void awaitPage(AbortSignal.Work work, Duration timeout) {
     Countdown deadline = Countdown.of(timeout);
     boolean goesOn = true;
-    while (goesOn && current().filter(kept -> !kept.tried).isPresent()) {
+    while (goesOn && current().filter(kept -> !kept.isSettled()).isPresent()) {
       goesOn =
           !work.isAborted() && !deadline.isOver() && deadline.pause(Duration.ofMillis(POLL_MILLIS));
     }
@@ -139,8 +139,8 @@ final class ReadyBrowser implements AutoCloseable {
     /** Written by its own thread only. */
     private volatile @Nullable LoginWindow window;
 
-    /** Whether its first attempt to open the page is over. Likewise. */
-    private volatile boolean tried;
+    /** Until its first form may be submitted; empty before it has tried the page. Likewise. */
+    private volatile Optional<Countdown> settling = Optional.empty();
 
     /** Held where only some gateways of a node may have a browser. For its own thread. */
     private Optional<Turns.Turn> place = Optional.empty();
@@ -192,7 +192,7 @@ final class ReadyBrowser implements AutoCloseable {
       try {
         do {
           prepare();
-          tried = true;
+          settling = settling.or(() -> Optional.of(Countdown.of(pauseBeforeSubmission())));
         } while (!isWanted());
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
@@ -200,6 +200,17 @@ final class ReadyBrowser implements AutoCloseable {
         release();
         alone.release();
       }
+    }
+
+    private Duration pauseBeforeSubmission() {
+      return Optional.ofNullable(window)
+          .flatMap(open -> open.loader().filledInFor())
+          .map(_ -> settings.timings().preSubmit())
+          .orElse(Duration.ZERO);
+    }
+
+    private boolean isSettled() {
+      return settling.filter(pause -> pause.isOver() || wanted.isDone()).isPresent();
     }
 
     private boolean isWanted() throws InterruptedException {

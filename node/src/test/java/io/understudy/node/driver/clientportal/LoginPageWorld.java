@@ -108,6 +108,10 @@ final class LoginPageWorld implements AutoCloseable {
     return timings(PlayedIbkr.quick().page(), value, PlayedIbkr.quick().push());
   }
 
+  static ClientPortalSettings.Timings patientPage() {
+    return timings(Duration.ofSeconds(45), Duration.ZERO, PlayedIbkr.quick().push());
+  }
+
   static ClientPortalSettings.Timings shortPage() {
     return timings(Duration.ofSeconds(2), Duration.ZERO, PlayedIbkr.quick().push());
   }

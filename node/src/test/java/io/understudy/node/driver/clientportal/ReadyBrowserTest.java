@@ -84,7 +84,8 @@ final class ReadyBrowserTest {
                 change.browser(KEPT).timings(LoginPageWorld.preSubmit(Duration.ofSeconds(5))))) {
       ibkr.fault("{\"kind\": \"page\", \"variant\": \"submit-too-early\"}");
       ibkr.fault("{\"kind\": \"page\", \"variant\": \"late-password\"}");
-      var _ = driver.start();
+      // The login comes before the start has waited out the pause.
+      Thread.startVirtualThread(new FutureTask<>(driver::start));
       awaitReady(1);
       assertThat(ibkr.report().path("submissions").asInt()).isZero();
       PlayedConversation conversation = new PlayedConversation(ibkr.freshCode());
@@ -171,7 +172,8 @@ final class ReadyBrowserTest {
   @Test
   void startEndsWithAnOpenPageOnlyWhileNoLoginIsValid() throws Exception {
     try (PlayedIbkr ibkr = PlayedIbkr.open(folder);
-        ClientPortalDriver driver = ibkr.driver(change -> change.browser(KEPT))) {
+        ClientPortalDriver driver =
+            ibkr.driver(change -> change.browser(KEPT).timings(LoginPageWorld.patientPage()))) {
       var _ = driver.start();
       assertThat(pagesOpened()).isEqualTo(1);
       var _ = driver.login(LoginTest.PERMIT, new PlayedConversation(ibkr.freshCode()));
