@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.LabException;
+import io.understudy.lab.week.EngineLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
@@ -113,16 +114,15 @@ final class EngineFaults {
     engine.set("stubborn", "");
     Instant begun = Instant.now();
     var _ = signalled(scene, "KILL");
-    var _ = engine.await(from, begun, "ignored");
+    Instant toldToStop = EngineLog.at(engine.await(from, begun, "ignored"));
 
     Instant strayed = Instant.now();
     String epoch = old.path("instance").asText().substring(from.id().length() + 1);
     var _ = scene.inHome(from, "KEPT=UNDERSTUDY_EPOCH=%s; %s".formatted(epoch, scene.kind().stray));
-    if (engine.events(from, strayed, "refused").size() != addresses.size()
-        || !engine.events(from, begun, "placed").isEmpty()) {
+    ImmutableList<JsonNode> placed = engine.events(from, toldToStop, "placed");
+    if (engine.events(from, strayed, "refused").size() != addresses.size() || !placed.isEmpty()) {
       throw new LabException(
-          "The old engine was not refused at each of %s: %s"
-              .formatted(addresses, engine.events(from, begun, "placed")));
+          "The old engine was not refused at each of %s: %s".formatted(addresses, placed));
     }
     int refused = engine.events(from, begun, "refused").size();
 
