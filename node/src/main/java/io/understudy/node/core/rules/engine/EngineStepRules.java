@@ -48,6 +48,7 @@ final class EngineStepRules {
     if (isLate(holding)) {
       if (namesNobody(engine)) {
         release(engine);
+        cell.wakeAt(holding.nextAt());
       }
     } else if (wanted(engine)
         && engine.admitted()
@@ -148,9 +149,12 @@ final class EngineStepRules {
         .term()
         .holding()
         .lag()
-        .or(() ->
-            Optional.of("no standby follows the state")
-                .filter(
-                    _ -> cell.elapsed(engine.run().instance().orElseThrow().startedAt(), GRACE)));
+        .or(
+            () ->
+                Optional.of("no standby follows the state")
+                    .filter(
+                        _ ->
+                            cell.elapsed(
+                                engine.run().instance().orElseThrow().startedAt(), GRACE)));
   }
 }
