@@ -140,6 +140,7 @@ final class GatewayProgram {
   /** Someone at the machine logs in without the daemon. */
   void stray() {
     if (answers() && !signedOn && !machine.asleep()) {
+      username.succeeded();
       signOn();
       strayed = true;
     }
