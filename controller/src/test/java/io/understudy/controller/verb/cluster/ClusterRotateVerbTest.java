@@ -67,7 +67,7 @@ final class ClusterRotateVerbTest {
     assertThat(run.err())
         .contains("New keys are made for a second interface, wg1. All traffic stays on wg0.")
         .contains("Continue? [y/N]");
-    assertThat(run.out()).contains("Next: Run `understudy cluster render`");
+    assertThat(run.out()).contains("Next: Run `understudy cluster apply`");
     assertThat(material().tunnels()).hasSize(2);
   }
 
