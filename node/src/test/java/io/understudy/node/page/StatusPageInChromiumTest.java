@@ -278,13 +278,12 @@ class StatusPageInChromiumTest {
     for (String scheme : ImmutableList.of("dark", "light")) {
       browser.prefers(scheme, "reduce");
       await("an operator")
-          .until(
-              () ->
-                  browser
-                      .text("verdict")
-                      .equals(
-                          "No orders pass until an operator acts: positions on a differ from what is"
-                              + " expected"));
+          .until(() ->
+              browser
+                  .text("verdict")
+                  .equals(
+                      "No orders pass until an operator acts: positions on a differ from what is"
+                          + " expected"));
       await("the line").until(() -> browser.text("timeline").contains("PositionsDiffer"));
       assertThat(problems()).as(scheme).isEmpty();
       if (scheme.equals("dark")) {
@@ -348,12 +347,11 @@ class StatusPageInChromiumTest {
 
     cluster
         .gate(A, false)
-        .directives(
-            d ->
-                d.withTradingHalted(true)
-                    .withCompleted(
-                        new CompletedRequest(
-                            "r1", "halt", "alice", "duplicates", new Epoch(1), cluster.now())));
+        .directives(d ->
+            d.withTradingHalted(true)
+                .withCompleted(
+                    new CompletedRequest(
+                        "r1", "halt", "alice", "duplicates", new Epoch(1), cluster.now())));
     line(A, 1, "Command", "alice", "halt: the engine sends duplicates");
     checkScreen("halted", "No orders pass: halted by alice at 08:47 UTC", /* green= */ false);
     assertThat(browser.text("to-do"))
@@ -378,12 +376,10 @@ class StatusPageInChromiumTest {
     signIn();
     loop.close();
     await("the silence")
-        .until(
-            () ->
-                browser
-                    .text("verdict")
-                    .equals(
-                        "Not known whether orders pass: no update from node a since 08:47 UTC"));
+        .until(() ->
+            browser
+                .text("verdict")
+                .equals("Not known whether orders pass: no update from node a since 08:47 UTC"));
     assertThat(browser.text("to-do")).contains("node a: check the page of another node");
     assertThat(problems()).isEmpty();
   }
@@ -421,11 +417,10 @@ class StatusPageInChromiumTest {
                     now.minusSeconds(180), Optional.of(now.minusSeconds(7200)), Optional.of(B))));
     publish();
     await("the ages")
-        .untilAsserted(
-            () ->
-                assertThat(browser.text("gateways"))
-                    .containsPattern(
-                        "none differs; result 3 min.* old; books carried from b, 2 h.* old"));
+        .untilAsserted(() ->
+            assertThat(browser.text("gateways"))
+                .containsPattern(
+                    "none differs; result 3 min.* old; books carried from b, 2 h.* old"));
   }
 
   @Test
@@ -439,18 +434,17 @@ class StatusPageInChromiumTest {
             + ".map(e => e.firstChild.data.trim())";
     browser.screen(390, 900);
     await("one column")
-        .until(
-            () ->
-                found(titles)
-                    .equals(
-                        List.of(
-                            "What to do",
-                            "Cluster",
-                            "Nodes",
-                            "Coordination servers",
-                            "Timeline",
-                            "Takeovers",
-                            "Drills")));
+        .until(() ->
+            found(titles)
+                .equals(
+                    List.of(
+                        "What to do",
+                        "Cluster",
+                        "Nodes",
+                        "Coordination servers",
+                        "Timeline",
+                        "Takeovers",
+                        "Drills")));
     browser.screen(1440, 900);
     await("two columns").until(() -> found(titles).indexOf("Timeline") == 2);
   }

@@ -166,15 +166,12 @@ final class RotationsTest {
             List.of(first.operators(), second.operators()),
             List.of(first.coordinationClients(), second.coordinationClients()),
             List.of(first.coordinationServers(), second.coordinationServers()))
-        .forEach(
-            pair -> {
-              assertThat(pair.get(1).keySet()).isEqualTo(pair.get(0).keySet());
-              pair.get(0)
-                  .forEach(
-                      (name, identity) ->
-                          assertThat(identity(pair.get(1), name).key())
-                              .isNotEqualTo(identity.key()));
-            });
+        .forEach(pair -> {
+          assertThat(pair.get(1).keySet()).isEqualTo(pair.get(0).keySet());
+          pair.get(0)
+              .forEach((name, identity) ->
+                  assertThat(identity(pair.get(1), name).key()).isNotEqualTo(identity.key()));
+        });
     checkNeighbours(List.of(first, second));
   }
 
@@ -374,11 +371,10 @@ final class RotationsTest {
         from.tunnels().stream().filter(TunnelKeys::preferred).findFirst().orElseThrow();
     assertThat(to.tunnels())
         .as("the receiver holds the interface that the sender prefers, with the same keys")
-        .anyMatch(
-            keys ->
-                keys.interfaceName().equals(used.interfaceName())
-                    && keys.hosts().equals(used.hosts())
-                    && keys.preSharedKeys().equals(used.preSharedKeys()));
+        .anyMatch(keys ->
+            keys.interfaceName().equals(used.interfaceName())
+                && keys.hosts().equals(used.hosts())
+                && keys.preSharedKeys().equals(used.preSharedKeys()));
     for (Identity shown : Iterables.concat(from.nodes().values(), from.operators().values())) {
       assertThat(trusts(to.apiTrust(), shown)).isTrue();
       assertThat(to.revoked()).doesNotContain(shown.serial());

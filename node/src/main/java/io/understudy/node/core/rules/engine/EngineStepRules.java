@@ -149,12 +149,9 @@ final class EngineStepRules {
         .term()
         .holding()
         .lag()
-        .or(
-            () ->
-                Optional.of("no standby follows the state")
-                    .filter(
-                        _ ->
-                            cell.elapsed(
-                                engine.run().instance().orElseThrow().startedAt(), GRACE)));
+        .or(() ->
+            Optional.of("no standby follows the state")
+                .filter(
+                    _ -> cell.elapsed(engine.run().instance().orElseThrow().startedAt(), GRACE)));
   }
 }
