@@ -140,7 +140,9 @@ final class GatewayProgram {
   /** Someone at the machine logs in without the daemon. */
   void stray() {
     if (answers() && !signedOn && !machine.asleep()) {
-      username.succeeded();
+      if (reachesIbkr() && !username.serversFail && !username.locked()) {
+        username.succeeded();
+      }
       signOn();
       strayed = true;
     }
