@@ -108,6 +108,9 @@ public class CellFacts {
 
   /** Those of that kind that are held, and the newest on record that have not ended. */
   public ImmutableList<Prohibition> inForce(Prohibition.Kind kind) {
+    if (held.isEmpty() && records.filter(all -> all.directives().value().forbids(kind)).isEmpty()) {
+      return ImmutableList.of();
+    }
     Stream<Prohibition> recorded =
         records.stream()
             .flatMap(all -> all.directives().value().inForce(kind))

@@ -6,6 +6,7 @@ import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -185,11 +186,15 @@ public record LoginLedger(
 
   /** Whether the list holds the login, or something newer about the same node. */
   private static boolean told(ImmutableList<NodeLogin> logins, LoginAttempt attempt) {
-    return logins.stream()
-        .filter(login -> login.node().equals(attempt.node()))
-        .flatMap(
-            login -> Stream.concat(login.lastSuccess().stream(), login.unconfirmedSince().stream()))
-        .anyMatch(at -> !at.isBefore(attempt.at()));
+    Predicate<Instant> newer = at -> !at.isBefore(attempt.at());
+    for (NodeLogin login : logins) {
+      if (login.node().equals(attempt.node())
+          && (login.lastSuccess().filter(newer).isPresent()
+              || login.unconfirmedSince().filter(newer).isPresent())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Replaces the entry of that node; beyond the limit the oldest entry is dropped. */
