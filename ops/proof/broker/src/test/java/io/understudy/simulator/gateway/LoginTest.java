@@ -357,6 +357,7 @@ final class LoginTest {
   void ordersNeedAPreflightCall() throws Exception {
     World.Gateway gateway = world.gateway("a");
     gateway.logIn();
+    assertThat(gateway.get("/v1/api/iserver/accounts").status()).isEqualTo(200);
 
     assertThat(body(gateway.get("/v1/api/iserver/account/orders")).path("orders")).isEmpty();
     assertThat(body(gateway.get("/v1/api/iserver/account/orders")).path("orders")).hasSize(1);
