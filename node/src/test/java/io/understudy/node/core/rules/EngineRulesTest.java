@@ -431,6 +431,22 @@ final class EngineRulesTest {
     assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
   }
 
+  @Test
+  void theHolderMayHaveTheStateAlthoughTheSettingsDoNotNameIt() throws Exception {
+    OneNode a = withState(AfterCrash.IF_CURRENT);
+    a.reconciles();
+    a.finds(records ->
+        new GuardedWrite.EngineUpdate(
+            EngineHolder.running(B, Epoch.NONE, true, ImmutableSet.of()),
+            records.engine().version()));
+    a.foldersAre(new StateStatus(Optional.empty(), true, Optional.empty()));
+    a.compares();
+
+    assertThat(asks(a, Command.StartEngine::new).toString())
+        .contains("ENGINE_STATE_EMPTY", "node b");
+    assertThat(a.asks(Effect.StartEngine.class)).isFalse();
+  }
+
   /** Leads after node b, with a copy that is a minute old. */
   private OneNode afterCrashOfB(AfterCrash policy, NodeId... inStep) throws DriverException {
     OneNode a = withState(policy, B);

@@ -1,6 +1,7 @@
 package io.understudy.node.core.rules.engine;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.understudy.node.core.cell.EngineWork;
 import io.understudy.node.core.engine.EngineHolder;
 import io.understudy.node.core.engine.EngineRecord;
@@ -11,7 +12,6 @@ import io.understudy.node.core.model.NodeId;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Which state a leader's engine starts with, and what must happen first. */
 sealed interface StateChoice {
@@ -108,10 +108,12 @@ sealed interface StateChoice {
     return engine.stateAt(node).flatMap(EngineRecord.State::held);
   }
 
+  /** While the cluster grows, the holder may be a node that the settings here do not name yet. */
   private static ImmutableList<NodeId> peers(EnginePass engine) {
-    return Stream.concat(
+    return Streams.concat(
             engine.settings.state().orElseThrow().peers().stream(),
-            engine.cell.elsewhere(_ -> true))
+            engine.cell.elsewhere(_ -> true),
+            engine.holder().map(EngineHolder::node).stream())
         .filter(node -> !node.equals(engine.cell.node.self()))
         .distinct()
         .collect(ImmutableList.toImmutableList());
