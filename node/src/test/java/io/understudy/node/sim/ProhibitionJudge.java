@@ -52,7 +52,9 @@ final class ProhibitionJudge {
   private final Map<String, Given> open = new LinkedHashMap<>();
   private final Map<String, Command> opposites = new HashMap<>();
   private final Map<String, Asked> asked = new HashMap<>();
-  private final Set<String> ended = new HashSet<>();
+
+  /** The requests that have ended, each with the gateway whose record must remember it. */
+  private final Map<String, GatewayId> ended = new HashMap<>();
 
   /** The requests in force by gateway and kind, including those that the record has forgotten. */
   private final Map<String, Set<String>> recorded = new HashMap<>();
@@ -79,7 +81,7 @@ final class ProhibitionJudge {
   void accepted(Daemon daemon, CommandAnswer.Accepted answer) {
     Command command = answer.command();
     String id = command.meta().requestId();
-    if (answer.repeated() ? open.containsKey(id) : !ended.contains(id)) {
+    if (answer.repeated() ? open.containsKey(id) : !ended.containsKey(id)) {
       open.computeIfAbsent(id, _ -> new Given(command)).acceptedAt.putIfAbsent(daemon, world.now());
     }
   }
@@ -116,23 +118,26 @@ final class ProhibitionJudge {
     boolean full = after.completed().size() >= Directives.COMPLETED_MAX + Directives.OLDER_MAX;
     if (full) {
       // The record is full: a request that it has forgotten counts as a new one.
-      ended.removeIf(id -> after.request(id).isEmpty());
+      ended
+          .entrySet()
+          .removeIf(one -> one.getValue().equals(gateway) && after.request(one.getKey()).isEmpty());
     }
     for (Prohibition.Kind kind : Prohibition.Kind.values()) {
-      if (after.inForce(kind).anyMatch(request -> ended.contains(request.requestId()))) {
+      if (after.inForce(kind).anyMatch(request -> ended.containsKey(request.requestId()))) {
         throw broken("a " + kind.command() + " that had ended is in force again: " + after);
       }
       Set<String> inForce =
           recorded.computeIfAbsent(gateway + " " + kind, _ -> new LinkedHashSet<>());
       before.inForce(kind).forEach(request -> inForce.add(request.requestId()));
       if (after.inForce(kind).findAny().isEmpty() && !(full && after.forbids(kind))) {
-        inForce.forEach(id -> end(id, before, after, kind));
+        inForce.forEach(id -> end(gateway, id, before, after, kind));
         inForce.clear();
       }
     }
   }
 
-  private void end(String id, Directives before, Directives after, Prohibition.Kind kind) {
+  private void end(
+      GatewayId gateway, String id, Directives before, Directives after, Prohibition.Kind kind) {
     judge.checks(Promise.STOP_MEANS_STOP);
     Command by = opposites.get(after.completed().getLast().requestId());
     if (by == null) {
@@ -145,7 +150,7 @@ final class ProhibitionJudge {
         throw broken(id + " is ended by a command that has not seen it: " + by);
       }
     }
-    ended.add(id);
+    ended.put(id, gateway);
     open.remove(id);
   }
 
