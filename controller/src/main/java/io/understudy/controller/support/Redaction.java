@@ -35,8 +35,9 @@ public final class Redaction {
   private static final ImmutableList<Pattern> SECRET_PATTERNS =
       ImmutableList.of(
           Pattern.compile("otpauth://[^\\s\"']+"),
-          // The address of a webhook is enough to post to it.
-          Pattern.compile("(?i)(?<=\\burl[\"']?[ \\t]{0,9}:[ \\t]{0,9}[\"']?)https?://[^\\s\"']+"),
+          // The address of a webhook is enough to post to it. The slow look back comes second.
+          Pattern.compile(
+              "(?i)(?=http)(?<=\\burl[\"']?[ \\t]{0,9}:[ \\t]{0,9}[\"']?)https?://[^\\s\"']+"),
           Pattern.compile("(?<=://)[^/\\s:@\"']+:[^/\\s@\"']+(?=@)"),
           Pattern.compile("(?i)(?<=\\bbearer )[^\\s\"']+"),
           // A bot of Telegram's.
