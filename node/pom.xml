@@ -258,6 +258,10 @@
             </goals>
             <configuration>
               <classifier>undertaker</classifier>
+              <archive>
+                <!-- Writing it again would outdate the main jar. The next build would replace that, and outdate the start-up caches. -->
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
               <includes>
                 <include>io/understudy/node/undertaker/**</include>
               </includes>
