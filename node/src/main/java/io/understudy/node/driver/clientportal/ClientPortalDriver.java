@@ -263,13 +263,18 @@ public final class ClientPortalDriver implements GatewayDriver {
   public Reach reach() {
     return host.running()
         .filter(gateway -> !ending && gateway.process().isAlive() && !hangs)
-        .map(gateway -> reach(gateway.calls()))
+        .map(this::reachThrough)
         .orElse(Reach.UNKNOWN);
   }
 
   /** The login page is a second sign: other servers than the API's may fail. */
-  private Reach reach(GatewayCalls calls) {
+  private Reach reachThrough(Running gateway) {
+    GatewayCalls calls = gateway.calls();
     Reach api = session.reach(calls);
+    // The program may have begun to hang since the last probe.
+    if (api == Reach.UNREACHABLE && !answers(gateway)) {
+      return Reach.UNKNOWN;
+    }
     boolean pageFails =
         api == Reach.THERE
             && calls.awaitTurn(LoginPageLoader.PATH, () -> ending).isEmpty()

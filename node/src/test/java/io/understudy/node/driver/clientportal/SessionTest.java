@@ -14,6 +14,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.driver.endpoint.Endpoint;
@@ -114,6 +115,7 @@ final class SessionTest {
 
     assertThat(driver.probe().process()).isEqualTo(ProcessState.LISTENING);
     assertThat(driver.probe().session()).isEqualTo(SessionState.UNKNOWN);
+    assertThat(driver.reach()).isEqualTo(Reach.UNREACHABLE);
     assertThatThrownBy(() -> driver.reopen(true))
         .isInstanceOf(DriverException.class)
         .hasMessageContaining("no answer within");
@@ -227,6 +229,7 @@ final class SessionTest {
     String source = ibkr.stateDirectory().resolve("client-portal/live/run").toRealPath().toString();
     ibkr.control("POST", "gateways", "{\"source\": \"" + source + "\", \"fault\": \"hang\"}");
 
+    assertThat(driver.reach()).as("before a probe has seen the hang").isEqualTo(Reach.UNKNOWN);
     assertThat(driver.probe().process()).isEqualTo(ProcessState.STARTING);
     assertThat(driver.probe().session()).isEqualTo(SessionState.UNKNOWN);
 
