@@ -88,7 +88,7 @@ public final class Turns {
         break;
       }
     }
-    throw keptWaiting();
+    throw noTurn(deadline);
   }
 
   private static Turn take(Semaphore free, BooleanSupplier isAborted, Countdown deadline)
@@ -102,11 +102,13 @@ public final class Turns {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    throw keptWaiting();
+    throw noTurn(deadline);
   }
 
-  private static DriverException keptWaiting() {
+  private static DriverException noTurn(Countdown deadline) {
     return DriverException.transientError(
-        "Timed out waiting for other gateways of this node; nothing was started");
+        deadline.isOver()
+            ? "Timed out waiting for other gateways of this node; nothing was started"
+            : "The node cancelled this step; nothing was started");
   }
 }

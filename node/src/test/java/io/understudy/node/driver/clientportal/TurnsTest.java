@@ -52,7 +52,8 @@ class TurnsTest {
     aborts.abort();
 
     assertThat(second.handle((_, error) -> error).get(20, TimeUnit.SECONDS))
-        .hasRootCauseInstanceOf(DriverException.class);
+        .hasRootCauseInstanceOf(DriverException.class)
+        .hasMessageContaining("cancelled");
   }
 
   @Test
