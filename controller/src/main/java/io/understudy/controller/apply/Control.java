@@ -3,11 +3,15 @@ package io.understudy.controller.apply;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.HistoryEntry;
 import java.util.List;
+import java.util.Optional;
 
 /** The running cluster, as an operator reaches it. */
 public interface Control {
   /** Throws a {@link io.understudy.controller.client.Failure} if no node answers. */
   Cluster status();
+
+  /** As that node sees it; empty if it does not answer. Throws like {@link #status}. */
+  Optional<Cluster> statusOn(String node);
 
   /** The gateway's last entries, newest first. Throws like {@link #status}. */
   List<HistoryEntry> history(String gateway);

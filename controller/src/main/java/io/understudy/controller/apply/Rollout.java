@@ -390,7 +390,11 @@ public final class Rollout {
 
   private Verdict daemonRestart(Target target) {
     try {
-      return daemonRestart(target.id(), control.status());
+      Verdict verdict = daemonRestart(target.id(), control.status());
+      // A node that the operator cannot reach may still take over.
+      return verdict instanceof Rules.Switch planned
+          ? control.statusOn(planned.to()).map(own -> Rules.confirmed(planned, own)).orElse(planned)
+          : verdict;
     } catch (Failure failure) {
       String why = "the leaders are not known: " + failure.sentence();
       return failure.reason().equals("USAGE") ? new Rules.Stop(why) : new Rules.Wait(why);

@@ -153,6 +153,22 @@ final class Rules {
   }
 
   /**
+   * The successor must agree that it is ready. While ZooKeeper restarts, a node can give up its
+   * session. The others then see its old record until that session times out.
+   */
+  static Verdict confirmed(Switch planned, Cluster onSuccessor) {
+    boolean ready =
+        onSuccessor.getGatewaysList().stream()
+            .filter(gateway -> gateway.getId().equals(planned.gateway()))
+            .anyMatch(gateway -> cell(planned.to(), gateway).getReady());
+    return ready && !onSuccessor.getStale()
+        ? planned
+        : new Wait(
+            "%s says that it is not ready to take %s over; run `sudo understudy cluster doctor` there"
+                .formatted(planned.to(), planned.gateway()));
+  }
+
+  /**
    * A switchover ends without its engine if the former leader does not know of the engine's state
    * yet. Its restart is what the engine waits for.
    */

@@ -193,6 +193,19 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
+  /** The cluster as that node sees it; empty if it does not answer. */
+  public Optional<Cluster> seenFrom(ClusterSnapshot snapshot, String node) {
+    Optional<Endpoint> asked = snapshot.endpointOf(node);
+    if (asked.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(stub(asked.get()).getCluster(GetClusterRequest.getDefaultInstance()));
+    } catch (StatusException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Questions about drills, over the same connections. */
   public DrillReads drills() {
     return new DrillReads(context, connections, timeout);

@@ -91,6 +91,8 @@ final class RolloutTest implements Control {
   private Optional<String> replaced = Optional.empty();
   private boolean loggedOut;
   private boolean switchoverWorks = true;
+  private Instant standbyReadyAt = Instant.EPOCH;
+  private boolean standbyAnswers = true;
   private boolean gateOpen = true;
   private Phase phase = Phase.PHASE_SERVING;
   private ImmutableList<Path> named = ImmutableList.of();
@@ -189,6 +191,25 @@ final class RolloutTest implements Control {
     assertThatThrownBy(this::apply).hasMessageContaining("did not reach its goal");
 
     assertThat(steps()).endsWith("a server");
+  }
+
+  @Test
+  void aStandbyThatIsReadyOnlyByItsOldRecordIsAwaited() throws Exception {
+    standbyReadyAt = now.plusSeconds(6);
+
+    assertThat(apply()).hasSize(3);
+
+    assertThat(told).anyMatch(line -> line.contains("b says that it is not ready"));
+    assertThat(leader).isEqualTo("b");
+  }
+
+  @Test
+  void aStandbyThatTheOperatorCannotReachTakesOver() throws Exception {
+    standbyAnswers = false;
+
+    assertThat(apply()).hasSize(3);
+
+    assertThat(leader).isEqualTo("b");
   }
 
   @Test
@@ -319,6 +340,13 @@ final class RolloutTest implements Control {
   }
 
   @Override
+  public Optional<Cluster> statusOn(String node) {
+    Cluster.Builder own = status().toBuilder();
+    own.getGatewaysBuilder(0).getCellsBuilder(1).setReady(!now.isBefore(standbyReadyAt));
+    return standbyAnswers ? Optional.of(own.build()) : Optional.empty();
+  }
+
+  @Override
   public List<HistoryEntry> history(String gateway) {
     return List.of(
         HistoryEntry.newBuilder().setNode("a").setKind("Login").setSentence("SUBMITTED").build(),
@@ -331,8 +359,9 @@ final class RolloutTest implements Control {
 
   @Override
   public boolean switchOver(String gateway, String to) {
-    leader = switchoverWorks ? to : leader;
-    return switchoverWorks;
+    boolean works = switchoverWorks && !now.isBefore(standbyReadyAt);
+    leader = works ? to : leader;
+    return works;
   }
 
   private List<String> steps() throws IOException {

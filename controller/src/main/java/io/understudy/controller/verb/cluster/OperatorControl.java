@@ -11,6 +11,7 @@ import io.understudy.v1.HistoryEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The cluster through the user's context, which is read again because an installation changes it.
@@ -26,6 +27,13 @@ record OperatorControl(Understudy root, String cluster) implements Control {
                 .formatted(status.getName(), cluster));
       }
       return status;
+    }
+  }
+
+  @Override
+  public Optional<Cluster> statusOn(String node) {
+    try (ClusterClient client = root.connect()) {
+      return client.seenFrom(client.snapshot(), node);
     }
   }
 
