@@ -14,15 +14,15 @@ fail() {
 
 # Says that jars are missing, and what brings them.
 fail_incomplete() {
-  $packaged || fail "nothing is built yet; run \`mvn package -pl $module -am\`"
+  $packaged || fail "nothing is built yet; run \`mvn package -DskipTests -Dunchecked\` in ${home%/*}"
   fail "$home is not complete; run \`apt-get install --reinstall $package\`"
 }
 
-# find_installation MODULE PACKAGE: sets home, the module's folder; packaged; target, the folder with
+# find_installation PACKAGE: sets home, the module's folder; packaged; target, the folder with
 # the jars; java_home; cache_default, the folder for start-up caches.
 find_installation() {
   local self=${BASH_SOURCE[0]}
-  module=$1 package=$2
+  package=$1
   # In one form however it is called, because a cache fits only the very same class path.
   home=$(cd "${self%/*}/.." && pwd -P)
   if [[ -d $home/lib ]]; then
@@ -30,7 +30,6 @@ find_installation() {
     find_packaged_java
   else
     packaged=false target=$home/target cache_default=$home/target/cache
-    [[ -d $target/lib ]] || fail_incomplete
     find_java
   fi
 }

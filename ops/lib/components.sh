@@ -35,19 +35,10 @@ require_lists() {
   done
 }
 
-# Sets MAVEN_VERSION, as the jars of this project have it.
-read_maven_version() {
-  local jars=("$ROOT"/node/target/understudy-node-*-undertaker.jar)
-  [ ${#jars[@]} -eq 1 ] || die "jars of several versions are in node/target: ${jars[*]}; remove those of the others"
-  MAVEN_VERSION=${jars[0]##*/understudy-node-}
-  MAVEN_VERSION=${MAVEN_VERSION%-undertaker.jar}
-}
-
 # Fails when a component has no licence, or a library of the list is not there.
 check_components() {
   local module component licences
   require_lists
-  read_maven_version
   for module in node controller; do
     while IFS=$'\t' read -r component licences; do
       [ -n "$licences" ] || [[ $LICENCES_BY_HAND == *"$component "* ]] ||

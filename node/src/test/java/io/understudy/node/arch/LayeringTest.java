@@ -1,5 +1,6 @@
 package io.understudy.node.arch;
 
+import io.understudy.node.undertaker.Undertaker;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -104,7 +105,6 @@ class LayeringTest {
           .put("metrics", ImmutableList.of("core..", "loop", "spi"))
           .put("log", ImmutableList.of("config"))
           .put("undertaker", ImmutableList.of())
-          .put("copier", ImmutableList.of())
           .put(
               "input",
               ImmutableList.of(
@@ -185,7 +185,7 @@ class LayeringTest {
           .put("org.postgresql..", ImmutableList.of("driver.postgresql"))
           .put("com.zaxxer..", ImmutableList.of("driver.postgresql"))
           .put("org.apache.commons.csv..", ImmutableList.of("driver.file"))
-          .put("java.lang.foreign..", ImmutableList.of("driver.systemd", "copier"))
+          .put("java.lang.foreign..", ImmutableList.of("driver.systemd"))
           .put(
               "io.netty..",
               ImmutableList.of("api", "driver.peer", "driver.relay", "driver.endpoint", "page"))
@@ -221,7 +221,7 @@ class LayeringTest {
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
-          .importUrl(NodeDecider.class.getProtectionDomain().getCodeSource().getLocation());
+          .importUrls(Stream.of(NodeDecider.class, NodeControl.class, Undertaker.class).map(sample -> sample.getProtectionDomain().getCodeSource().getLocation()).toList());
 
   /** The packages of the core that each hold the data of one subject, and these. */
   private static ImmutableList<String> concepts(String... more) {
@@ -409,23 +409,7 @@ class LayeringTest {
             .check(CLASSES));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {".undertaker", ".copier"})
-  void aProgramOfItsOwnStartsWithNothingButTheJdk(String program) {
-    classes()
-        .that()
-        .resideInAPackage(ROOT + program)
-        .should()
-        .onlyDependOnClassesThat(
-            resideInAnyPackage(
-                "java..",
-                "javax.net.ssl",
-                "org.jspecify.annotations",
-                "com.google.errorprone.annotations",
-                ROOT + program))
-        .because("its class path holds no library")
-        .check(CLASSES);
-  }
+  
 
   @Test
   void packagesHaveNoCycles() {

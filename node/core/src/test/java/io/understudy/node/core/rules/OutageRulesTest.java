@@ -117,7 +117,7 @@ final class OutageRulesTest {
       time = time.plus(LoginPauses.after(failures));
       row.append(" %s |".formatted(time.toSeconds() / 60.0).replace(".0 ", " "));
     }
-    assertThat(Files.readString(Path.of("../docs/install/ibkr.md"))).contains(row);
+    assertThat(Files.readString(Path.of("../../docs/install/ibkr.md"))).contains(row);
   }
 
   @Test

@@ -1,10 +1,11 @@
 package io.understudy.node.undertaker;
 
-import static io.understudy.node.testing.DriverWaits.await;
+import java.io.File;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.understudy.node.testing.ServerSpecs;
+import org.apache.curator.test.InstanceSpec;
 import io.understudy.node.undertaker.DaemonRecord.Gateway;
 import io.understudy.node.undertaker.DaemonRecord.Life;
 import io.understudy.node.undertaker.DaemonRecord.Session;
@@ -68,8 +69,10 @@ class UndertakerTest {
   private final List<Process> started = new ArrayList<>();
 
   @BeforeAll
-  static void startServer() throws Exception {
-    server = new TestingServer(ServerSpecs.withTick(TICK_MILLIS), true);
+  static void startServer(@TempDir Path folder) throws Exception {
+    int any = -1;
+File data = Files.createDirectory(folder.resolve("data")).toFile();
+server = new TestingServer(new InstanceSpec(data, FreePorts.next(), FreePorts.next(), FreePorts.next(), true, any, TICK_MILLIS, any), true);
   }
 
   @AfterAll

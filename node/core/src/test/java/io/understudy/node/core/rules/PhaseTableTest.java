@@ -119,7 +119,6 @@ final class PhaseTableTest {
   }
 
   private static Path repository() {
-    Path folder = Path.of("").toAbsolutePath();
-    return folder.endsWith("node") ? folder.resolveSibling("") : folder;
+    return Path.of("../..");
   }
 }

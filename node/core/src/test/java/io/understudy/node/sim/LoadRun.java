@@ -2,7 +2,6 @@ package io.understudy.node.sim;
 
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
-import io.understudy.node.wire.StoredRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,14 +35,12 @@ final class LoadRun {
    * What was measured; times in simulated seconds.
    *
    * @param renewals one node's renewals per second
-   * @param recordBytes the size of the node's own record, which each renewal writes
    * @param passMillis real time of one pass over all cells
    */
   record Figures(
       int cells,
       double startedAfter,
       double renewals,
-      int recordBytes,
       double passMillis,
       double claimedAfter,
       double medianAfter,
@@ -55,9 +52,9 @@ final class LoadRun {
   static String table(int cells, long seed) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "| gateways | all serve after a cold start | renewals per node and second | record |"
+        "| gateways | all serve after a cold start | renewals per node and second |"
             + " one pass, real time | host lost: first serves | half serve | all serve | guarded writes |"
-            + " submissions |\n|---|---|---|---|---|---|---|---|---|---|\n");
+            + " submissions |\n|---|---|---|---|---|---|---|---|---|\n");
     IntStream.of(1, Math.max(1, cells / 10), cells)
         .distinct()
         .mapToObj(number -> new LoadRun(number, seed).run())
@@ -68,11 +65,10 @@ final class LoadRun {
   private static String row(Figures f) {
     return String.format(
         Locale.ROOT,
-        "| %,d | %.1f s | %.2f | %,d bytes | %.2f ms | %.1f s | %.1f s | %.1f s | %,d | %,d |%n",
+        "| %,d | %.1f s | %.2f | %.2f ms | %.1f s | %.1f s | %.1f s | %,d | %,d |%n",
         f.cells,
         f.startedAfter,
         f.renewals,
-        f.recordBytes,
         f.passMillis,
         f.claimedAfter,
         f.medianAfter,
@@ -88,7 +84,6 @@ final class LoadRun {
     long renewals = cluster.ensemble().renewals();
     until(world.now() + STEADY);
     double perSecond = (cluster.ensemble().renewals() - renewals) / 2.0 / (STEADY / 1e9);
-    NodeRecord record = first.daemon().orElseThrow().self();
     long lostAt = world.now();
     long writes = cluster.ensemble().writes();
     long submissions = cluster.judge().logins();
@@ -99,7 +94,6 @@ final class LoadRun {
         cells,
         started.getLast() / 1e9,
         perSecond,
-        StoredRecords.encode(record).length,
         second.daemon().orElseThrow().passMillis(),
         moved.getFirst() / 1e9,
         moved.get(moved.size() / 2) / 1e9,

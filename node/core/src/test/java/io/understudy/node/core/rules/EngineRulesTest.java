@@ -32,7 +32,6 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
-import io.understudy.node.testing.SampleEngine;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +109,7 @@ final class EngineRulesTest {
     return other(
         a,
         OneNode.with(
-            a.standbyRecord(B, true, Optional.empty()), SampleEngine.in(Condition.IDLE, "")));
+            a.standbyRecord(B, true, Optional.empty()), PeerEngines.IDLE));
   }
 
   private FakeCoordination other(OneNode a, NodeRecord record) throws DriverException {
@@ -289,7 +288,7 @@ final class EngineRulesTest {
     OneNode a = running(false);
     var _ =
         other(
-            a, OneNode.with(a.standbyRecord(B, true, Optional.empty()), SampleEngine.failedHere()));
+            a, OneNode.with(a.standbyRecord(B, true, Optional.empty()), PeerEngines.FAILED_THERE));
 
     assertThat(startsWithin(260, a, failingService(Activity.STARTING))).isEmpty();
 
@@ -639,7 +638,7 @@ final class EngineRulesTest {
   void aStandbyWithTheFirstDeclaredStateIsReadyWhileTheLeaderHasNoneToOffer() throws Exception {
     OneNode a = withState(B);
 
-    standsBehindB(a, SampleEngine.running(Health.UNCHECKED));
+    standsBehindB(a, PeerEngines.RUNNING);
 
     assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
   }

@@ -15,7 +15,6 @@ import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.testing.SampleEngine;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class DrillEngineTest extends DrilledNode {
 
   @Override
   NodeRecord recordOfB(boolean ready) {
-    return OneNode.with(super.recordOfB(ready), SampleEngine.in(Condition.IDLE, ""));
+    return OneNode.with(super.recordOfB(ready), PeerEngines.IDLE);
   }
 
   @BeforeEach

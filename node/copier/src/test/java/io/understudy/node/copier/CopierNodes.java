@@ -82,7 +82,7 @@ final class CopierNodes {
                 "nodes",
                 directory.toString(),
                 group.toString(),
-                Path.of("bin/understudy-copier").toAbsolutePath().toString())
+                Path.of("../bin/understudy-copier").toAbsolutePath().toString())
             .redirectErrorStream(true);
     nodes.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = nodes.start();
