@@ -11,7 +11,7 @@ import java.util.Optional;
  * More prohibitions in one history than the record keeps. Nothing fails meanwhile, so each one must
  * end on time; {@link ProhibitionJudge} checks that none ends early.
  */
-public final class CrowdHunt {
+final class CrowdHunt {
   private static final int CROWD = 400;
   private static final int LATE_SECONDS_MAX = 5;
 
@@ -31,19 +31,11 @@ public final class CrowdHunt {
     gateway = cluster.cells().getFirst().gateway();
   }
 
-  /** The seed and the sentence of the first broken promise; empty when all held. */
-  public static String hunt(long first, long last) {
-    for (long seed = first; seed <= last; seed++) {
-      try {
-        new CrowdHunt(seed).play();
-      } catch (PromiseBroken broken) {
-        return "seed " + seed + ", " + broken.getMessage();
-      }
-    }
-    return "";
+  static void play(long seed) {
+    new CrowdHunt(seed).run();
   }
 
-  private void play() {
+  private void run() {
     cluster.machines().forEach(Machine::beOrdinary);
     cluster.machines().forEach(cluster::start);
     until(20 * World.SECOND);

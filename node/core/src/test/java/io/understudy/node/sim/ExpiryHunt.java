@@ -9,9 +9,9 @@ import java.util.Optional;
 
 /**
  * The simulation with one more operator, whose halts, logouts and pauses mostly have a time. It is
- * a search of its own, so that the seeds of {@link Hunt} keep their runs.
+ * a search of its own, so that the seeds of {@link Search#GENERAL} keep their runs.
  */
-public final class ExpiryHunt {
+final class ExpiryHunt {
   private static final long TROUBLED = 600 * World.SECOND;
   private static final ImmutableList<Prohibition.Kind> KINDS =
       ImmutableList.copyOf(Prohibition.Kind.values());
@@ -29,18 +29,10 @@ public final class ExpiryHunt {
     chance = world.chance("timed prohibitions", 0);
   }
 
-  /** The seed and the sentence of the first broken promise; empty when all held. */
-  public static String hunt(long first, long last) {
-    for (long seed = first; seed <= last; seed++) {
-      Simulation simulation = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage());
-      try {
-        simulation.prepare((world, cluster) -> new ExpiryHunt(world, cluster).next());
-        var _ = simulation.run();
-      } catch (Simulation.Failure failure) {
-        return "seed " + seed + ", " + failure.sentence();
-      }
-    }
-    return "";
+  static void play(long seed) {
+    Simulation simulation = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage());
+    simulation.prepare((world, cluster) -> new ExpiryHunt(world, cluster).next());
+    var _ = simulation.run();
   }
 
   private void next() {

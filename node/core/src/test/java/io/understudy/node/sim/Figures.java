@@ -2,6 +2,7 @@ package io.understudy.node.sim;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import java.util.EnumSet;
 import java.util.Locale;
 
 /** What many runs add up to. Threads add; one reads at the end. */
@@ -64,7 +65,7 @@ final class Figures {
         coverage.missing().isEmpty() ? "" : ", never: " + coverage.missing());
     line(text, "excused", "%,d actions of a machine whose clock had stood still", excused);
     text.append("promises checked\n");
-    for (Promise promise : Promise.values()) {
+    for (Promise promise : EnumSet.complementOf(EnumSet.of(Promise.FRESH_ORDER_IDS))) {
       text.append("  %-20s %,15d%n".formatted(promise, checks.of(promise)));
     }
     return text.toString();

@@ -6,9 +6,9 @@ import java.util.function.BiConsumer;
 
 /**
  * The simulation with one fault that meets every login from the first on. In the runs of {@link
- * Hunt}, faults seldom last for so many logins.
+ * Search#GENERAL}, faults seldom last for so many logins.
  */
-public final class LoginHunt {
+final class LoginHunt {
   private static final long TROUBLED = 60 * World.SECOND;
   private static final long TOOLS_EVERY = 7;
   private static final long EVERY = 500 * World.MILLI;
@@ -22,21 +22,13 @@ public final class LoginHunt {
 
   private LoginHunt() {}
 
-  /** The seed and the sentence of the first broken promise; empty when all held. */
-  public static String hunt(long first, long last) {
-    for (long seed = first; seed <= last; seed++) {
-      BiConsumer<Cluster, GatewayProgram> fault = FAULTS.get(Math.floorMod(seed, FAULTS.size()));
-      Plan plan = Plan.of(seed).withTroubled(TROUBLED);
-      Simulation simulation =
-          new Simulation(seed % TOOLS_EVERY == 0 ? plan.withTools() : plan, new Coverage());
-      try {
-        simulation.prepare((world, cluster) -> strike(world, cluster, fault));
-        var _ = simulation.run();
-      } catch (Simulation.Failure failure) {
-        return "seed " + seed + ", " + failure.sentence();
-      }
-    }
-    return "";
+  static void play(long seed) {
+    BiConsumer<Cluster, GatewayProgram> fault = FAULTS.get(Math.floorMod(seed, FAULTS.size()));
+    Plan plan = Plan.of(seed).withTroubled(TROUBLED);
+    Simulation simulation =
+        new Simulation(seed % TOOLS_EVERY == 0 ? plan.withTools() : plan, new Coverage());
+    simulation.prepare((world, cluster) -> strike(world, cluster, fault));
+    var _ = simulation.run();
   }
 
   private static void strike(

@@ -14,7 +14,7 @@ import java.util.Random;
  * Searches for a violation of FreshOrderIds: two nodes take turns and crash, each with a gateway
  * that knows only its own ids, while calls to the record arrive late, fail, or lose their answer.
  */
-public final class OrderIdHunt {
+final class OrderIdHunt {
   private static final int STEPS = 400;
 
   private final Random random;
@@ -44,15 +44,11 @@ public final class OrderIdHunt {
     random = new Random(seed);
   }
 
-  /** As {@link Hunt#hunt}. */
-  public static String hunt(long first, long seedsMax) {
-    for (long seed = first; seed < first + seedsMax; seed++) {
-      String found = new OrderIdHunt(seed).run();
-      if (!found.isEmpty()) {
-        return "seed " + seed + ", " + found;
-      }
+  static void play(long seed) {
+    String found = new OrderIdHunt(seed).run();
+    if (!found.isEmpty()) {
+      throw new PromiseBroken(Promise.FRESH_ORDER_IDS, found);
     }
-    return "";
   }
 
   private String run() {

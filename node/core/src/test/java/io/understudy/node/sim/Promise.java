@@ -3,7 +3,7 @@ package io.understudy.node.sim;
 import com.google.common.base.CaseFormat;
 
 /** What the judge looks for: the promises of the design, and rules of the core's own. */
-enum Promise {
+public enum Promise {
   SINGLE_SESSION,
   MONOTONIC_EPOCH,
   NO_STALE_EFFECT,
@@ -40,7 +40,9 @@ enum Promise {
   /** A request is carried out once, and answered. */
   COMMAND_ANSWERED,
   /** A drill makes its fault once and in time, and ends by its deadline. */
-  DRILL_BOUNDED;
+  DRILL_BOUNDED,
+  /** Only {@link OrderIdHunt} checks it. */
+  FRESH_ORDER_IDS;
 
   @Override
   public String toString() {

@@ -2,26 +2,18 @@ package io.understudy.node.sim;
 
 /**
  * The simulation with programs whose {@code read-only} is wrong for a while after some logins. It
- * is a search of its own, so that the seeds of {@link Hunt} keep their runs.
+ * is a search of its own, so that the seeds of {@link Search#GENERAL} keep their runs.
  */
-public final class ReadOnlyHunt {
+final class ReadOnlyHunt {
   private static final long TROUBLED = 300 * World.SECOND;
   private static final long POLL_EVERY = 100 * World.MILLI;
 
   private ReadOnlyHunt() {}
 
-  /** The seed and the sentence of the first broken promise; empty when all held. */
-  public static String hunt(long first, long last) {
-    for (long seed = first; seed <= last; seed++) {
-      Simulation simulation = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage());
-      try {
-        simulation.prepare(ReadOnlyHunt::watch);
-        var _ = simulation.run();
-      } catch (Simulation.Failure failure) {
-        return "seed " + seed + ", " + failure.sentence();
-      }
-    }
-    return "";
+  static void play(long seed) {
+    Simulation simulation = new Simulation(Plan.of(seed).withTroubled(TROUBLED), new Coverage());
+    simulation.prepare(ReadOnlyHunt::watch);
+    var _ = simulation.run();
   }
 
   private static void watch(World world, Cluster cluster) {

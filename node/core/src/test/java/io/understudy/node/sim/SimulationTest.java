@@ -3,7 +3,7 @@ package io.understudy.node.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSet;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.ComputeTier;
 import io.understudy.testing.LongTier;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 final class SimulationTest {
   /**
-   * Fixed, so that the coverage is too. {@code ops/test} adds seeds that follow from the commit.
+   * Fixed, so that the coverage is too. {@code ops/test} adds seeds that follow from the sources.
    */
   private static final long SEEDS_MIN = 200;
 
@@ -49,7 +49,7 @@ final class SimulationTest {
   }
 
   @Test
-  @DefaultTier
+  @ComputeTier
   void theSameSeedGivesTheSameRun() {
     for (long seed = 1; seed <= 3; seed++) {
       Plan plan = Plan.of(seed).withTrace();

@@ -8,7 +8,7 @@ import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Operator;
 import io.understudy.files.Pem;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.ComputeTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DefaultTier
+@ComputeTier
 final class AuthorityTest {
   private static final Instant NOW = Instant.parse("2026-07-29T12:00:00Z");
   private static final InstantSource CLOCK = InstantSource.fixed(NOW);

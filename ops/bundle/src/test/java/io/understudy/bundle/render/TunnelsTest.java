@@ -7,7 +7,7 @@ import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.Rotation;
 import io.understudy.bundle.authority.Signal;
 import io.understudy.bundle.cluster.ClusterFile;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.ComputeTier;
 import io.understudy.testing.SystemTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class TunnelsTest {
   }
 
   @Test
-  @DefaultTier
+  @ComputeTier
   void eachServerOfAnEnsembleIsAPeerOfTheOthersOnBothInterfacesAndPassesTheirFirewall()
       throws Exception {
     ImmutableList<Bundle> bundles = render(CLUSTER, Signal.ADVANCE);
@@ -91,7 +91,7 @@ final class TunnelsTest {
   }
 
   @Test
-  @DefaultTier
+  @ComputeTier
   void anAuthorityFromBeforeWitnessesHadTunnelsKeepsItsKeys() throws Exception {
     ImmutableList<Bundle> before = render(CLUSTER);
     Path state = folder.resolve("authority/state");
@@ -110,7 +110,7 @@ final class TunnelsTest {
   }
 
   @Test
-  @DefaultTier
+  @ComputeTier
   void onlyADeviceLeavesNamesToWireGuardAndOnlyAHostThatNeedsOneFollowsThem() throws Exception {
     ImmutableList<Bundle> bundles = render(CLUSTER.replace("198.51.100.2", "beta.example.org"));
 

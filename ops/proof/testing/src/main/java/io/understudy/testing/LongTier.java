@@ -7,7 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Tests that take too long for the system tier. {@code ./ops/test all long-tests} runs them. */
+/**
+ * Slow tests whose failure would put no order, state or halt at risk, so that CI can leave them
+ * out. {@code ./ops/test all long-tests} runs them.
+ */
 @Tag("long")
 @Inherited
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tests that start another program, a browser or a ZooKeeper server, or take too long for the other
- * tiers. {@code ./ops/test system} runs them.
+ * Tests that start another program, a browser or a ZooKeeper server. {@code ./ops/test system} runs
+ * them.
  */
 @Tag("system")
 @Inherited

@@ -9,7 +9,7 @@ import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.core.holdings.Position;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.ComputeTier;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An engine buys and sells stocks at random moments, and shares vanish without a fill. */
-@DefaultTier
+@ComputeTier
 final class BusyEngineTest {
   private static final Instant START = Instant.parse("2026-12-01T15:00:00Z");
   private static final int RUNS = 100;

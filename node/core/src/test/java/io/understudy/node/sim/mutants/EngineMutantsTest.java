@@ -1,93 +1,87 @@
 package io.understudy.node.sim.mutants;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.common.collect.ImmutableList;
-import io.understudy.testing.LongTier;
+import io.understudy.node.sim.Promise;
+import io.understudy.node.sim.Search;
+import io.understudy.testing.ComputeTier;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The engine's rules have a search of their own, because {@link MutantsTest} runs no engine. */
-@LongTier
+@ComputeTier
 final class EngineMutantsTest {
-  private static final long SEEDS_MAX = 200;
   private static final String STEP = "core/rules/engine/EngineStepRules.java";
   private static final String CHOICE = "core/rules/engine/StateChoice.java";
   private static final String ROUTE = "core/rules/phases/RouteRules.java";
 
-  /** Each with the seed that found it, which is tried first. */
-  static ImmutableList<Arguments> mutants() {
+  static ImmutableList<Mutant> mutants() {
     return ImmutableList.of(
-        Arguments.of(
-            new Mutant(
-                "a standby passes its old engine on to the leader",
-                ImmutableList.of(
-                    new Mutant.Edit(ROUTE, "&& cell.settings.engine().isEmpty()", ""))),
-            5),
-        Arguments.of(
-            new Mutant(
-                "the gate opens while an old instance runs",
-                "core/rules/engine/EngineRules.java",
-                "&& engine.term().cleared()",
-                ""),
-            40),
-        Arguments.of(
-            new Mutant(
-                "a switchover does not wait for the last copy",
-                "core/rules/engine/EngineHandoverRules.java",
-                "stopped(engine) && copied(engine)",
-                "stopped(engine)"),
-            5),
-        Arguments.of(
-            new Mutant(
-                "a former leader takes its own folders for the newest",
-                CHOICE,
-                "if (engine.holds()) {",
-                "if (engine.holds() || folders.live().isPresent()) {"),
-            5),
-        Arguments.of(
-            new Mutant(
-                "an operator starts it on empty folders without force",
-                "core/rules/engine/EngineRules.java",
-                "!command.force()",
-                "false"),
-            15),
-        Arguments.of(
-            new Mutant(
-                "a standby that was not in step starts it",
-                CHOICE,
-                "engine.inStep() && best.equals(folders.copy())",
-                "best.isPresent()"),
-            25),
-        Arguments.of(
-            new Mutant(
-                "orders pass unheld before the record says so",
-                STEP,
-                "if (namesNobody(engine)) {",
-                "if (namesNobody(engine) || engine.leads()) {"),
-            65),
-        Arguments.of(
-            new Mutant(
-                "a standby is named before it has confirmed the state",
-                STEP,
-                "engine.cell.succeeded(holding.hold().orElseThrow())",
-                "holding.hold().isPresent()"),
-            5),
-        Arguments.of(
-            new Mutant(
-                "it starts on folders that have lost their files",
-                CHOICE,
-                "if (engine.holds() && engine.copier().emptied().isPresent()) {",
-                "if (engine.holds() && engine.copier().pausedPerMille() < 0) {"),
-            5));
+        new Mutant(
+            "a standby passes its old engine on to the leader",
+            Promise.SINGLE_ENGINE,
+            5,
+            ImmutableList.of(new Mutant.Edit(ROUTE, "&& cell.settings.engine().isEmpty()", ""))),
+        new Mutant(
+            "the gate opens while an old instance runs",
+            Promise.SINGLE_ENGINE,
+            40,
+            "core/rules/engine/EngineRules.java",
+            "&& engine.term().cleared()",
+            ""),
+        new Mutant(
+            "a switchover does not wait for the last copy",
+            Promise.NEWEST_STATE,
+            5,
+            "core/rules/engine/EngineHandoverRules.java",
+            "stopped(engine) && copied(engine)",
+            "stopped(engine)"),
+        new Mutant(
+            "a former leader takes its own folders for the newest",
+            Promise.NEWEST_STATE,
+            5,
+            CHOICE,
+            "if (engine.holds()) {",
+            "if (engine.holds() || folders.live().isPresent()) {"),
+        new Mutant(
+            "an operator starts it on empty folders without force",
+            Promise.NEWEST_STATE,
+            15,
+            "core/rules/engine/EngineRules.java",
+            "!command.force()",
+            "false"),
+        new Mutant(
+            "a standby that was not in step starts it",
+            Promise.NO_WORSE_THAN_REBOOT,
+            25,
+            CHOICE,
+            "engine.inStep() && best.equals(folders.copy())",
+            "best.isPresent()"),
+        new Mutant(
+            "orders pass unheld before the record says so",
+            Promise.NO_WORSE_THAN_REBOOT,
+            65,
+            STEP,
+            "if (namesNobody(engine)) {",
+            "if (namesNobody(engine) || engine.leads()) {"),
+        new Mutant(
+            "a standby is named before it has confirmed the state",
+            Promise.NO_WORSE_THAN_REBOOT,
+            5,
+            STEP,
+            "engine.cell.succeeded(holding.hold().orElseThrow())",
+            "holding.hold().isPresent()"),
+        new Mutant(
+            "it starts on folders that have lost their files",
+            Promise.NO_WORSE_THAN_REBOOT,
+            5,
+            CHOICE,
+            "if (engine.holds() && engine.copier().emptied().isPresent()) {",
+            "if (engine.holds() && engine.copier().pausedPerMille() < 0) {"));
   }
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void theSimulationFindsEveryMutant(Mutant mutant, long likely) throws Exception {
-    String found = Workshop.hunt("EngineHunt", mutant, likely, SEEDS_MAX);
-    System.out.println("Mutant: " + mutant + ". Found: " + found);
-    assertThat(found).containsAnyOf("SingleEngine", "NewestState", "NoWorseThanReboot");
+  void theSimulationFindsEveryMutant(Mutant mutant) throws Exception {
+    var _ = Workshop.find(Search.ENGINE, mutant);
   }
 }

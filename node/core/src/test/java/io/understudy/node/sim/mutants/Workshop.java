@@ -1,11 +1,16 @@
 package io.understudy.node.sim.mutants;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
+import com.google.common.primitives.Longs;
+import io.understudy.node.sim.Search;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
@@ -38,28 +47,61 @@ final class Workshop {
   private static final List<String> RELOADED =
       List.of(ROOT + "core.", ROOT + "sim.", ROOT + "loop.EpochGuard", ROOT + "spi.LeaseGuard");
 
+  /** What the real core does in a search and seed; many mutants share one. */
+  private static final Map<String, Supplier<Optional<String>>> CONTROLS = new ConcurrentHashMap<>();
+
   private Workshop() {}
 
   /**
-   * What the simulation finds wrong with the mutant, or nothing if it survives.
-   *
-   * @param likely the seed to begin with
+   * Returns the judge's sentence on the mutant's promise. Fails unless a seed breaks that promise
+   * with the mutant, and passes without it.
    */
-  static String hunt(Mutant mutant, long likely, long seedsMax)
+  static String find(Search search, Mutant mutant)
       throws IOException, ReflectiveOperationException {
-    return hunt("Hunt", mutant, likely, seedsMax);
+    boolean searches = !Boolean.getBoolean("mutants.listedSeedsOnly");
+    return find(
+        search,
+        mutant,
+        searches ? search.seeds().toArray() : new long[0],
+        seed -> control(search, seed));
   }
 
-  /** The same with another search of the package {@code sim}. */
-  static String hunt(String search, Mutant mutant, long likely, long seedsMax)
+  /**
+   * @param otherSeeds tried if a change of the core has made the mutant's own seed miss
+   * @param control what a seed does without the mutant
+   */
+  static String find(
+      Search search, Mutant mutant, long[] otherSeeds, LongFunction<Optional<String>> control)
       throws IOException, ReflectiveOperationException {
-    Map<String, byte[]> classes = compile(mutant);
-    Class<?> hunt = Class.forName(ROOT + "sim." + search, true, new Loader(classes));
-    try {
-      return (String) hunt.getMethod("hunt", long.class, long.class).invoke(null, likely, seedsMax);
-    } catch (InvocationTargetException e) {
-      throw new IllegalStateException("the hunt for the mutant '" + mutant + "' failed", e);
+    Class<?> reloaded = Class.forName(Search.class.getName(), true, new Loader(compile(mutant)));
+    Object mutated = reloaded.getField(search.name()).get(null);
+    Method failure = reloaded.getMethod("failure", long.class);
+    String instead = "nothing";
+    for (long seed : Longs.concat(new long[] {mutant.seed()}, otherSeeds)) {
+      String seen = ((Optional<?>) failure.invoke(mutated, seed)).map(String::valueOf).orElse("");
+      if (seen.startsWith(mutant.promise() + ": ")) {
+        assertThat(control.apply(seed))
+            .as("seed %d without the mutant '%s'", seed, mutant)
+            .isEmpty();
+        System.out.printf(
+            "Mutant: %s. Found by seed %d%s: %s%n",
+            mutant, seed, seed == mutant.seed() ? "" : " (list this seed)", seen);
+        return seen;
+      }
+      instead = seen.isEmpty() ? instead : seen;
+      if (seed == mutant.seed()) {
+        System.out.printf("Mutant: %s. Its seed %d misses, and found %s%n", mutant, seed, instead);
+      }
     }
+    throw new AssertionError(
+        "no seed breaks %s with the mutant '%s'; the search found %s"
+            .formatted(mutant.promise(), mutant, instead));
+  }
+
+  private static Optional<String> control(Search search, long seed) {
+    return CONTROLS
+        .computeIfAbsent(search + " " + seed, _ -> Suppliers.memoize(() -> search.failure(seed)))
+        .get();
   }
 
   /** The files that the mutant changes, by name. */

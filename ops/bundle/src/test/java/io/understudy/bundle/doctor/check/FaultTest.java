@@ -11,7 +11,7 @@ import io.understudy.bundle.doctor.machine.Machine.ClockOffset;
 import io.understudy.bundle.doctor.machine.Machine.FileFacts;
 import io.understudy.bundle.doctor.machine.Machine.ServerReport;
 import io.understudy.bundle.doctor.machine.RouteFacts;
-import io.understudy.testing.DefaultTier;
+import io.understudy.testing.ComputeTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each fault on an otherwise healthy node is found, and nothing else. */
-@DefaultTier
+@ComputeTier
 final class FaultTest {
   private static final String PASSWORD_AT_START =
       CredentialCheck.HANDED_OVER + "understudyd.service/live-password";

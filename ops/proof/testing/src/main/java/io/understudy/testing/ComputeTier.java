@@ -7,10 +7,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tests that start no program, but compute too long for {@code ./ops/test quick}. {@code
- * ./ops/test} runs them.
+ * Tests that start no program, but compute too long for {@code ./ops/test quick}. {@code ./ops/test
+ * system} runs them.
  */
-@Tag("default")
+@Tag("compute")
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-public @interface DefaultTier {}
+public @interface ComputeTier {}

@@ -1,0 +1,76 @@
+package io.understudy.node.sim;
+
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * The kinds of runs in which mutants are looked for. Each plays the core that it was loaded with.
+ */
+public enum Search {
+  GENERAL(1_500),
+  /** With engines, which {@code ops/simulate} gives only to every fifth seed. */
+  ENGINE(200),
+  EXPIRY(300),
+  CROWD(3),
+  LIVENESS(60),
+  LOGIN(90),
+  ORDER_IDS(300),
+  READ_ONLY(3);
+
+  private static final long TROUBLED = 600 * World.SECOND;
+
+  private final long seedsMax;
+
+  Search(long seedsMax) {
+    this.seedsMax = seedsMax;
+  }
+
+  /** Within these seeds, the search must find each of its mutants. */
+  public LongStream seeds() {
+    long step = this == ENGINE ? Plan.ENGINES_EVERY : 1;
+    return LongStream.rangeClosed(1, seedsMax).map(number -> number * step);
+  }
+
+  /**
+   * What went wrong in that run. The text begins with a promise's name and a colon only if a judge
+   * saw that promise broken, and with an exception's class otherwise.
+   */
+  public Optional<String> failure(long seed) {
+    try {
+      play(seed);
+      return Optional.empty();
+    } catch (PromiseBroken broken) {
+      return Optional.of(String.valueOf(broken.getMessage()));
+    } catch (Simulation.Failure failure) {
+      return Optional.of(
+          failure.getCause() instanceof PromiseBroken
+              ? failure.sentence()
+              : String.valueOf(failure.getCause()));
+    }
+  }
+
+  /** The first failure of the seeds from 1 to {@code last}, with its seed. */
+  public Optional<String> firstFailure(long last) {
+    return LongStream.rangeClosed(1, last)
+        .boxed()
+        .flatMap(seed -> failure(seed).map(text -> "seed " + seed + ", " + text).stream())
+        .findFirst();
+  }
+
+  private void play(long seed) {
+    switch (this) {
+      case GENERAL -> simulate(Plan.of(seed));
+      case ENGINE -> simulate(Plan.of(seed).withEngines());
+      case EXPIRY -> ExpiryHunt.play(seed);
+      case CROWD -> CrowdHunt.play(seed);
+      case LIVENESS -> LivenessHunt.play(seed);
+      case LOGIN -> LoginHunt.play(seed);
+      case ORDER_IDS -> OrderIdHunt.play(seed);
+      case READ_ONLY -> ReadOnlyHunt.play(seed);
+    }
+  }
+
+  private static void simulate(Plan plan) {
+    var _ = new Simulation(plan.withTroubled(TROUBLED), new Coverage()).run();
+  }
+}
