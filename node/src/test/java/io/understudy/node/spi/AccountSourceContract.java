@@ -8,7 +8,6 @@ import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.WorkingOrder;
-import io.understudy.testing.LongTier;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +43,6 @@ public abstract class AccountSourceContract {
 
   /** The Web API answers each list once in five seconds. */
   @Test
-  @LongTier
   void ordersAndFillsOfOtherClientsAreListed() throws Exception {
     restTwoOrders();
     AccountSource account = loggedIn();

@@ -15,7 +15,6 @@ import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
-import io.understudy.testing.LongTier;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -130,7 +129,6 @@ public abstract class GatewayContract extends AccountSourceContract {
 
   /** The Web API answers each list once in five seconds. */
   @Test
-  @LongTier
   void ordersOfOtherClientsAreCancelled() throws Exception {
     restTwoOrders();
     AccountSource account = loggedIn();

@@ -2,12 +2,12 @@ package io.understudy.node.copier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTier
 final class CopierTest {
   @TempDir private Path directory;
 
@@ -16,7 +16,6 @@ final class CopierTest {
   }
 
   @Test
-  @SystemTier
   void whatWasFlushedSurvivesTheLossOfBothCopiers() throws Exception {
     assertThat(
             run(
@@ -52,7 +51,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void eachCopyOfBusyFilesIsOfOneInstant() throws Exception {
     assertThat(
             run(
@@ -79,7 +77,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void aQuietEngineIsNotPausedAndAMappedFileIsReadForEachOrder() throws Exception {
     assertThat(
             run(
@@ -100,7 +97,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void aFileThatIsHalfRewrittenIsWaitedFor() throws Exception {
     assertThat(
             run(
@@ -114,7 +110,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void aCopierThatHangsOrDiesLeavesNoEnginePaused() throws Exception {
     assertThat(
             run(
@@ -132,7 +127,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void whatCannotBeCopiedIsNamedAndTheLastCopyStays() throws Exception {
     assertThat(
             run(
@@ -165,7 +159,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void aFolderThatIsSuddenlyEmptyIsNotCopiedUntilAnOperatorAcceptsIt() throws Exception {
     assertThat(
             run(
@@ -187,7 +180,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void aCopyLeavesRoomOnItsDisk() throws Exception {
     assertThat(
             CopierNodes.run(
@@ -205,7 +197,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void noLinkIsFollowedOrWrittenThrough() throws Exception {
     assertThat(
             run(
@@ -221,7 +212,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void whatAFormerLeaderHadIsSetAsideAndOnlyTheOldestIsDropped() throws Exception {
     assertThat(
             run(
@@ -251,7 +241,6 @@ final class CopierTest {
   }
 
   @Test
-  @LongTier
   void theCopiesOfAVersionWithRsyncAreTakenOverAndFetched() throws Exception {
     assertThat(
             CopierNodes.run(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.render.RuleFile.Alert;
-import io.understudy.testing.LongTier;
+import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class AlertRulesTest {
   }
 
   @Test
-  @LongTier
+  @SystemTier
   void promtoolSeesEachAlertFireWhenItShould() throws IOException {
     Tool.assumeInstalled("promtool", "prometheus");
     // The expected annotations leave out the one that depends on the node.

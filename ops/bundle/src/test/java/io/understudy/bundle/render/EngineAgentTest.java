@@ -43,8 +43,12 @@ class EngineAgentTest {
     for (RenderedFile file : EngineUnits.of(place)) {
       Path path = Path.of(root + file.target());
       Files.createDirectories(path.getParent());
+      // The check asks the other nodes for their images.
       Files.writeString(
-          path, file.content().replaceAll("/((run|var/lib)/understudy-|opt/engine)", root + "$0"));
+          path,
+          file.content()
+              .replaceAll("/((run|var/lib)/understudy-|opt/engine)", root + "$0")
+              .replaceAll("10\\.77\\.0\\.\\d+:7480", "127.0.0.1:1"));
       Files.setPosixFilePermissions(path, file.permissions());
     }
     Path players = Path.of("src/test/resources/io/understudy/bundle/engine").toAbsolutePath();
