@@ -17,6 +17,7 @@ find_libraries() {
   [[ -s $cache && ! $java_home/release -nt $cache ]] || fresh=false
   class_path=''
   for jar in "$target"/understudy-node-*.jar "$target"/lib/*.jar; do
+    [[ -e $jar ]] || continue
     case ${jar##*/} in
       *-undertaker.jar) continue ;;
       picocli-*) picocli=$jar ;;

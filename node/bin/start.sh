@@ -4,7 +4,6 @@
 # In a checkout the jars stand in target/ of the module and Java is one that is installed; in a package
 # they stand in the module itself, and Java is the run time that the packages bring.
 
-java_version_min=25
 rehearsal_seconds_max=300
 
 fail() {
@@ -40,40 +39,13 @@ find_packaged_java() {
     fail "$java_home is not complete; run \`apt-get install --reinstall understudy-runtime\`"
 }
 
-# Sets version to that of a Java home, 0 when it is none. Read from its release file: asking java
-# itself would take as long as the rest of the start.
-read_java_version() {
-  local line
-  version=0
-  [[ -x $1/bin/java && -r $1/release ]] || return
-  while read -r line; do
-    if [[ $line =~ ^JAVA_VERSION=\"([0-9]+) ]]; then
-      version=${BASH_REMATCH[1]}
-      return
-    fi
-  done <"$1/release"
-}
-
-# Sets java_home: JAVA_HOME, else the java on the path, else the newest one installed.
+# As the scripts that built the checkout do.
 find_java() {
-  local home best=0 path
-  java_home=${JAVA_HOME:-}
-  if [[ -n $java_home ]]; then
-    read_java_version "$java_home"
-    ((version >= java_version_min)) && return
-  fi
-  if path=$(command -v java) && path=$(readlink -f "$path"); then
-    java_home=${path%/bin/java}
-    read_java_version "$java_home"
-    ((version >= java_version_min)) && return
-  fi
-  for home in /usr/lib/jvm/*; do
-    read_java_version "$home"
-    if ((version >= java_version_min && version > best)); then
-      best=$version java_home=$home
-    fi
-  done
-  ((best > 0)) || fail "no Java $java_version_min is installed; install one or set JAVA_HOME"
+  local jdk
+  # shellcheck source=ops/lib/jdk.sh
+  . "${home%/*}/ops/lib/jdk.sh"
+  locate_jdk || fail "no JDK $JDK_MIN was found; ./ops/demo installs one, or set JAVA_HOME to yours"
+  java_home=$jdk
 }
 
 # make_certificates FOLDER: an authority and a certificate of it that live as long as a rehearsal,
@@ -88,11 +60,29 @@ make_certificates() {
       -ext san=ip:127.0.0.1 "${common[@]}"
 }
 
-# rehearse CACHE CLASS OPTION...: makes a start-up cache from a run of the class, which gets the
+# cache_inputs OPTION...: prints a checksum of all that a cache depends on. The last option is the
+# class path. Contents count, because the files of all packages have the same time.
+cache_inputs() {
+  local files
+  IFS=: read -ra files <<<"${!#}"
+  files+=("$java_home"/{release,lib/modules,lib/server/libjvm.so})
+  { echo "$*" && stat -Lc %Y "${files[@]}" && cksum "${files[@]}"; } | sha256sum
+}
+
+# rehearse REQUEST CACHE CLASS OPTION...: makes a start-up cache from a run of the class, which gets the
 # folder with the certificates; the options are those of the real run. Everybody may read the cache.
+# With the request --ensure-cache, a cache that fits stays.
 # It tries twice, because a busy machine can be too slow, and another program can take a free port.
 rehearse() {
-  rehearse_once "$@" || rehearse_once "$@"
+  local request=$1 inputs
+  shift
+  inputs=$(cache_inputs "${@:3}")
+  if [[ $request == --ensure-cache ]]; then
+    # A start compares only the times.
+    [[ -s $1 && -r $1.inputs && $(<"$1.inputs") == "$inputs $(cksum <"$1")" ]] && touch "$1" && return
+    echo "Making the start-up cache of ${0##*/} ..."
+  fi
+  { rehearse_once "$@" || rehearse_once "$@"; } && echo "$inputs $(cksum <"$1")" >"$1.inputs"
 }
 
 rehearse_once() {

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # For ops/package: what the packages contain, by the lists of components (target/bom.json, CycloneDX) that the build makes. Sourced, not
-# run; needs ROOT and die.
+# run; needs java.sh.
 
 # Components whose list entry names no licence, each with the one that it has: `ARTIFACT LICENCE`. None at present.
 LICENCES_BY_HAND=''
@@ -24,6 +24,20 @@ list_components() {
     function value(line) { sub(/^[^:]* : "/, "", line); sub(/",?$/, "", line); return line }
     function add(licence) { licences = licences (licences == "" ? "" : " or ") licence }
   ' "$ROOT/$1/target/bom.json"
+}
+
+lists_are_current() {
+  local list
+  for list in "$ROOT"/{node,controller}/target/bom.json; do
+    [ -s "$list" ] && [ -z "$(cd "$ROOT" && find . -name target -prune -o -name pom.xml -newer "$list" -print -quit)" ] || return 1
+  done
+}
+
+# Other builds leave the lists out. Packages need no start-up cache of the checkout.
+build_with_lists() {
+  lists_are_current || with_progress "Building, with the lists of components" \
+    locked build build_all -q -Dunchecked -Dmaven.test.skip=true >&2 || die "the build failed, see above"
+  build_jars_if_needed
 }
 
 # Fails when a build made no list.

@@ -3,7 +3,8 @@
 # Sets ROOT; find_jdk sets JAVA_HOME and MAVEN_OPTS.
 
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-JDK_MIN=25
+# shellcheck source-path=SCRIPTDIR source=jdk.sh
+. "$ROOT/ops/lib/jdk.sh"
 # Options that keep Netty and protobuf from printing warnings on a JVM of that version.
 QUIET_JVM=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
@@ -22,38 +23,50 @@ help_if_asked() {
   esac
 }
 
-# jdk_version FOLDER: prints the major version of the JDK there; fails when there is none, or no compiler.
-jdk_version() {
-  local version
-  [ -x "$1/bin/java" ] && [ -x "$1/bin/javac" ] && [ -r "$1/release" ] || return 1
-  version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release")
-  [ -n "$version" ] && echo "$version"
+require_linux() {
+  [ "$(uname -s)" = Linux ] || die "Understudy runs only on Linux, and this is $(uname -s); use a virtual machine with Debian"
 }
 
-# Prints the folder of a JDK 25, or else of a newer one; fails when there is none.
-locate_jdk() {
-  local candidate found='' version on_path=''
-  if command -v java >/dev/null; then
-    on_path=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
-  fi
-  for candidate in "${JAVA_HOME:-}" "$on_path" /usr/lib/jvm/* /opt/java/* /opt/jdk* "${HOME:-/nonexistent}"/.sdkman/candidates/java/* \
-    "${HOME:-/nonexistent}"/.jdks/*; do
-    version=$(jdk_version "$candidate") || continue
-    if [ "$version" -eq "$JDK_MIN" ]; then
-      found=$candidate
-      break
-    elif [ "$version" -gt "$JDK_MIN" ] && [ -z "$found" ]; then
-      found=$candidate
-    fi
+# with_progress WHAT COMMAND...: for a command that is silent for long. Prints a line every 20 s while it runs.
+with_progress() {
+  local what=$1 begun=$SECONDS ticker status
+  shift
+  echo "$what ..." >&2
+  exec {ticker}> >(exec >&2 && until read -rt 20 || [ $? -le 128 ]; do echo "  still working, after $((SECONDS - begun)) s"; done)
+  "$@"
+  status=$?
+  echo >&"$ticker"
+  exec {ticker}>&-
+  return "$status"
+}
+
+# locked NAME COMMAND...: in a subshell, after another script of this checkout has released the lock of that name.
+locked() {
+  mkdir -p "$ROOT/target"
+  (flock 9 && "${@:2}" 9>&-) 9>"$ROOT/target/$1.lock"
+}
+
+# checksum_of PATH...: of the names and contents of the source files there, relative to the checkout.
+checksum_of() {
+  (cd "$ROOT" && find "$@" \( -name target -o -name .git \) -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -d' ' -f1)
+}
+
+# end_groups GROUP...: ends these process groups, and gives their processes time to clean up.
+end_groups() {
+  local group end=$((SECONDS + 60))
+  for group in "$@"; do
+    kill -- "-$group" 2>/dev/null || :
   done
-  [ -n "$found" ] && echo "$found"
+  for group in "$@"; do
+    wait "$group" 2>/dev/null || :
+    while kill -0 -- "-$group" 2>/dev/null && [ "$SECONDS" -lt "$end" ]; do sleep 0.1; done
+  done
 }
 
 find_jdk() {
-  local found
-  found=$(locate_jdk) || die "no JDK $JDK_MIN found in JAVA_HOME, on the PATH or in /usr/lib/jvm; install one (Debian 13: apt-get install" \
-    "openjdk-25-jdk-headless; elsewhere https://adoptium.net) or set JAVA_HOME to it"
-  export JAVA_HOME=$found
+  local jdk
+  locate_jdk || die "no JDK $JDK_MIN was found; ./ops/demo installs one, or set JAVA_HOME to yours"
+  export JAVA_HOME=$jdk
   export MAVEN_OPTS="${MAVEN_OPTS:-} ${QUIET_JVM[*]}"
 }
 
@@ -86,31 +99,38 @@ class_path() {
   echo "$ROOT/$1/target/classes:$ROOT/$1/target/lib/*"
 }
 
-build_is_current() {
-  local stamp=$ROOT/target/built module
+# Whether the two jars that name the version name today's. A jar that is newer than the stamp comes from another call of Maven.
+version_is_current() {
+  local stamp=$ROOT/target/built jar
   [ -e "$stamp" ] && [ "$(<"$stamp")" = "$(build_version)" ] || return 1
-  for module in node controller ops/proof/broker ops/proof/lab; do
-    [ -d "$ROOT/$module/target/lib" ] && [ -d "$ROOT/$module/target/classes" ] || return 1
+  for jar in "$ROOT"/{node,controller}/target/understudy-*.jar; do
+    [[ -e $jar && ! $jar -nt $stamp ]] || return 1
   done
-  [ -z "$(find "$ROOT/pom.xml" "$ROOT/proto" "$ROOT/node" "$ROOT/controller" "$ROOT/ops" -name target -prune \
-    -o -type f \( -path '*/src/main/*' -o -path '*/ops/host/*' -o -name pom.xml \) -newer "$stamp" -print -quit)" ]
 }
 
-# After a build: makes the start-up caches. The command line's first call would otherwise make its own in the background; the others make
-# none by the way.
-mark_built() {
-  local program
-  for program in controller/bin/understudy node/bin/undertaker node/bin/understudyd node/bin/understudy-zookeeper; do
-    "$ROOT/$program" --make-cache </dev/null || echo "${program##*/} starts slower without its cache." >&2
+build_is_current() {
+  local folder
+  version_is_current || return 1
+  for folder in {node,controller,ops/proof/{broker,lab}}/target/{lib,classes} node/{copier,undertaker}/target/classes; do
+    [ -d "$ROOT/$folder" ] || return 1
   done
-  # What the lab's programs share of their classes is made again by their next run.
-  rm -rf "$ROOT/target/lab/classes"
-  mkdir -p "$ROOT/target"
-  build_version >"$ROOT/target/built"
+  # A folder is newer when a file was removed from it.
+  [ -z "$(cd "$ROOT" && find pom.xml proto node controller ops -name target -prune \
+    -o \( -path '*/src/main/*' -o -path 'ops/host/*' -o -name pom.xml \) -newer target/built -print -quit)" ]
 }
 
-# After a build that may have changed nothing.
-ensure_caches() { build_is_current || mark_built; }
+# Those with a start-up cache, the slowest first.
+PROGRAMS=(node/bin/understudyd node/bin/understudy-zookeeper controller/bin/understudy node/bin/undertaker)
+
+# ensure_caches FOLDER PROGRAM...: makes those that are outdated, side by side.
+ensure_caches() {
+  local program makers=()
+  for program in "${@:2}"; do
+    "$1/$program" --ensure-cache </dev/null >&2 || echo "${program##*/} starts slower without its cache." >&2 &
+    makers+=($!)
+  done
+  wait "${makers[@]}"
+}
 
 # The compiler runs in Maven's JVM, and Error Prone needs its internals. A build needs less CPU time without the JVM's second compiler.
 MAVEN_JVM=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MaxRAMPercentage=50 -Xms512m -Xmn300m
@@ -121,43 +141,59 @@ MAVEN_JVM=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerial
 # Maven leaves the jar of a removed module in target/lib, and that of a library's former version. Their classes can hide the right ones.
 remove_stale_jars() {
   local folder jar name
-  for folder in "$ROOT"/{node,controller,ops/bundle,ops/proof/*}/target/lib; do
+  for folder in "$ROOT"/{node,node/core,controller,ops/bundle,ops/proof/*}/target/lib; do
     [ ! "$ROOT/pom.xml" -nt "$folder" ] || rm -rf "$folder"
   done
-  for jar in "$ROOT"/{node,controller,ops/bundle,ops/proof/*}/target/lib/understudy-*.jar; do
+  for jar in "$ROOT"/{node,node/core,controller,ops/bundle,ops/proof/*}/target/lib/understudy-*.jar; do
     name=${jar##*/}
     grep -qF "<artifactId>${name%%-[0-9]*}</artifactId>" "$ROOT/pom.xml" || rm -f "$jar"
   done
 }
 
 # run_maven ARGUMENT...: builds independent modules side by side.
-# A jar names the version, so a new version makes all jars again. Otherwise they stay, or everything that uses them would be compiled again.
 run_maven() {
-  local version stamp=$ROOT/target/packaged force=true
-  version=$(build_version)
-  # A newer jar comes from another call of Maven, with a version of its own.
-  if [ -e "$stamp" ] && [ "$(<"$stamp")" = "$version" ] &&
-    [ -z "$(find "$ROOT" -name .git -prune -o -path '*/target/understudy-*.jar' -newer "$stamp" -print -quit)" ]; then
-    force=false
-  fi
-  rm -f "$stamp"
-  remove_stale_jars
-  # The start-up caches fit only the jars that they were made of.
-  ! "$force" || rm -f "$ROOT/target/built"
+  find_maven
   (cd "$ROOT" && MAVEN_OPTS="$MAVEN_OPTS ${MAVEN_JVM[*]}" \
     mvn -B -ntp -T 1C -Dmaven.compiler.fork=false -Derrorprone.options=@ops/lib/lint/errorprone-unused.args -Dstyle.color=never \
-      -Dunderstudy.version="$version" -Dmaven.jar.forceCreation="$force" "$@" </dev/null) || return
-  mkdir -p "$ROOT/target"
-  echo "$version" >"$stamp"
+      -Dunderstudy.version="$(build_version)" -Dunderstudy.version.changed="${version_changed:-false}" "$@" </dev/null)
 }
 
-# Builds without tests, unless the last build is newer than every source.
+# For a build that is only run: no static analysis, and no list of components.
+UNCHECKED=(-Dunchecked -Dcyclonedx.skip=true)
+
+# build_all OPTION...: packages every module. Jars that have not changed stay, and with them the start-up caches.
+build_all() {
+  local version version_changed=false
+  version=$(build_version)
+  version_is_current || version_changed=true
+  # What the lab's programs share of their classes is made again by their next run.
+  build_is_current || rm -rf "$ROOT/target/lab/classes"
+  remove_stale_jars
+  run_maven "$@" package || return
+  echo "$version" >"$ROOT/target/built"
+}
+
+build_jars_if_needed() {
+  build_is_current || with_progress "Building (the first time, Maven also fetches what it needs)" \
+    locked build build_all -q "${UNCHECKED[@]}" -Dmaven.test.skip=true >&2 || die "the build failed, see above"
+}
+
+# Builds without tests, unless the last build is newer than every source, and provides the start-up caches.
 build_if_needed() {
-  build_is_current && return
-  find_maven
-  echo "Building (the first time Maven fetches what it needs, which takes a minute or two) ..." >&2
-  run_maven -q -Dmaven.test.skip=true -Dspotless.check.skip=true package >&2 || die "the build failed, see above"
-  mark_built
+  build_jars_if_needed
+  locked build ensure_caches "$ROOT" "${PROGRAMS[@]}"
+}
+
+# Builds the core and its simulation alone, unless their sources are those of the last time.
+build_simulation_if_needed() {
+  local stamp=$ROOT/node/core/target/test-classes/sources.sha256 sources
+  sources=$(checksum_of pom.xml node/core)
+  [ ! -e "$stamp" ] || [ "$(<"$stamp")" != "$sources" ] ||
+    [ -n "$(find "$ROOT"/node/core/target/{,test-}classes -name '*.class' -newer "$stamp" -print -quit)" ] || return 0
+  remove_stale_jars
+  with_progress "Building the simulation" locked build run_maven -q "${UNCHECKED[@]}" -DskipTests -pl node/core -am package >&2 ||
+    die "the build failed, see above"
+  echo "$sources" >"$stamp"
 }
 
 # run_lab MAIN ARGUMENT...: replaces this shell by a program of the lab, which reads no input.

@@ -303,10 +303,10 @@ provide_dependencies() { # DEB...
 install_own() { # DEB...
   provide_dependencies "$@"
   echo "working: dpkg is installing Understudy and making its start-up caches, which can take a minute"
-  quietly dpkg -i "$@"
+  UNDERSTUDY_UNITS=$BUNDLE/files$UNITS quietly dpkg -i "$@"
 }
 install_packages() {
-  local package deb missing debs=()
+  local package program deb missing debs=()
   $PACKAGES || return 0
   mapfile -t missing < <(missing_packages)
   [ ${#missing[@]} -eq 0 ] || change "Debian's packages ${missing[*]}" install_from_debian "${missing[@]}"
@@ -325,6 +325,10 @@ install_packages() {
     fi
   done
   [ ${#debs[@]} -eq 0 ] || change "packages $(printf '%s ' "${debs[@]##*/}")" install_own "${debs[@]}"
+  # A witness that becomes a node has the packages, but lacks two caches. The programs also run without them.
+  if ! $CHECK && [[ -e $INSTALLED && -e $BUNDLE/files$UNITS/understudyd.service && ! -e $UNITS/understudyd.service ]]; then
+    for program in /opt/understudy/node/bin/{undertaker,understudyd}; do "$program" --ensure-cache &>/dev/null || true; done
+  fi
 }
 make_users() {
   local owner user

@@ -1,0 +1,25 @@
+# shellcheck shell=bash
+# The one search for Java in a checkout: for the scripts of ops, and for the programs' start scripts. Sourced, not run.
+
+JDK_MIN=25
+
+# Sets jdk to the folder of a JDK 25, or else of a newer one; fails when there is none. It reads the release files, because asking java itself
+# would take as long as a short command.
+locate_jdk() {
+  local candidate pattern=$'\nJAVA_VERSION="([0-9]+)'
+  jdk=''
+  for candidate in "${JAVA_HOME:-}" PATH /usr/lib/jvm/* /opt/java/* /opt/jdk* "${HOME:-/nonexistent}"/{.sdkman/candidates/java,.jdks}/*; do
+    if [ "$candidate" = PATH ]; then
+      candidate=$(readlink -f "$(command -v java)") || continue
+      candidate=${candidate%/bin/java}
+    fi
+    [[ -x $candidate/bin/javac && -r $candidate/release && $'\n'$(<"$candidate/release") =~ $pattern ]] || continue
+    if ((BASH_REMATCH[1] == JDK_MIN)); then
+      jdk=$candidate
+      break
+    elif ((BASH_REMATCH[1] > JDK_MIN)); then
+      jdk=${jdk:-$candidate}
+    fi
+  done
+  [ -n "$jdk" ]
+}
