@@ -2,6 +2,9 @@
 # Installs the tools that the scripts need, by the names of their Debian packages. Sourced after java.sh, not run.
 # Messages go to standard error.
 
+# shellcheck source-path=SCRIPTDIR source=temurin.sh
+. "${BASH_SOURCE[0]%/*}/temurin.sh"
+
 JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
 JDK_WITH_WINDOWS=openjdk-$JDK_MIN-jdk
 
@@ -49,8 +52,9 @@ note() { echo "${0##*/}: $*" >&2; }
 is_present() { # PACKAGE
   local program jdk
   case $1 in
-    "$JDK_PACKAGE") locate_jdk >/dev/null ;;
-    "$JDK_WITH_WINDOWS") jdk=$(locate_jdk) && [ -e "$jdk/lib/libawt_xawt.so" ] ;;
+    "$JDK_PACKAGE") locate_jdk ;;
+    "$JDK_WITH_WINDOWS") locate_jdk && [ -e "$jdk/lib/libawt_xawt.so" ] ;;
+    ca-certificates) ! command -v dpkg-query >/dev/null || has_package "$1" ;;
     libnet-vnc-perl) perl -MNet::VNC -e 1 2>/dev/null ;;
     *)
       for program in ${PROGRAMS_OF[$1]:-$1}; do
@@ -130,14 +134,6 @@ install_offered() {
   done
 }
 
-# Eclipse Temurin, into a folder in which locate_jdk looks.
-advise_on_jdk() {
-  local machine=${HOSTTYPE/x86_64/x64}
-  note "this command installs a JDK $JDK_MIN for you alone:"
-  echo "  mkdir -p ~/.jdks && curl -fsSL https://api.adoptium.net/v3/binary/latest/$JDK_MIN/ga/linux/$machine/jdk/hotspot/normal/eclipse" \
-    "| tar -xz -C ~/.jdks" >&2
-}
-
 # advise REASON PACKAGE...: says how the user gets those that are still absent.
 advise() {
   local reason=$1 package offered=() others=()
@@ -156,7 +152,6 @@ advise() {
     note "this system has no apt. Install its equivalent of what this command installs on Debian 13:"
     echo "  $(install_command "${others[@]}")" >&2
   fi
-  [[ ${others[*]} != *"$JDK_WITH_WINDOWS"* ]] || advise_on_jdk
 }
 
 # provide PACKAGE...: installs those that are absent, or says how to. It never fails: `missing` tells what is absent afterwards.
@@ -167,15 +162,18 @@ provide() {
   if ! command -v apt-get >/dev/null; then
     reason='this system has no apt'
   elif [ "$EUID" -eq 0 ]; then
-    note "installing ${absent[*]} ..."
-    install_offered "${absent[@]}"
+    with_progress "Installing ${absent[*]}" install_offered "${absent[@]}"
   elif command -v sudo >/dev/null; then
-    note "installing ${absent[*]} through sudo ..."
-    if as_root true; then install_offered "${absent[@]}"; else reason='sudo did not grant root'; fi
+    note "installing ${absent[*]} needs sudo"
+    if as_root true; then with_progress "Installing" install_offered "${absent[@]}"; else reason='sudo did not grant root'; fi
   else
     reason='there is no sudo'
   fi
   hash -r
+  if [[ " ${absent[*]} " == *" $JDK_PACKAGE "* ]] && ! is_present "$JDK_PACKAGE"; then
+    provide curl ca-certificates
+    ! is_present curl || fetch_temurin || :
+  fi
   advise "$reason" "${absent[@]}"
 }
 
@@ -192,6 +190,6 @@ provide_build_tools() {
 # A client of the TWS API that others wrote. What needs it says so if it is missing.
 fetch_foreign_client() {
   [ -z "$(missing npm)" ] || return 0
-  npm install --prefix "$ROOT/target/clients" --prefer-offline --ignore-scripts --no-audit --no-fund --no-update-notifier --fetch-retries=1 \
+  locked clients npm install --prefix "$ROOT/target/clients" --prefer-offline --ignore-scripts --no-audit --no-fund --no-update-notifier --fetch-retries=1 \
     --loglevel=error @stoqey/ib@1.6.10 || :
 }

@@ -1,0 +1,28 @@
+# shellcheck shell=bash
+# Fetches Eclipse Temurin for a machine whose apt provides no JDK 25. Sourced by tools.sh, not run.
+#
+# Adoptium publishes addresses and checksums in github.com/adoptium/containers, 25/jdk/ubuntu/noble/Dockerfile.
+
+TEMURIN_VERSION=25.0.3+9
+TEMURIN_RELEASES=https://github.com/adoptium/temurin25-binaries/releases/download
+declare -A TEMURIN_SHA256=(
+  [x64]=69264a7a211bf5029830d07bc3370f879769d62ebc5b5488e90c9343a2da0e1f
+  [aarch64]=3e4287cb98870ba824ed698854bdc27cff984254caf66dd12cc291e7bfdde26b
+)
+
+# Into a folder in which locate_jdk looks. The JDK appears there whole, or not at all.
+fetch_temurin() (
+  machine=${HOSTTYPE/x86_64/x64} folder=$HOME/.jdks/temurin-$TEMURIN_VERSION
+  url=$TEMURIN_RELEASES/jdk-${TEMURIN_VERSION/+/%2B}/OpenJDK${JDK_MIN}U-jdk_${machine}_linux_hotspot_${TEMURIN_VERSION/+/_}.tar.gz
+  otherwise="install a JDK $JDK_MIN yourself and set JAVA_HOME to it"
+  [ -n "${TEMURIN_SHA256[$machine]:-}" ] || die "no Temurin is pinned for $HOSTTYPE; $otherwise"
+  work=$(mkdir -p "${folder%/*}" && mktemp -d "${folder%/*}/.download-XXXXXX") || die "${folder%/*} is not writable; $otherwise"
+  trap 'rm -rf "$work"' EXIT
+  with_progress "Downloading Temurin $TEMURIN_VERSION into $folder" \
+    curl --fail --silent --show-error --location --retry 2 --connect-timeout 20 --speed-time 60 --output "$work/jdk.tar.gz" "$url" ||
+    die "$url could not be downloaded; check the network, or $otherwise"
+  [ "$(sha256sum <"$work/jdk.tar.gz")" = "${TEMURIN_SHA256[$machine]}  -" ] ||
+    die "$url has another checksum than the pinned one, so it was discarded; try again, or $otherwise"
+  { mkdir "$work/jdk" && tar -xzf "$work/jdk.tar.gz" -C "$work/jdk" --strip-components=1 --no-same-owner && mv -T "$work/jdk" "$folder"; } ||
+    die "Temurin could not be unpacked into $folder, see above"
+)
