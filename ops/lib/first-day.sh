@@ -91,13 +91,18 @@ offer_packages() {
   on "$1" chown -R "$LOGIN:" "/home/$LOGIN/$2"
 }
 
-# offer_sources HOST: the last commit of this checkout to clone, and this machine's JDK, Maven and Maven repository to build it.
+# offer_sources HOST: this checkout's current files to clone, and this machine's JDK, Maven and Maven repository to build it.
 offer_sources() {
   local disk maven repository=${MAVEN_REPOSITORY:-$HOME/.m2/repository}
   disk=$(disk "$1")
   maven=$(readlink -f "$(command -v mvn)")
   [ -d "$repository" ] || die "there is no Maven repository in $repository; name it with MAVEN_REPOSITORY"
   git -c safe.directory='*' clone --quiet --bare --no-hardlinks "$LIBRARY/../.." "$disk/srv/understudy.git"
+  (
+    cd "$LIBRARY/../.." || exit
+    export GIT_DIR=$disk/srv/understudy.git GIT_WORK_TREE=$PWD
+    git add --all && git -c user.name=lab -c user.email=lab@localhost -c commit.gpgSign=false commit --quiet --allow-empty -m 'lab: the current files'
+  )
   mkdir -p "$disk/usr/lib/jvm/jdk" "$disk/home/$LOGIN/.m2"
   # A link to nothing, such as Debian's to the JDK's sources, is left out.
   tar -C "$JAVA_HOME" --dereference --ignore-failed-read -cf - . | tar -C "$disk/usr/lib/jvm/jdk" -xf -

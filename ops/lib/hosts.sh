@@ -9,12 +9,13 @@
 # shellcheck source-path=SCRIPTDIR source=debian.sh
 . "${BASH_SOURCE[0]%/*}/debian.sh"
 
-# Labs of two checkouts can be up at once. SC2153: ROOT comes from java.sh.
+# Labs of two checkouts can be up at once, and so can two with different values of LAB_SLOT. SC2153: ROOT comes from java.sh.
 # shellcheck disable=SC2153
-GROUP=understudy-lab-$(cksum <<<"$ROOT" | cut -d' ' -f1)
+GROUP=understudy-lab-$(cksum <<<"$ROOT${LAB_SLOT:-}" | cut -d' ' -f1)
 LAB=/run/$GROUP
 LIBRARY=$ROOT/ops/lib
-PACKAGES=$ROOT/target/packages
+PACKAGES=$ROOT/target/lab/packages${LAB_SLOT:+-$LAB_SLOT}
+CACHES=$ROOT/target/lab/caches
 # What a rented Debian has, and what the bundles' install scripts need from Debian: the hosts have no way to a mirror.
 ROOT_PACKAGES=systemd,systemd-sysv,dbus,udev,iproute2,procps,iputils-ping,openssh-server,ca-certificates,kmod,nftables,wireguard-tools,wireguard-go
 # Debian starts services of their own with these, which the lab does not need.
@@ -53,11 +54,25 @@ check_hosts_lab() {
 # Where control groups are mounted that systemd cares for.
 hierarchies() { awk '$3 == "cgroup2" || ($3 == "cgroup" && $4 ~ /name=systemd/) { print $2 }' /proc/mounts | paste -sd ' '; }
 
-# The packages are made again when the build is newer.
+# Always from the checkout's current files: scripts and documents go into them without any build.
 make_packages() {
-  [ ! -e "$PACKAGES/built" ] || [ "$ROOT/target/built" -nt "$PACKAGES/built" ] || return 0
-  "$ROOT/ops/package" >&2 || die "the packages could not be made, see above"
-  touch "$PACKAGES/built"
+  rm -rf "$PACKAGES"
+  "$ROOT/ops/package" --out "$PACKAGES" >/dev/null || die "the packages could not be made, see above"
+}
+
+# Each host would make the same start-up caches. So they are made here once for a build, with the paths of a host.
+make_hosts_caches() {
+  mkdir -p "$CACHES"
+  # shellcheck disable=SC2016 # the inner shell expands its own arguments
+  locked caches unshare --mount --net bash -euc '
+    . "$1/ops/lib/java.sh"
+    ip link set lo up
+    mount -t tmpfs tmpfs /var/cache
+    mkdir /var/cache/understudy
+    mount --bind "$3" /var/cache/understudy
+    for deb in "$2"/*.deb; do dpkg-deb -x "$deb" /var/cache/unpacked; done
+    mount --bind /var/cache/unpacked/opt /opt
+    ensure_caches /opt/understudy "${PROGRAMS[@]}"' lab "$ROOT" "$PACKAGES" "$CACHES"
 }
 
 # An archive, because a folder below target/ would hold programs with the set-user-id bit, and modes that other programs might correct. Another list of packages is
@@ -75,8 +90,8 @@ make_root() {
   local mirror=()
   [ -z "$MIRRORED" ] || mirror=(--customize-hook='mkdir -p "$1/srv/debian/partial" && APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get install --yes \
     --download-only --no-install-recommends -o Dir::Cache::Archives="$1/srv/debian" '"$MIRRORED")
-  [ -e "$(root_archive)" ] || echo "Making the root of the hosts, Debian $SUITE (once; half a minute) ..." >&2
-  make_debian "$(root_archive)" "$ROOT_PACKAGES" "${mirror[@]}" \
+  [ ! -e "$(root_archive)" ] || return 0
+  with_progress "Making the root of the hosts, Debian $SUITE (once)" locked root make_debian "$(root_archive)" "$ROOT_PACKAGES" "${mirror[@]}" \
     --customize-hook='systemctl --quiet --root="$1" mask prometheus.service prometheus-alertmanager.service prometheus-node-exporter.service' \
     --customize-hook='rm -f "$1"/etc/systemd/system/*.wants/docker.* "$1"/etc/systemd/system/*.wants/containerd.service "$1"/etc/systemd/system/*.wants/postgresql.service'
 }
@@ -125,7 +140,7 @@ in_world() {
   local init
   init=$(world_init) || die "no lab is up; try: ops/lab up"
   # shellcheck disable=SC2016 # the inner shell expands its own arguments
-  WORLD=$LAB/world.d LIBRARY=$LIBRARY HIERARCHIES=$(hierarchies) GROUP=$GROUP HOSTS_ROOT=$(root_archive) PACKAGES=$PACKAGES \
+  WORLD=$LAB/world.d LIBRARY=$LIBRARY HIERARCHIES=$(hierarchies) GROUP=$GROUP HOSTS_ROOT=$(root_archive) PACKAGES=$PACKAGES CACHES=$CACHES \
     nsenter -t "$init" -m -n -p -- bash -euo pipefail -c '. "$LIBRARY/world.sh"; "$@"' lab "$@"
 }
 

@@ -12,6 +12,7 @@ import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import io.understudy.lab.trading.DrillOutage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +29,6 @@ import java.util.stream.Stream;
  */
 final class DrillOperator {
   private static final Duration LIMIT = Duration.ofMinutes(10);
-
-  /**
-   * The probing client asks four times a second, with a patience of a second. The shortest outage
-   * contains a login or a request to IBKR, so a client that missed one differs by more than this.
-   */
-  private static final Duration CLIENT_ERROR = Duration.ofSeconds(5);
 
   /** Each poll is a command, thus a JVM of its own. */
   private static final Duration POLL_PAUSE = Duration.ofSeconds(2);
@@ -63,7 +58,7 @@ final class DrillOperator {
     String outage =
         world.cluster().settings().drivers().getFirst() == Driver.CLIENT_PORTAL
             ? "longest outage "
-                + Narrator.seconds(measuredAlike(report.path("client"), seen))
+                + Narrator.seconds(DrillOutage.confirmed(report, seen))
                 + " (the lab's clients: "
                 + Narrator.seconds(seen)
                 + ")"
@@ -72,18 +67,9 @@ final class DrillOperator {
     expectations.note(
         "drill %s passed, recovery %s, %s"
             .formatted(
-                kind, Narrator.seconds(seconds(report.path("verdict").path("recovery"))), outage));
-  }
-
-  private static Duration measuredAlike(JsonNode client, Duration seen) {
-    expect(client.path("doubled").asInt(-1) == 0, "Answers were doubled");
-    Duration outage = longestOutage(client);
-    if (outage.minus(seen).abs().compareTo(CLIENT_ERROR) > 0) {
-      throw new LabException(
-          "The drill's client saw no answer for %s, the lab's for %s"
-              .formatted(Narrator.seconds(outage), Narrator.seconds(seen)));
-    }
-    return outage;
+                kind,
+                Narrator.seconds(DrillOutage.seconds(report.path("verdict").path("recovery"))),
+                outage));
   }
 
   /** It misses an impossible objective, and the cluster is as whole as after any other drill. */
@@ -249,20 +235,6 @@ final class DrillOperator {
                 Waiting.PATIENCE,
                 "That " + origin.id() + " serves again after the drill",
                 view -> view.serves(origin.id()));
-  }
-
-  /** There or back. */
-  private static Duration longestOutage(JsonNode client) {
-    Duration there = seconds(client.path("outage"));
-    JsonNode back = client.path("fallBackOutage");
-    return back.isNumber() && seconds(back).compareTo(there) > 0 ? seconds(back) : there;
-  }
-
-  private static Duration seconds(JsonNode number) {
-    if (!number.isNumber()) {
-      throw new LabException("The report lacks a figure");
-    }
-    return Duration.ofMillis(Math.round(number.asDouble() * 1000));
   }
 
   private static void expect(boolean holds, String otherwise) {

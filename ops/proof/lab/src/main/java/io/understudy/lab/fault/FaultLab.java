@@ -3,16 +3,15 @@ package io.understudy.lab.fault;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.process.Installation;
-import io.understudy.lab.process.LabDirectory;
 import io.understudy.lab.process.LabException;
-import io.understudy.lab.process.LabProcesses;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -127,19 +126,19 @@ public final class FaultLab implements Callable<Integer> {
     private int run(ImmutableList<Scenario> scenarios) {
       LabNetwork network = LabNetwork.create();
       List<ScenarioResult> results = new ArrayList<>();
+      Queue<Scenario> waiting = new ArrayDeque<>();
       for (int i = 0; i < times; i++) {
         for (Scenario scenario : scenarios) {
           if (scenario.inapplicable().isPresent()) {
             out.printf("left out %s: %s%n", scenario.name(), scenario.inapplicable().get());
-            continue;
+          } else {
+            waiting.add(scenario);
           }
-          Optional<ScenarioResult> result = runOne(scenario, network);
-          if (result.isEmpty()) {
-            return FAILED;
-          }
-          results.add(result.orElseThrow());
-          out.println(result.orElseThrow().line());
-          write(ImmutableList.copyOf(results));
+        }
+      }
+      while (!waiting.isEmpty()) {
+        if (!runOnOneCluster(waiting, network, results)) {
+          return FAILED;
         }
       }
       long failed = results.stream().filter(result -> !result.passed()).count();
@@ -147,33 +146,28 @@ public final class FaultLab implements Callable<Integer> {
       return failed == 0 ? 0 : FAILED;
     }
 
-    /** Empty when it was interrupted. */
-    private Optional<ScenarioResult> runOne(Scenario scenario, LabNetwork network) {
-      try (LabDirectory directory = LabDirectory.create()) {
-        try (LabProcesses processes = new LabProcesses(remove(directory))) {
-          ScenarioResult result = new ScenarioRun(scenario, network, processes, directory).result();
-          if (processes.interrupted()) {
-            return Optional.empty();
+    /**
+     * Runs the next scenario, and those that can go on with its cluster. False when it was
+     * interrupted.
+     */
+    private boolean runOnOneCluster(
+        Queue<Scenario> waiting, LabNetwork network, List<ScenarioResult> results) {
+      try (ScenarioCluster cluster = new ScenarioCluster(network)) {
+        do {
+          ScenarioResult result = new ScenarioRun(waiting.remove(), cluster).result();
+          if (cluster.interrupted()) {
+            return false;
           }
           if (!result.passed()) {
-            directory.keep();
-            out.println("The logs of " + scenario.name() + " are in " + directory.path());
+            out.println(
+                "The logs of " + result.scenario().name() + " are in " + cluster.keepLogs());
           }
-          return Optional.of(result);
-        } finally {
-          network.heal();
-          if (!directory.kept()) {
-            ScenarioWorld.unmount(directory.path());
-          }
-        }
+          results.add(result);
+          out.println(result.line());
+          write(ImmutableList.copyOf(results));
+        } while (!waiting.isEmpty() && cluster.fits(results.getLast(), waiting.element()));
+        return true;
       }
-    }
-
-    private static Runnable remove(LabDirectory directory) {
-      return () -> {
-        ScenarioWorld.unmount(directory.path());
-        directory.close();
-      };
     }
 
     private Path output() {

@@ -1,5 +1,6 @@
 package io.understudy.lab.fault;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -14,6 +15,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,7 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
           .addAll(REQUIRED)
           .add(
               "Safe",
+              "Reusable",
               "Session-timeout",
               "Servers",
               "Reach",
@@ -60,14 +63,19 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
               ROUNDS)
           .build();
 
-  /** Every scenario, by name. */
+  /** Every scenario. Those that may share a cluster follow each other. */
   static ImmutableList<Scenario> all() {
     URL folder = Scenario.class.getResource(DIRECTORY);
     if (folder == null) {
       throw new LabException("The scenarios are not built; run ops/lab, which does");
     }
     try (Stream<Path> files = Files.list(Path.of(folder.toURI()))) {
-      return files.sorted().map(Scenario::read).collect(ImmutableList.toImmutableList());
+      return files
+          .sorted()
+          .map(Scenario::read)
+          .sorted(
+              Comparator.comparing(Scenario::clusterKind).thenComparing(each -> !each.reusable()))
+          .collect(ImmutableList.toImmutableList());
     } catch (IOException | URISyntaxException e) {
       throw new LabException("Cannot read the scenarios in " + folder, e);
     }
@@ -111,6 +119,24 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
   /** Whether continuous integration runs it. */
   boolean safe() {
     return value("Safe", "no").equals("yes");
+  }
+
+  /** Whether its steps undo their fault, so that another scenario may go on with its cluster. */
+  boolean reusable() {
+    return value("Reusable", "no").equals("yes");
+  }
+
+  /** Equal for scenarios whose clusters start alike. */
+  String clusterKind() {
+    return Joiner.on(' ')
+        .join(
+            drivers(),
+            sessionTimeout(),
+            timing(),
+            reach(),
+            ensembleLeader(),
+            switchedOn(),
+            stepsClocks());
   }
 
   /** How many submissions of credentials it may cost, the first login included. */

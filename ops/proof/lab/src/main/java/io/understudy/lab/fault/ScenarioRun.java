@@ -3,35 +3,28 @@ package io.understudy.lab.fault;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.Differences;
 import io.understudy.lab.cluster.LabNode;
-import io.understudy.lab.process.LabDirectory;
 import io.understudy.lab.process.LabException;
-import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.trading.TakeoverFigures;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Carries out one scenario on a cluster of its own: the steps, then the cluster has to be whole and
- * serving again, then the records are judged.
+ * Carries out one scenario: the steps, then the cluster has to be whole and serving again, then the
+ * records are judged.
  */
 final class ScenarioRun {
   private final Scenario scenario;
-  private final LabNetwork network;
-  private final LabProcesses processes;
-  private final LabDirectory directory;
+  private final ScenarioCluster cluster;
   private Optional<Differences> differences = Optional.empty();
   private Optional<String> leader = Optional.empty();
   private Optional<TakeoverFigures> takeover = Optional.empty();
   private ImmutableList<String> notes = ImmutableList.of();
   private Optional<Verdict> verdict = Optional.empty();
 
-  ScenarioRun(
-      Scenario scenario, LabNetwork network, LabProcesses processes, LabDirectory directory) {
+  ScenarioRun(Scenario scenario, ScenarioCluster cluster) {
     this.scenario = scenario;
-    this.network = network;
-    this.processes = processes;
-    this.directory = directory;
+    this.cluster = cluster;
   }
 
   ScenarioResult result() {
@@ -49,7 +42,8 @@ final class ScenarioRun {
   }
 
   private Optional<String> run() {
-    try (ScenarioWorld world = new ScenarioWorld(scenario, network, processes, directory)) {
+    try {
+      ScenarioWorld world = cluster.world(scenario);
       differences = Optional.of(world.cluster().differences());
       Optional<String> disappointed = steps(world);
       // Judged in any case: a broken promise explains more than a step that was not as expected.

@@ -29,9 +29,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /**
- * One cluster on the hosts of the network, for one run of one scenario: supervised daemons, small
- * disks, an operator, and a trading client at each relay, both on the operator's host. The primary
- * leads and serves when the constructor returns, and the standby is ready. Closing ends all.
+ * One cluster on the hosts of the network, for scenarios: supervised daemons, small disks, an
+ * operator, and a trading client at each relay, both on the operator's host. The primary leads and
+ * serves when the constructor returns, and the standby is ready. Closing ends all.
  */
 final class ScenarioWorld implements AutoCloseable {
   private static final ImmutableSet<String> NODES =

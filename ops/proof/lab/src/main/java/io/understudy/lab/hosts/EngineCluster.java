@@ -62,7 +62,7 @@ final class EngineCluster {
     }
     world.hosts().parallelStream()
         .forEach(host -> {
-          HostsInstall.copyTree(world.packages(), host.disk(HostsInstall.PACKAGES));
+          HostsInstall.offerPackages(world, host);
           var _ = HostsInstall.install(world, host);
           host.shell("rm -rf " + HostsInstall.SECRETS);
         });

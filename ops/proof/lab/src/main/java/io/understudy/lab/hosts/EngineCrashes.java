@@ -32,6 +32,11 @@ final class EngineCrashes {
 
   static final ImmutableList<HostStory> STEPS =
       ImmutableList.of(
+          // First, because its audit expects that all orders at the broker are its own.
+          HostStory.vital(
+              NAME + "/books",
+              "the week's engine loses its host, and its books still equal the broker's",
+              scene -> EngineWeek.leaderLost(scene, seed())),
           step(
               "copier-lost",
               "it is killed or hangs in a pause, and the engine goes on",
@@ -70,11 +75,16 @@ final class EngineCrashes {
         });
   }
 
+  private static int seed() {
+    int seed =
+        Integer.parseInt(
+            System.getenv().getOrDefault("SEED", "" + new Random().nextInt(1_000_000)));
+    System.out.printf("SEED=%d repeats this step%n", seed);
+    return seed;
+  }
+
   private static String powerCuts(Recorders engines) {
-    long seed =
-        Long.parseLong(System.getenv().getOrDefault("SEED", "" + new Random().nextInt(1_000_000)));
-    System.out.printf("SEED=%d chooses the moments%n", seed);
-    Random random = new Random(seed);
+    Random random = new Random(seed());
     List<Duration> gaps = new ArrayList<>();
     for (int cut = 0; cut < CUTS; cut++) {
       Recorders.awaitInStep(engines.leader());

@@ -12,17 +12,12 @@ import java.util.stream.Stream;
  */
 final class EngineStory {
   private static final String FOLLOWS = "engine-follows";
-  private static final String WEEK = "engine-week";
 
   static final ImmutableList<HostStory> STEPS =
       ImmutableList.<HostStory>builder()
           .addAll(Stream.of(EngineKind.values()).flatMap(EngineStory::steps).toList())
           .addAll(EngineCrashes.STEPS)
           .add(
-              HostStory.vital(
-                  WEEK,
-                  "the week's engine runs on the leader, and each host loses its power",
-                  EngineWeek::hostsLost),
               HostStory.vital(
                   EngineBench.NAME, "the figures of ops/bench --only engine", EngineBench::measure))
           .build();

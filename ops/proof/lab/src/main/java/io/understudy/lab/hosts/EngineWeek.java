@@ -7,12 +7,10 @@ import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabPositions;
 import io.understudy.lab.week.EngineOnLeader;
 import java.time.Instant;
-import java.util.List;
-import java.util.Random;
 
 /**
- * The week's loss of each host, with the week's engine as a unit on the leader. It trades all the
- * time, and has no operator.
+ * The week's loss of the leader's host, with the week's engine as a unit on the leader. It trades
+ * all the time, and has no operator.
  */
 final class EngineWeek {
   private static final String BOOKS = "/var/lib/understudy/positions/live.json";
@@ -40,24 +38,20 @@ final class EngineWeek {
 
   private EngineWeek() {}
 
-  static String hostsLost(HostsScene scene) {
+  static String leaderLost(HostsScene scene, int seed) {
     HostsWorld world = scene.world();
     HostEngine engine = new HostEngine(world);
-    int seed = new Random().nextInt(1_000_000);
-    System.out.printf("The week's seed is %d%n", seed);
+
     install(scene, engine, seed);
     EngineOnLeader week = new EngineOnLeader(world.broker(), engine::log, seed);
     week.await("a standby that is ready", () -> EngineCluster.isWhole(world));
 
     DebianHost leader = EngineCluster.leader(world);
-    for (DebianHost host : List.of(world.other(leader), world.host("witness"))) {
-      var _ = world.plumbing("power_off", host.id());
-      week.awaitTrades(Instant.now().plus(world.sessionTimeout()));
-      powerOn(scene, week, host);
-    }
+
     Recorders.awaitInStep(leader);
     String gap = week.interrupt(() -> world.plumbing("power_off", leader.id()));
     powerOn(scene, week, leader);
+    world.broker().removeFaults();
     return gap + " without trading when the leader was lost; the books equal the broker's";
   }
 

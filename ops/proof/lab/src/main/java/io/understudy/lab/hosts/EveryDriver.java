@@ -62,7 +62,7 @@ final class EveryDriver {
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot prepare " + host.id(), e);
     }
-    HostsInstall.copyTree(world.packages(), host.disk(HostsInstall.PACKAGES));
+    HostsInstall.offerPackages(world, host);
     HostsInstall.install(world, host);
     PrivateFiles.deleteTree(host.disk(HostsInstall.SECRETS));
   }

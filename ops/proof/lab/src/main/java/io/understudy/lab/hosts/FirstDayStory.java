@@ -13,17 +13,20 @@ import java.util.stream.Stream;
  */
 final class FirstDayStory {
   private static final String NAME = "first-day";
+  private static final String LOST = NAME + "/lost";
+
+  /** Those that lead to a cluster of three. */
+  private static final int SET_UP_STEPS = 4;
 
   static final ImmutableList<HostStory> STEPS =
       Stream.of(
               steps("packages", FirstDay::fromPackages),
-              Stream.of(powerCuts("packages")),
+              Stream.of(powerCuts()),
               furtherSteps(),
-              steps("clone", FirstDay::fromClone),
-              Stream.of(powerCuts("clone")),
-              ownGateway(),
-              steps("lost", FirstDay::fromPackages),
               losses(),
+              // Once a node serves, it no longer matters where the packages came from.
+              steps("clone", FirstDay::fromClone).limit(3),
+              ownGateway(),
               steps("upgrade", day -> day.fromPackages(day.scene().world().formerPackages())),
               upgrades())
           .flatMap(Function.identity())
@@ -37,10 +40,10 @@ final class FirstDayStory {
 
   /** New hosts also get the steps before those that are named. */
   static ImmutableList<HostStory> chosen(HostsWorld world, List<String> names) {
-    String variant = names.getFirst().replaceFirst("^([^/]*/[^/]*).*", "$1");
+    String variant = variant(names.getFirst());
     ImmutableList<HostStory> steps =
         STEPS.stream()
-            .filter(step -> step.belongsTo(variant))
+            .filter(step -> variant(step.name()).equals(variant))
             .collect(ImmutableList.toImmutableList());
     for (String name : names) {
       if (!isMeant(name) || steps.stream().noneMatch(step -> step.belongsTo(name))) {
@@ -52,12 +55,22 @@ final class FirstDayStory {
             .filter(step -> names.stream().anyMatch(step::belongsTo))
             .collect(ImmutableList.toImmutableList());
     if (!world.built()) {
-      return steps.subList(0, steps.indexOf(named.getLast()) + 1);
+      boolean onlyLosses = named.getFirst().belongsTo(LOST);
+      List<HostStory> setUp = steps.subList(0, Math.min(SET_UP_STEPS, steps.size()));
+      return steps.subList(0, steps.indexOf(named.getLast()) + 1).stream()
+          .filter(step -> !onlyLosses || step.belongsTo(LOST) || setUp.contains(step))
+          .collect(ImmutableList.toImmutableList());
     }
     if (!Files.exists(world.folder().resolve("played")) || named.contains(steps.getFirst())) {
       throw new LabException("This story needs hosts of its own; try: ops/lab down");
     }
     return named;
+  }
+
+  /** The steps of one variant share a cluster. The losses go on with that of the packages. */
+  private static String variant(String name) {
+    String variant = name.replaceFirst("^([^/]*/[^/]*).*", "$1");
+    return variant.equals(LOST) ? NAME + "/packages" : variant;
   }
 
   private static Stream<HostStory> steps(String variant, Function<FirstDay, String> installing) {
@@ -69,9 +82,9 @@ final class FirstDayStory {
         step(name + "grow", "its lines to a cluster of three, with one login", FirstDay::grow));
   }
 
-  private static HostStory powerCuts(String variant) {
+  private static HostStory powerCuts() {
     return step(
-        NAME + "/" + variant + "/power-cuts",
+        NAME + "/packages/power-cuts",
         "each host loses its power; status, halt and unhalt work on a node that is left",
         FirstDayUse::powerCuts);
   }
@@ -111,7 +124,7 @@ final class FirstDayStory {
   }
 
   private static Stream<HostStory> losses() {
-    String name = NAME + "/lost/";
+    String name = LOST + "/";
     return Stream.of(
         step(name + "foreign", "apply refuses the folder of a new init", LostHosts::foreignFolder),
         step(name + "first", "the first host is lost while it leads", LostHosts::first),

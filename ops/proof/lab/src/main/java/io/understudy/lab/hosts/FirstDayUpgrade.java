@@ -48,6 +48,7 @@ final class FirstDayUpgrade {
     String java = day.first().says("cat", JAVA);
     int logins = day.scene().logins();
     int logouts = day.scene().logouts();
+    boolean copied = day.first().succeeds("test", "-d", LostHosts.COPY);
     try (NodeClient here = new NodeClient(world, day.first());
         NodeClient there = new NodeClient(world, world.other(day.first()))) {
       LongSupplier answer = () -> (day.settled().equals(day.first()) ? here : there).awaitAnswer();
@@ -59,7 +60,7 @@ final class FirstDayUpgrade {
         throw new LabException("The upgrade failed: " + first.output());
       }
       String second = day.types(FirstDayUse.APPLY);
-      if (!second.contains("the authority with all its keys")) {
+      if (!copied && !second.contains("the authority with all its keys")) {
         throw new LabException("The plan does not say what is copied: " + second);
       }
       var _ = FirstDayUse.again(day);

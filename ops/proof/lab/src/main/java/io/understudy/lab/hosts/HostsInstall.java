@@ -10,12 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Bundles on their way to the hosts, as an administrator carries them. */
 final class HostsInstall {
   static final String BUNDLE = "/root/bundle";
   static final String PACKAGES = "/root/debs";
   static final String SECRETS = "/root/secrets";
+  private static final String CACHES = "/var/cache/understudy";
   private static final Duration INSTALL_LIMIT = Duration.ofMinutes(15);
 
   private HostsInstall() {}
@@ -23,6 +26,44 @@ final class HostsInstall {
   /** Renders the bundles again. */
   static void render(HostsWorld world) {
     var _ = world.administrates("cluster", "render", "--out", "bundles");
+  }
+
+  /** The packages, with the start-up caches that their installation would otherwise make. */
+  static void offerPackages(HostsWorld world, DebianHost host) {
+    copyTree(world.packages(), host.disk(PACKAGES));
+    host.shell("install -d -m 755 " + CACHES);
+    for (String name : cachesUsedBy(host)) {
+      for (String file : List.of(name, name + ".inputs")) {
+        put(world.caches().resolve(file), host, CACHES + "/" + file);
+      }
+    }
+  }
+
+  /** The installation has kept those caches, and has made none that the host does not use. */
+  static void expectNoNewCache(HostsWorld world, DebianHost host) {
+    List<String> present =
+        host.shell("cd %s; ls *.aot".formatted(CACHES)).lines().sorted().toList();
+    if (!present.equals(cachesUsedBy(host))) {
+      throw new LabException(
+          "%s has the caches %s, and uses %s".formatted(host.id(), present, cachesUsedBy(host)));
+    }
+    for (String name : present) {
+      var _ =
+          Finished.outputOf(
+              List.of(
+                  "cmp",
+                  world.caches().resolve(name).toString(),
+                  host.disk(CACHES + "/" + name).toString()));
+    }
+  }
+
+  /** In the order of their names. A host outside the cluster becomes a single node. */
+  private static List<String> cachesUsedBy(DebianHost host) {
+    Stream<String> programs =
+        host.node() || !host.member()
+            ? Stream.of("node", "understudy", "undertaker", "zookeeper")
+            : host.votes() ? Stream.of("understudy", "zookeeper") : Stream.of("understudy");
+    return programs.map(program -> program + "_opt_understudy_runtime.aot").toList();
   }
 
   /** Carries the bundle of the host there and runs its script, which has to succeed. */

@@ -68,7 +68,7 @@ final class HostsSetup {
   static String install(HostsScene scene) {
     HostsWorld world = scene.world();
     for (DebianHost host : world.hosts()) {
-      HostsInstall.copyTree(world.packages(), host.disk(HostsInstall.PACKAGES));
+      HostsInstall.offerPackages(world, host);
       if (host.node()) {
         world.simulates(
             "InstallGateway", host.disk("/opt/clientportal.gw").toString(), "name=" + host.id());
@@ -88,6 +88,7 @@ final class HostsSetup {
     for (DebianHost host : world.hosts()) {
       HostsInstall.install(world, host);
       HostsInstall.script(host, "install.sh", "--check");
+      HostsInstall.expectNoNewCache(world, host);
       host.shell("rm -rf " + HostsInstall.SECRETS);
     }
     return "on %d hosts; a second run finds nothing to do".formatted(world.hosts().size());

@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Objects;
 
 /** A trading client at the relay of each node, on the host of the trading engine. */
@@ -59,6 +60,16 @@ final class HostsTrading {
 
   TradingLog at(DebianHost node) {
     return TradingLog.read(Objects.requireNonNull(logs.get(node.id())));
+  }
+
+  /** The longest time between two answers in a row, through any node, after the given time. */
+  Duration longestPause(long afterNanos) {
+    return new TradingLog(
+            logs.values().stream()
+                .flatMap(log -> TradingLog.read(log).after(afterNanos).answers().stream())
+                .sorted(Comparator.comparingLong(TradingLog.Answer::at))
+                .collect(ImmutableList.toImmutableList()))
+        .longestPause();
   }
 
   /** The time of the first answer through the node after that one, by System.nanoTime. */

@@ -76,6 +76,11 @@ final class HostsWorld {
     return environment("PACKAGES");
   }
 
+  /** The start-up caches that fit those packages. */
+  Path caches() {
+    return environment("CACHES");
+  }
+
   /** The folder of the last release's packages. */
   Path formerPackages() {
     return environment("FORMER_PACKAGES");

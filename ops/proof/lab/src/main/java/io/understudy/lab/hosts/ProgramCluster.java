@@ -105,7 +105,7 @@ final class ProgramCluster {
     }
     world.hosts().parallelStream()
         .forEach(host -> {
-          HostsInstall.copyTree(world.packages(), host.disk(HostsInstall.PACKAGES));
+          HostsInstall.offerPackages(world, host);
           HostsInstall.copyTree(programs(world), host.disk("/root/programs"));
           HostsInstall.carry(world, host);
           var _ =

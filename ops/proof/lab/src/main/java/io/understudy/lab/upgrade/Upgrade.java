@@ -45,7 +45,7 @@ public final class Upgrade implements Callable<Integer> {
   private void take(LabProcesses processes, LabDirectory directory) {
     Installation present = Installation.find();
     Installation former = new Installation(fromRoot);
-    Path file = present.root().resolve("target/lab/upgrade.md");
+    Path file = present.root().resolve("target/lab/upgrade-" + fromRoot.getFileName() + ".md");
     long start = System.nanoTime();
     try (LabCluster cluster =
         LabCluster.start(
