@@ -23,7 +23,7 @@ jobs:
           java-version: '25'
       # The tests' PostgreSQL is a build for amd64.
       - if: runner.arch == 'X64'
-        run: ./ops/test
+        run: ./ops/test analysis && ./ops/test
       - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring dpkg-dev iproute2 mmdebstrap podman runc
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./ops/package release --tag "$GITHUB_REF_NAME" --out release
       - uses: actions/upload-artifact@v7

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Runs the stages of ops/test, alone or side by side, and sums them up. Sourced after java.sh, not run.
 # A stage fails by its exit status. For each check that it cannot make, it prints a line that begins with SKIPPED.
+# With SKIPS_FAIL=true, such a line fails the stage.
 
 STAGE_TITLES=()
 # The process groups of the stages in the background, by the stages' numbers.
@@ -26,6 +27,13 @@ measure_stage() { # NUMBER COMMAND...
   touch "$STAGE_FILES/$number.passed"
 }
 
+check_skips() { # NUMBER
+  "${SKIPS_FAIL:-false}" && grep -aq '^SKIPPED ' "$STAGE_FILES/$1.log" || return 0
+  echo "This run must make every check, so provide what the lines with SKIPPED name."
+  rm "$STAGE_FILES/$1.passed"
+  exit 1
+}
+
 # stage TITLE COMMAND...: shows the output as it comes. A failure ends the script.
 stage() {
   local number=${#STAGE_TITLES[@]}
@@ -33,6 +41,7 @@ stage() {
   printf '\n== %s\n' "$1"
   shift
   measure_stage "$number" "$@" | tee "$STAGE_FILES/$number.log"
+  check_skips "$number"
 }
 
 # stage_in_background TITLE COMMAND...: in a process group of its own, so that all of it can be ended.
@@ -46,17 +55,20 @@ stage_in_background() {
   set +m
 }
 
-# Waits for the stages in the background, and shows their output. A failure ends the script.
+# await_stage NUMBER: waits for a stage in the background, and shows its output. A failure ends the script.
+await_stage() {
+  local status=0
+  printf '\n== %s\n' "${STAGE_TITLES[$1]}"
+  with_progress "Waiting for this stage" wait "${STAGE_GROUPS[$1]}" || status=$?
+  unset "STAGE_GROUPS[$1]"
+  cat "$STAGE_FILES/$1.log"
+  [ "$status" -eq 0 ] || exit 1
+  check_skips "$1"
+}
+
 await_stages() {
-  local number status
-  for number in "${!STAGE_GROUPS[@]}"; do
-    status=0
-    wait "${STAGE_GROUPS[number]}" || status=$?
-    unset 'STAGE_GROUPS[number]'
-    printf '\n== %s\n' "${STAGE_TITLES[number]}"
-    cat "$STAGE_FILES/$number.log"
-    [ "$status" -eq 0 ] || exit 1
-  done
+  local number
+  for number in "${!STAGE_GROUPS[@]}"; do await_stage "$number"; done
 }
 
 print_times() {
@@ -93,15 +105,8 @@ print_failure() {
 }
 
 end_stages() {
-  local status=$? group end=$((SECONDS + 30))
-  for group in "${STAGE_GROUPS[@]}"; do
-    kill -- "-$group" 2>/dev/null || :
-  done
-  wait
-  # Their children may still be cleaning up.
-  for group in "${STAGE_GROUPS[@]}"; do
-    while kill -0 -- "-$group" 2>/dev/null && [ "$SECONDS" -lt "$end" ]; do sleep 0.1; done
-  done
+  local status=$?
+  end_groups "${STAGE_GROUPS[@]}"
   case $status in
     0) print_success ;;
     130) printf '\n%s was interrupted after %d s\n' "$RUN_NAME" "$SECONDS" ;;
