@@ -1,6 +1,5 @@
 package io.understudy.node.arch;
 
-import io.understudy.node.undertaker.Undertaker;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -37,18 +36,18 @@ import io.understudy.node.core.rules.commands.DeskRules;
 import io.understudy.node.core.rules.engine.EnginePass;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.TradingRelay;
+import io.understudy.node.undertaker.Undertaker;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may use whom. A new package needs a row here, and a new library a home. */
 class LayeringTest {
@@ -221,7 +220,10 @@ class LayeringTest {
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
-          .importUrls(Stream.of(NodeDecider.class, NodeControl.class, Undertaker.class).map(sample -> sample.getProtectionDomain().getCodeSource().getLocation()).toList());
+          .importUrls(
+              Stream.of(NodeDecider.class, NodeControl.class, Undertaker.class)
+                  .map(sample -> sample.getProtectionDomain().getCodeSource().getLocation())
+                  .toList());
 
   /** The packages of the core that each hold the data of one subject, and these. */
   private static ImmutableList<String> concepts(String... more) {
@@ -409,8 +411,6 @@ class LayeringTest {
             .check(CLASSES));
   }
 
-  
-
   @Test
   void packagesHaveNoCycles() {
     slices()
@@ -433,7 +433,9 @@ class LayeringTest {
         .check(CLASSES);
   }
 
-  /** Each class of the core is a slice, together with those inside it. */
+  /**
+   * Each class of the core is a slice, together with those inside it and their generated builders.
+   */
   private static final class CoreClass implements SliceAssignment {
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass javaClass) {
@@ -443,7 +445,20 @@ class LayeringTest {
     }
 
     private static JavaClass outermost(JavaClass javaClass) {
-      return javaClass.getEnclosingClass().map(CoreClass::outermost).orElse(javaClass);
+      return javaClass
+          .getEnclosingClass()
+          .or(() -> builtBy(javaClass))
+          .map(CoreClass::outermost)
+          .orElse(javaClass);
+    }
+
+    private static Optional<JavaClass> builtBy(JavaClass builder) {
+      return builder
+          .tryGetMethod("build")
+          .map(JavaMethod::getRawReturnType)
+          .filter(built ->
+              built.isRecord()
+                  && builder.getName().equals(built.getName().replace("$", "") + "Builder"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.understudy.node.core.cell;
 
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.MonotonicTime;
 import java.util.Optional;
@@ -16,31 +17,28 @@ import java.util.Optional;
  * @param writeNotBefore when they may be written again, whatever became of the last write
  */
 @Immutable
+@RecordBuilder
 public record AccountPoll(
     Optional<EffectId> read,
     MonotonicTime nextAt,
     boolean ordersAwaited,
     boolean silent,
     Optional<EffectId> write,
-    MonotonicTime writeNotBefore) {
+    MonotonicTime writeNotBefore)
+    implements AccountPollBuilder.With {
   static AccountPoll from(MonotonicTime nextAt) {
     return new AccountPoll(Optional.empty(), nextAt, false, false, Optional.empty(), nextAt);
   }
 
   public AccountPoll reading(EffectId effect) {
-    return new AccountPoll(
-        Optional.of(effect), nextAt, ordersAwaited, silent, write, writeNotBefore);
+    return withRead(Optional.of(effect));
   }
 
   public AccountPoll polled(MonotonicTime next, boolean awaited) {
-    return new AccountPoll(Optional.empty(), next, awaited, silent, write, writeNotBefore);
-  }
-
-  public AccountPoll withSilence(boolean found) {
-    return new AccountPoll(read, nextAt, ordersAwaited, found, write, writeNotBefore);
+    return with().read(Optional.empty()).nextAt(next).ordersAwaited(awaited).build();
   }
 
   public AccountPoll writing(Optional<EffectId> update, MonotonicTime notBefore) {
-    return new AccountPoll(read, nextAt, ordersAwaited, silent, update, notBefore);
+    return with().write(update).writeNotBefore(notBefore).build();
   }
 }

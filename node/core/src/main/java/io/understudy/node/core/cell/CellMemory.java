@@ -409,12 +409,12 @@ public class CellMemory extends CellFacts {
             .orElse("");
     term = CellState.Term.of(next).recording(TermResults.claimedFor(request));
     actedUnder = next;
-    candidacy = candidacy.withFailure(Optional.empty());
+    candidacy = candidacy.withFailedWith(Optional.empty());
   }
 
   /** This cell is elected, but lost its lease or got no answer from the former holder. */
   public void failedToLead() {
-    candidacy = candidacy.withFailure(records().flatMap(r -> r.election().own()));
+    candidacy = candidacy.withFailedWith(records().flatMap(r -> r.election().own()));
   }
 
   /** Custody was read back, with or without the right to serve alone. */
@@ -432,11 +432,11 @@ public class CellMemory extends CellFacts {
 
   /** Joins or leaves the election. */
   public void changeMembership(EffectId change) {
-    candidacy = candidacy.changing(Optional.of(change));
+    candidacy = candidacy.withChange(Optional.of(change));
   }
 
   public void membershipChanged() {
-    candidacy = candidacy.changing(Optional.empty());
+    candidacy = candidacy.withChange(Optional.empty());
     needNewRecords();
   }
 
@@ -446,11 +446,11 @@ public class CellMemory extends CellFacts {
 
   /** Stays out of the election for some time. */
   public void holdDown(Duration pause) {
-    candidacy = candidacy.standingAgain(now.monotonic().plus(pause));
+    candidacy = candidacy.withStandAgainAt(now.monotonic().plus(pause));
   }
 
   public void rejoinElectionNow() {
-    candidacy = candidacy.standingAgain(now.monotonic());
+    candidacy = candidacy.withStandAgainAt(now.monotonic());
   }
 
   /** What was read before now may lack our own last write. */
@@ -492,11 +492,11 @@ public class CellMemory extends CellFacts {
   }
 
   public void watch(PositionWatch next) {
-    term = term.watching(next);
+    term = term.withWatch(next);
   }
 
   public void refuseOrders(boolean value) {
-    term = term.refusingOrders(value);
+    term = term.withRefusesOrders(value);
   }
 
   public void poll(AccountPoll next) {

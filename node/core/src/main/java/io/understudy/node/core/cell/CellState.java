@@ -3,6 +3,7 @@ package io.understudy.node.core.cell;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.leadership.ElectionTicket;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
@@ -82,13 +83,15 @@ public record CellState(
    * @param refusesOrders programs may only read. It outlasts the phase, since the relay shuts later
    */
   @Immutable
+  @RecordBuilder
   record Term(
       Epoch epoch,
       Optional<ReconciliationReport> report,
       Optional<NodeId> outlived,
       Optional<TermResults> results,
       PositionWatch watch,
-      boolean refusesOrders) {
+      boolean refusesOrders)
+      implements CellStateTermBuilder.With {
     static final Term NONE = of(Epoch.NONE);
 
     static Term of(Epoch epoch) {
@@ -97,23 +100,15 @@ public record CellState(
     }
 
     Term compared(Optional<ReconciliationReport> latest) {
-      return new Term(epoch, latest, outlived, results, watch, refusesOrders);
+      return withReport(latest);
     }
 
     Term outliving(NodeId former) {
-      return new Term(epoch, report, Optional.of(former), results, watch, refusesOrders);
+      return withOutlived(Optional.of(former));
     }
 
     Term recording(TermResults next) {
-      return new Term(epoch, report, outlived, next.ifAny(), watch, refusesOrders);
-    }
-
-    Term watching(PositionWatch next) {
-      return new Term(epoch, report, outlived, results, next, refusesOrders);
-    }
-
-    Term refusingOrders(boolean value) {
-      return new Term(epoch, report, outlived, results, watch, value);
+      return withResults(next.ifAny());
     }
   }
 
@@ -127,34 +122,20 @@ public record CellState(
    *     claims again
    */
   @Immutable
+  @RecordBuilder
   record Candidacy(
       Optional<EffectId> change,
       MonotonicTime standAgainAt,
       ImmutableList<MonotonicTime> cedes,
-      Optional<ElectionTicket> failedWith) {
+      Optional<ElectionTicket> failedWith)
+      implements CellStateCandidacyBuilder.With {
     static Candidacy from(MonotonicTime now) {
       return new Candidacy(Optional.empty(), now, ImmutableList.of(), Optional.empty());
     }
 
-    Candidacy changing(Optional<EffectId> next) {
-      return new Candidacy(next, standAgainAt, cedes, failedWith);
-    }
-
-    Candidacy standingAgain(MonotonicTime at) {
-      return new Candidacy(change, at, cedes, failedWith);
-    }
-
-    Candidacy withFailure(Optional<ElectionTicket> entry) {
-      return new Candidacy(change, standAgainAt, cedes, entry);
-    }
-
     /** After one more cede for bad health. */
     Candidacy ceding(ImmutableList<MonotonicTime> recent, MonotonicTime now) {
-      return new Candidacy(
-          change,
-          standAgainAt,
-          ImmutableList.<MonotonicTime>builder().addAll(recent).add(now).build(),
-          failedWith);
+      return withCedes(ImmutableList.<MonotonicTime>builder().addAll(recent).add(now).build());
     }
   }
 

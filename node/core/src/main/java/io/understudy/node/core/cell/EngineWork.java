@@ -3,6 +3,7 @@ package io.understudy.node.core.cell;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.model.EffectId;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param failedHere present once it has kept failing on this node: when it was last well on no node
  */
 @Immutable
+@RecordBuilder
 public record EngineWork(
     Probes looks,
     Run run,
@@ -27,7 +29,8 @@ public record EngineWork(
     Term term,
     Handover handover,
     Optional<Trouble> trouble,
-    Optional<MonotonicTime> failedHere) {
+    Optional<MonotonicTime> failedHere)
+    implements EngineWorkBuilder.With {
   static EngineWork from(MonotonicTime now) {
     return new EngineWork(
         new Probes(Optional.empty(), now, Optional.empty(), false),
@@ -61,6 +64,7 @@ public record EngineWork(
    * @param failure why the last stop failed; empty if it did not
    */
   @Immutable
+  @RecordBuilder
   public record Run(
       Optional<Instance> instance,
       Optional<Call> call,
@@ -68,26 +72,23 @@ public record EngineWork(
       boolean clean,
       MonotonicTime stopAt,
       String failure,
-      int restarts) {
+      int restarts)
+      implements EngineWorkRunBuilder.With {
     public Run started(Instance next, EffectId start) {
       Optional<Call> starting = Optional.of(new Call(start, false));
       return new Run(Optional.of(next), starting, true, false, stopAt, "", restarts);
     }
 
     public Run with(Instance next) {
-      return new Run(Optional.of(next), call, held, clean, stopAt, failure, restarts);
+      return withInstance(Optional.of(next));
     }
 
     public Run dismissed(boolean cleanly) {
-      return new Run(Optional.empty(), call, held, cleanly, stopAt, failure, restarts);
+      return with().instance(Optional.empty()).clean(cleanly).build();
     }
 
     public Run restarting() {
-      return new Run(instance, call, held, clean, stopAt, failure, restarts + 1);
-    }
-
-    public Run calling(Optional<Call> next) {
-      return new Run(instance, next, held, clean, stopAt, failure, restarts);
+      return withRestarts(restarts + 1);
     }
 
     public Run stopEnded(String why, MonotonicTime again) {
@@ -97,7 +98,7 @@ public record EngineWork(
     }
 
     public Run telling(boolean cleanly) {
-      return new Run(instance, call, held, cleanly, stopAt, failure, restarts);
+      return withClean(cleanly);
     }
   }
 
@@ -122,26 +123,24 @@ public record EngineWork(
    * @param offer the last snapshot; one that is marked last only while the engine has not run since
    */
   @Immutable
+  @RecordBuilder
   public record Copying(
       Optional<Task> task,
       Optional<Pull> pull,
       MonotonicTime nextAt,
       Optional<StateStamp> offer,
-      Optional<Failure> failure) {
+      Optional<Failure> failure)
+      implements EngineWorkCopyingBuilder.With {
     public Copying doing(Optional<Task> next, MonotonicTime at) {
-      return new Copying(next, pull, at, offer, failure);
+      return with().task(next).nextAt(at).build();
     }
 
     public Copying pulling(Optional<Pull> next, MonotonicTime at) {
-      return new Copying(task, next, at, offer, failure);
-    }
-
-    public Copying offering(Optional<StateStamp> next) {
-      return new Copying(task, pull, nextAt, next, failure);
+      return with().pull(next).nextAt(at).build();
     }
 
     public Copying failing(Optional<Failure> next) {
-      return new Copying(task, pull, nextAt, offer, next);
+      return withFailure(next);
     }
 
     public boolean doing(Step step) {
@@ -178,6 +177,7 @@ public record EngineWork(
    * @param told the last sentence that went into the history
    */
   @Immutable
+  @RecordBuilder
   public record Term(
       Epoch epoch,
       MonotonicTime since,
@@ -185,7 +185,8 @@ public record EngineWork(
       Optional<EffectId> write,
       String told,
       Holding holding,
-      Restarts restarts) {
+      Restarts restarts)
+      implements EngineWorkTermBuilder.With {
     public static Term of(Epoch epoch, MonotonicTime now) {
       return new Term(
           epoch,
@@ -198,23 +199,19 @@ public record EngineWork(
     }
 
     public Term clearing(boolean clear) {
-      return new Term(epoch, since, cleared || clear, write, told, holding, restarts);
-    }
-
-    public Term writing(Optional<EffectId> next) {
-      return new Term(epoch, since, cleared, next, told, holding, restarts);
+      return withCleared(cleared || clear);
     }
 
     public Term telling(String sentence) {
-      return new Term(epoch, since, cleared, write, sentence, holding, restarts);
+      return withTold(sentence);
     }
 
     public Term with(Holding next) {
-      return new Term(epoch, since, cleared, write, told, next, restarts);
+      return withHolding(next);
     }
 
     public Term with(Restarts next) {
-      return new Term(epoch, since, cleared, write, told, holding, next);
+      return withRestarts(next);
     }
   }
 
@@ -283,27 +280,27 @@ public record EngineWork(
   public record Begun(String request, MonotonicTime at) {}
 
   public EngineWork with(Probes next) {
-    return new EngineWork(next, run, copying, term, handover, trouble, failedHere);
+    return withLooks(next);
   }
 
   public EngineWork with(Run next) {
-    return new EngineWork(looks, next, copying, term, handover, trouble, failedHere);
+    return withRun(next);
   }
 
   public EngineWork with(Copying next) {
-    return new EngineWork(looks, run, next, term, handover, trouble, failedHere);
+    return withCopying(next);
   }
 
   public EngineWork with(Term next) {
-    return new EngineWork(looks, run, copying, next, handover, trouble, failedHere);
+    return withTerm(next);
   }
 
   public EngineWork with(Handover next) {
-    return new EngineWork(looks, run, copying, term, next, trouble, failedHere);
+    return withHandover(next);
   }
 
   public EngineWork with(Optional<Trouble> next, Optional<MonotonicTime> failed) {
-    return new EngineWork(looks, run, copying, term, handover, next, failed);
+    return with().trouble(next).failedHere(failed).build();
   }
 
   boolean awaits(EffectId effect) {

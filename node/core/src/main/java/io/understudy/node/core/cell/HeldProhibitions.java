@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.EffectId;
@@ -24,12 +25,14 @@ import java.util.stream.Stream;
  * @param expiry the count of those on record that have a time
  */
 @Immutable
+@RecordBuilder
 public record HeldProhibitions(
     ImmutableList<Prohibition> held,
     MonotonicTime newsAt,
     Saving saving,
     Recording recording,
-    Expiry expiry) {
+    Expiry expiry)
+    implements HeldProhibitionsBuilder.With {
 
   /** The limit for each kind. A script may repeat a halt for as long as there is no quorum. */
   public static final int HELD_MAX = 4;
@@ -87,9 +90,7 @@ public record HeldProhibitions(
               .min(Comparator.comparing(one -> one.lasts().orElseThrow()))
               .orElse(alike.get(HELD_MAX - 1)));
     }
-    return all.equals(held)
-        ? this
-        : new HeldProhibitions(ImmutableList.copyOf(all), now, saving, recording, expiry);
+    return all.equals(held) ? this : with().held(ImmutableList.copyOf(all)).newsAt(now).build();
   }
 
   /** Drops those that are on record: from then on the record says whether they are in force. */
@@ -98,7 +99,7 @@ public record HeldProhibitions(
         held.stream()
             .filter(one -> !recorded.records(one.kind(), one.requestId()))
             .collect(toImmutableList());
-    return new HeldProhibitions(rest, newsAt, saving, recording, expiry);
+    return withHeld(rest);
   }
 
   /** These were read from the state directory. */
@@ -111,15 +112,15 @@ public record HeldProhibitions(
   }
 
   public HeldProhibitions saving(Saving next) {
-    return new HeldProhibitions(held, newsAt, next, recording, expiry);
+    return withSaving(next);
   }
 
   public HeldProhibitions recording(Recording next) {
-    return new HeldProhibitions(held, newsAt, saving, next, expiry);
+    return withRecording(next);
   }
 
   public HeldProhibitions expiry(Expiry next) {
-    return new HeldProhibitions(held, newsAt, saving, recording, next);
+    return withExpiry(next);
   }
 
   /** After a failure the files may hold the old or the new state. */

@@ -1,6 +1,7 @@
 package io.understudy.node.core.cell;
 
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -144,6 +145,7 @@ public sealed interface LoggingIn extends Stage {
 
   /** The driver logs in; it may ask for codes. */
   @Immutable
+  @RecordBuilder
   record Submitting(
       Tries tries,
       String attempt,
@@ -151,27 +153,27 @@ public sealed interface LoggingIn extends Stage {
       int codesGranted,
       int operatorCodesUsed,
       Optional<CodeGrant> grant)
-      implements LoggingIn {
+      implements LoggingIn, LoggingInSubmittingBuilder.With {
     public static Submitting from(Tries tries, String attempt, EffectId login, int operatorCodes) {
       return new Submitting(tries, attempt, login, 0, operatorCodes, Optional.empty());
     }
 
     /** After a code was granted or refused; none is being recorded. */
     public Submitting withCodes(int granted, int operatorCodes) {
-      return new Submitting(tries, attempt, login, granted, operatorCodes, Optional.empty());
+      return with()
+          .codesGranted(granted)
+          .operatorCodesUsed(operatorCodes)
+          .grant(Optional.empty())
+          .build();
     }
 
     public Submitting withoutWrite() {
       return withGrant(grant.map(g -> new CodeGrant(g.step(), Optional.empty())));
     }
 
-    public Submitting withGrant(Optional<CodeGrant> value) {
-      return new Submitting(tries, attempt, login, codesGranted, operatorCodesUsed, value);
-    }
-
     @Override
     public Submitting with(Tries value) {
-      return new Submitting(value, attempt, login, codesGranted, operatorCodesUsed, grant);
+      return withTries(value);
     }
   }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Lease;
@@ -50,6 +51,7 @@ import java.util.function.Predicate;
  * @param unusableInputs what the last check of the configuration's programs and ports found
  */
 @Immutable
+@RecordBuilder
 public record Observations(
     boolean connected,
     boolean stopRequested,
@@ -69,7 +71,8 @@ public record Observations(
     ImmutableList<Observation.CommandReceived> commands,
     ImmutableList<Observation.RelinquishRequested> relinquishments,
     ImmutableList<Observation.ProhibitionsLearned> prohibitions,
-    ImmutableList<UnusableInput> unusableInputs) {
+    ImmutableList<UnusableInput> unusableInputs)
+    implements ObservationsBuilder.With {
   private static final Duration ABSENT_KEPT = Duration.ofHours(24);
 
   /** When a node's record last moved, by its clock and by ours. */
@@ -111,59 +114,52 @@ public record Observations(
   /** These observations and one more. Pure. */
   public Observations with(Observation observation, Now now) {
     return switch (observation) {
-      case Observation.Connected _ -> edit().connected(true).readWanted(true).build();
-      case Observation.Suspended _ -> edit().connected(false).build();
+      case Observation.Connected _ -> with().connected(true).readWanted(true).build();
+      case Observation.Suspended _ -> withConnected(false);
       case Observation.SessionExpired _ ->
-          edit().connected(false).lease(Optional.empty()).readWanted(true).build();
-      case Observation.CoordinationChanged _ -> edit().readWanted(true).build();
-      case Observation.StopRequested _ -> edit().stopRequested(true).build();
+          with().connected(false).lease(Optional.empty()).readWanted(true).build();
+      case Observation.CoordinationChanged _ -> withReadWanted(true);
+      case Observation.StopRequested _ -> withStopRequested(true);
       case Observation.LeaseRenewed renewed ->
-          edit()
+          withOutcome(renewed.effect(), renewed)
               .lease(
                   Optional.of(
                       Lease.renewed(
                           lease, renewed.session(), renewed.sentAt(), renewed.writtenAt())))
-              .outcome(renewed.effect(), renewed)
               .build();
       case Observation.CoordinationRead read -> withRead(read, now);
-      case Observation.EffectFinished finished ->
-          edit().outcome(finished.effect(), finished).build();
+      case Observation.EffectFinished finished -> withOutcome(finished.effect(), finished).build();
       case Observation.WriteFinished finished ->
-          edit().outcome(finished.effect(), finished).readWanted(true).build();
-      case Observation.PeerProbed probed -> edit().outcome(probed.effect(), probed).build();
-      case Observation.LoginFinished finished ->
-          edit().outcome(finished.effect(), finished).build();
+          withOutcome(finished.effect(), finished).readWanted(true).build();
+      case Observation.PeerProbed probed -> withOutcome(probed.effect(), probed).build();
+      case Observation.LoginFinished finished -> withOutcome(finished.effect(), finished).build();
       case Observation.PositionsCompared compared ->
-          edit().outcome(compared.effect(), compared).build();
-      case Observation.EngineProbed probed -> edit().outcome(probed.effect(), probed).build();
-      case Observation.SnapshotTaken taken -> edit().outcome(taken.effect(), taken).build();
+          withOutcome(compared.effect(), compared).build();
+      case Observation.EngineProbed probed -> withOutcome(probed.effect(), probed).build();
+      case Observation.SnapshotTaken taken -> withOutcome(taken.effect(), taken).build();
       case Observation.AccountRead read -> withAccount(read, now);
       case Observation.RefusalsCounted counted ->
-          edit().refusals(put(refusals, counted.gateway(), counted.refusals())).build();
+          withRefusals(put(refusals, counted.gateway(), counted.refusals()));
       case Observation.GatewayProbed probed ->
-          edit()
+          withOutcome(probed.effect(), probed)
               .gateways(
                   put(
                       gateways,
                       probed.gateway(),
                       new GatewayProbe(probed.status(), probed.effect(), now.monotonic())))
-              .outcome(probed.effect(), probed)
               .build();
       case Observation.CodeRequested requested ->
-          edit().codeRequests(put(codeRequests, requested.login(), requested.count())).build();
+          withCodeRequests(put(codeRequests, requested.login(), requested.count()));
       case Observation.OperatorCodeArrived arrived ->
-          edit().operatorCodes(put(operatorCodes, arrived.gateway(), arrived.count())).build();
-      case Observation.SecretsRead read ->
-          edit().secrets(put(secrets, read.gateway(), read.held())).build();
-      case Observation.BooksRead read ->
-          edit().books(put(books, read.gateway(), read.books())).build();
-      case Observation.InputsChecked checked -> edit().unusableInputs(checked.unusable()).build();
-      case Observation.CommandReceived received ->
-          edit().commands(append(commands, received)).build();
+          withOperatorCodes(put(operatorCodes, arrived.gateway(), arrived.count()));
+      case Observation.SecretsRead read -> withSecrets(put(secrets, read.gateway(), read.held()));
+      case Observation.BooksRead read -> withBooks(put(books, read.gateway(), read.books()));
+      case Observation.InputsChecked checked -> withUnusableInputs(checked.unusable());
+      case Observation.CommandReceived received -> withCommands(append(commands, received));
       case Observation.ProhibitionsLearned learned ->
-          edit().prohibitions(append(prohibitions, learned)).build();
+          withProhibitions(append(prohibitions, learned));
       case Observation.RelinquishRequested requested ->
-          edit().relinquishments(append(others(requested), requested)).build();
+          with().relinquishments(append(others(requested), requested)).build();
     };
   }
 
@@ -202,7 +198,7 @@ public record Observations(
 
   /** Forgets what is no longer awaited: outcomes of other effects, and what was answered. */
   private Observations retaining(Predicate<EffectId> awaited, ImmutableSet<Long> answeredCalls) {
-    return edit()
+    return with()
         .outcomes(keep(outcomes, awaited))
         .codeRequests(keep(codeRequests, awaited))
         .prohibitions(ImmutableList.of())
@@ -214,11 +210,11 @@ public record Observations(
 
   /** The read was begun: what changes from now on wants another one. */
   public Observations readBegun() {
-    return edit().readWanted(false).build();
+    return withReadWanted(false);
   }
 
   private Observations withRead(Observation.CoordinationRead read, Now now) {
-    Editor next = edit().outcome(read.effect(), read);
+    ObservationsBuilder next = withOutcome(read.effect(), read);
     if (read.snapshot().isEmpty()) {
       return next.readWanted(true).build();
     }
@@ -231,7 +227,7 @@ public record Observations(
 
   /** A failed read leaves the last one, whose age shows the failure. */
   private Observations withAccount(Observation.AccountRead read, Now now) {
-    Editor next = edit().outcome(read.effect(), read);
+    ObservationsBuilder next = withOutcome(read.effect(), read);
     return read.reading()
         .map(reading -> new AccountSnapshot(reading, now.monotonic(), now.wall()))
         .map(account -> next.accounts(put(accounts, read.gateway(), account)))
@@ -296,175 +292,7 @@ public record Observations(
     return ImmutableList.<T>builder().addAll(list).add(value).build();
   }
 
-  private Editor edit() {
-    return new Editor(this);
-  }
-
-  /** A copy under construction; lives within one fold. */
-  private static final class Editor {
-    private boolean connected;
-    private boolean stopRequested;
-    private boolean readWanted;
-    private Optional<Lease> lease;
-    private Optional<CoordinationSnapshot> snapshot;
-    private MonotonicTime snapshotStartedAt;
-    private ImmutableSortedMap<NodeId, Contact> contacts;
-    private ImmutableMap<GatewayId, GatewayProbe> gateways;
-    private ImmutableMap<GatewayId, AccountSnapshot> accounts;
-    private ImmutableMap<GatewayId, HeldSecrets> secrets;
-    private ImmutableMap<GatewayId, BooksState> books;
-    private ImmutableMap<GatewayId, RelayRecord.Refusals> refusals;
-    private ImmutableMap<EffectId, Observation> outcomes;
-    private ImmutableMap<EffectId, Integer> codeRequests;
-    private ImmutableMap<GatewayId, Integer> operatorCodes;
-    private ImmutableList<Observation.CommandReceived> commands;
-    private ImmutableList<Observation.RelinquishRequested> relinquishments;
-    private ImmutableList<Observation.ProhibitionsLearned> prohibitions;
-    private ImmutableList<UnusableInput> unusableInputs;
-
-    Editor(Observations from) {
-      connected = from.connected;
-      stopRequested = from.stopRequested;
-      readWanted = from.readWanted;
-      lease = from.lease;
-      snapshot = from.snapshot;
-      snapshotStartedAt = from.snapshotStartedAt;
-      contacts = from.contacts;
-      gateways = from.gateways;
-      accounts = from.accounts;
-      secrets = from.secrets;
-      books = from.books;
-      refusals = from.refusals;
-      outcomes = from.outcomes;
-      codeRequests = from.codeRequests;
-      operatorCodes = from.operatorCodes;
-      commands = from.commands;
-      relinquishments = from.relinquishments;
-      prohibitions = from.prohibitions;
-      unusableInputs = from.unusableInputs;
-    }
-
-    Editor connected(boolean value) {
-      connected = value;
-      return this;
-    }
-
-    Editor stopRequested(boolean value) {
-      stopRequested = value;
-      return this;
-    }
-
-    Editor readWanted(boolean value) {
-      readWanted = value;
-      return this;
-    }
-
-    Editor lease(Optional<Lease> value) {
-      lease = value;
-      return this;
-    }
-
-    Editor snapshot(Optional<CoordinationSnapshot> value) {
-      snapshot = value;
-      return this;
-    }
-
-    Editor snapshotStartedAt(MonotonicTime value) {
-      snapshotStartedAt = value;
-      return this;
-    }
-
-    Editor contacts(ImmutableSortedMap<NodeId, Contact> value) {
-      contacts = value;
-      return this;
-    }
-
-    Editor gateways(ImmutableMap<GatewayId, GatewayProbe> value) {
-      gateways = value;
-      return this;
-    }
-
-    Editor refusals(ImmutableMap<GatewayId, RelayRecord.Refusals> value) {
-      refusals = value;
-      return this;
-    }
-
-    Editor accounts(ImmutableMap<GatewayId, AccountSnapshot> value) {
-      accounts = value;
-      return this;
-    }
-
-    Editor secrets(ImmutableMap<GatewayId, HeldSecrets> value) {
-      secrets = value;
-      return this;
-    }
-
-    Editor outcomes(ImmutableMap<EffectId, Observation> value) {
-      outcomes = value;
-      return this;
-    }
-
-    Editor outcome(EffectId effect, Observation value) {
-      outcomes = put(outcomes, effect, value);
-      return this;
-    }
-
-    Editor codeRequests(ImmutableMap<EffectId, Integer> value) {
-      codeRequests = value;
-      return this;
-    }
-
-    Editor operatorCodes(ImmutableMap<GatewayId, Integer> value) {
-      operatorCodes = value;
-      return this;
-    }
-
-    Editor commands(ImmutableList<Observation.CommandReceived> value) {
-      commands = value;
-      return this;
-    }
-
-    Editor relinquishments(ImmutableList<Observation.RelinquishRequested> value) {
-      relinquishments = value;
-      return this;
-    }
-
-    Editor prohibitions(ImmutableList<Observation.ProhibitionsLearned> value) {
-      prohibitions = value;
-      return this;
-    }
-
-    Editor books(ImmutableMap<GatewayId, BooksState> value) {
-      books = value;
-      return this;
-    }
-
-    Editor unusableInputs(ImmutableList<UnusableInput> value) {
-      unusableInputs = value;
-      return this;
-    }
-
-    Observations build() {
-      return new Observations(
-          connected,
-          stopRequested,
-          readWanted,
-          lease,
-          snapshot,
-          snapshotStartedAt,
-          contacts,
-          gateways,
-          accounts,
-          secrets,
-          books,
-          refusals,
-          outcomes,
-          codeRequests,
-          operatorCodes,
-          commands,
-          relinquishments,
-          prohibitions,
-          unusableInputs);
-    }
+  private ObservationsBuilder withOutcome(EffectId effect, Observation outcome) {
+    return with().outcomes(put(outcomes, effect, outcome));
   }
 }

@@ -2,6 +2,7 @@ package io.understudy.node.core.cell;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.ports.Observation;
@@ -21,13 +22,15 @@ import java.util.function.Predicate;
  * @param suspects what the last one found
  */
 @Immutable
+@RecordBuilder
 public record PositionWatch(
     Begun last,
     Absence absence,
     MonotonicTime endedAt,
     int round,
     ImmutableList<Discrepancy> suspects,
-    ImmutableList<Allowance> allowances) {
+    ImmutableList<Allowance> allowances)
+    implements PositionWatchBuilder.With {
   static final PositionWatch NONE =
       new PositionWatch(
           new Begun(Optional.empty(), false, 0, new MonotonicTime(0)),
@@ -56,16 +59,16 @@ public record PositionWatch(
   }
 
   public PositionWatch away(MonotonicTime probe) {
-    return new PositionWatch(last, absence.seenAt(probe), endedAt, 0, suspects, allowances);
+    return with().absence(absence.seenAt(probe)).round(0).build();
   }
 
   public PositionWatch back() {
-    return new PositionWatch(last, absence.over(), endedAt, round, suspects, allowances);
+    return withAbsence(absence.over());
   }
 
   public PositionWatch begun(Begun next, boolean established) {
     Absence now = established ? absence.comparing() : absence;
-    return new PositionWatch(next, now, endedAt, round, suspects, allowances);
+    return with().last(next).absence(now).build();
   }
 
   public PositionWatch ended(Observation.PositionsCompared end, MonotonicTime now) {
@@ -81,11 +84,11 @@ public record PositionWatch(
 
   /** The comparison that has just ended had a clear result. */
   public PositionWatch concluded() {
-    return new PositionWatch(last, absence.concluded(), endedAt, round, suspects, allowances);
+    return withAbsence(absence.concluded());
   }
 
   /** The gate shuts: the pauses begin short again. */
   public PositionWatch shut() {
-    return new PositionWatch(last, absence, endedAt, 1, suspects, allowances);
+    return withRound(1);
   }
 }

@@ -1,6 +1,7 @@
 package io.understudy.node.core.cell;
 
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
@@ -134,6 +135,7 @@ public sealed interface Stage
    * @param givenUp the wait is over with this result, whose verdict is being written
    */
   @Immutable
+  @RecordBuilder
   record Verifying(
       boolean strict,
       Optional<String> attempt,
@@ -141,7 +143,7 @@ public sealed interface Stage
       Optional<EffectId> write,
       Optional<LoginResult> givenUp,
       SessionWait patience)
-      implements Stage {
+      implements Stage, StageVerifyingBuilder.With {
     /** After a login page that reported success. */
     public static Verifying login(boolean strict, String attempt, MonotonicTime now) {
       return new Verifying(
@@ -165,20 +167,20 @@ public sealed interface Stage
     }
 
     public Verifying with(SessionWait value) {
-      return new Verifying(strict, attempt, reopen, write, givenUp, value);
+      return withPatience(value);
     }
 
     public Verifying with(Optional<EffectId> opening, SessionWait value) {
-      return new Verifying(strict, attempt, opening, write, givenUp, value);
+      return with().reopen(opening).patience(value).build();
     }
 
     public Verifying settling(Optional<EffectId> verdict, Optional<LoginResult> result) {
-      return new Verifying(strict, attempt, Optional.empty(), verdict, result, patience);
+      return with().reopen(Optional.empty()).write(verdict).givenUp(result).build();
     }
 
     @Override
     public Verifying strictly() {
-      return new Verifying(true, attempt, reopen, write, givenUp, patience);
+      return withStrict(true);
     }
 
     @Override
@@ -197,12 +199,14 @@ public sealed interface Stage
    * @param ibkrWasAway a probe has found IBKR out of order meanwhile
    */
   @Immutable
+  @RecordBuilder
   record SessionWait(
       MonotonicTime since,
       MonotonicTime openAt,
       int openings,
       Optional<MonotonicTime> refusedSince,
-      boolean ibkrWasAway) {
+      boolean ibkrWasAway)
+      implements StageSessionWaitBuilder.With {
     /** Some sessions begin only on request, others by themselves within seconds. */
     public static final Duration OPENING_PAUSE = Duration.ofSeconds(10);
 
@@ -216,15 +220,15 @@ public sealed interface Stage
     }
 
     public SessionWait opening() {
-      return new SessionWait(since, openAt, openings + 1, refusedSince, ibkrWasAway);
+      return withOpenings(openings + 1);
     }
 
     public SessionWait openedAt(MonotonicTime now) {
-      return new SessionWait(since, now.plus(OPENING_PAUSE), openings, refusedSince, ibkrWasAway);
+      return withOpenAt(now.plus(OPENING_PAUSE));
     }
 
     public SessionWait refused(Optional<MonotonicTime> from) {
-      return new SessionWait(since, openAt, openings, from, ibkrWasAway);
+      return withRefusedSince(from);
     }
   }
 

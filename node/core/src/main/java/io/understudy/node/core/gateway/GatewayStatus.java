@@ -1,6 +1,7 @@
 package io.understudy.node.core.gateway;
 
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param program empty for a driver without a program, and before the program's first start
  */
 @Immutable
+@RecordBuilder
 public record GatewayStatus(
     ProcessState process,
     SessionState session,
@@ -31,7 +33,8 @@ public record GatewayStatus(
     Reach reach,
     SettingsCheck settings,
     Optional<String> openWindow,
-    Optional<ProgramReport> program) {
+    Optional<ProgramReport> program)
+    implements GatewayStatusBuilder.With {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
           ProcessState.UNKNOWN,
@@ -64,47 +67,15 @@ public record GatewayStatus(
   }
 
   public GatewayStatus with(Reach value) {
-    return new GatewayStatus(
-        process,
-        session,
-        detail,
-        brokerClockOffset,
-        shutOutUntil,
-        value,
-        settings,
-        openWindow,
-        program);
+    return withReach(value);
   }
 
   public GatewayStatus with(SettingsCheck value) {
-    return new GatewayStatus(
-        process,
-        session,
-        detail,
-        brokerClockOffset,
-        shutOutUntil,
-        reach,
-        value,
-        openWindow,
-        program);
-  }
-
-  public GatewayStatus withOpenWindow(Optional<String> title) {
-    return new GatewayStatus(
-        process, session, detail, brokerClockOffset, shutOutUntil, reach, settings, title, program);
+    return withSettings(value);
   }
 
   public GatewayStatus with(ProgramReport value) {
-    return new GatewayStatus(
-        process,
-        session,
-        detail,
-        brokerClockOffset,
-        shutOutUntil,
-        reach,
-        settings,
-        openWindow,
-        value.ifAny());
+    return withProgram(value.ifAny());
   }
 
   public static GatewayStatus of(ProcessState process, SessionState session, String detail) {
@@ -138,17 +109,7 @@ public record GatewayStatus(
 
   /** Whether both say the same. IBKR's clock is measured to a second, and only a login uses it. */
   public boolean sameAs(GatewayStatus other) {
-    return other.equals(
-        new GatewayStatus(
-            process,
-            session,
-            detail,
-            other.brokerClockOffset,
-            shutOutUntil,
-            reach,
-            settings,
-            openWindow,
-            program));
+    return other.equals(withBrokerClockOffset(other.brokerClockOffset));
   }
 
   public boolean usable() {

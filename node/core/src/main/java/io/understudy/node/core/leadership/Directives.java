@@ -2,6 +2,7 @@ package io.understudy.node.core.leadership;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  *     newest request of each prohibition in force always stays, because it has the end
  */
 @Immutable
+@RecordBuilder
 public record Directives(
     boolean paused,
     boolean loggedOut,
@@ -34,7 +36,8 @@ public record Directives(
     String reconcileRequest,
     ImmutableList<String> acceptedDiscrepancies,
     Epoch acceptedEpoch,
-    ImmutableList<CompletedRequest> completed) {
+    ImmutableList<CompletedRequest> completed)
+    implements DirectivesBuilder.With {
   public static final int COMPLETED_MAX = 64;
 
   /**
@@ -75,6 +78,7 @@ public record Directives(
    *     record
    */
   @Immutable
+  @RecordBuilder
   public record CompletedRequest(
       String requestId,
       String command,
@@ -84,7 +88,8 @@ public record Directives(
       Instant at,
       Optional<Duration> lasts,
       Duration counted,
-      Optional<Duration> asked) {
+      Optional<Duration> asked)
+      implements DirectivesCompletedRequestBuilder.With {
     /** One without a time. */
     public CompletedRequest(
         String requestId, String command, String operator, String reason, Epoch epoch, Instant at) {
@@ -100,19 +105,13 @@ public record Directives(
           Optional.empty());
     }
 
-    public CompletedRequest withCounted(Duration time) {
-      return new CompletedRequest(
-          requestId, command, operator, reason, epoch, at, lasts, time, asked);
-    }
-
     private boolean givesOrEndsProhibition() {
       return Stream.of(Prohibition.Kind.values())
           .anyMatch(kind -> kind.command().equals(command) || kind.opposite().equals(command));
     }
 
     private CompletedRequest withoutReason() {
-      return new CompletedRequest(
-          requestId, command, operator, "", epoch, at, lasts, counted, asked);
+      return withReason("");
     }
   }
 
@@ -171,54 +170,6 @@ public record Directives(
     return all;
   }
 
-  public Directives withPaused(boolean value) {
-    return new Directives(
-        value,
-        loggedOut,
-        tradingHalted,
-        switchover,
-        reconcileRequest,
-        acceptedDiscrepancies,
-        acceptedEpoch,
-        completed);
-  }
-
-  public Directives withLoggedOut(boolean value) {
-    return new Directives(
-        paused,
-        value,
-        tradingHalted,
-        switchover,
-        reconcileRequest,
-        acceptedDiscrepancies,
-        acceptedEpoch,
-        completed);
-  }
-
-  public Directives withTradingHalted(boolean value) {
-    return new Directives(
-        paused,
-        loggedOut,
-        value,
-        switchover,
-        reconcileRequest,
-        acceptedDiscrepancies,
-        acceptedEpoch,
-        completed);
-  }
-
-  public Directives withSwitchover(Optional<Switchover> value) {
-    return new Directives(
-        paused,
-        loggedOut,
-        tradingHalted,
-        value,
-        reconcileRequest,
-        acceptedDiscrepancies,
-        acceptedEpoch,
-        completed);
-  }
-
   /**
    * With a request to compare positions again, and to accept these discrepancies (by id) in this
    * epoch, besides those that were accepted in it before.
@@ -231,8 +182,11 @@ public record Directives(
             .distinct()
             .limit(ACCEPTED_MAX)
             .collect(ImmutableList.toImmutableList());
-    return new Directives(
-        paused, loggedOut, tradingHalted, switchover, requestId, all, epoch, completed);
+    return with()
+        .reconcileRequest(requestId)
+        .acceptedDiscrepancies(all)
+        .acceptedEpoch(epoch)
+        .build();
   }
 
   public Directives withCompleted(CompletedRequest request) {
@@ -241,7 +195,7 @@ public record Directives(
     int newest = Math.max(0, all.size() - COMPLETED_MAX);
     List<CompletedRequest> older = new ArrayList<>(all.subList(0, newest));
     older.removeIf(one -> !one.givesOrEndsProhibition());
-    Directives whole = withRequests(all);
+    Directives whole = withCompleted(all);
     List<CompletedRequest> withTheEnd =
         Stream.of(Prohibition.Kind.values()).flatMap(kind -> whole.inForce(kind).limit(1)).toList();
     for (Iterator<CompletedRequest> oldest = older.iterator(); older.size() > OLDER_MAX; ) {
@@ -250,22 +204,10 @@ public record Directives(
       }
     }
     older.replaceAll(CompletedRequest::withoutReason);
-    return withRequests(
+    return withCompleted(
         ImmutableList.<CompletedRequest>builder()
             .addAll(older)
             .addAll(all.subList(newest, all.size()))
             .build());
-  }
-
-  public Directives withRequests(ImmutableList<CompletedRequest> requests) {
-    return new Directives(
-        paused,
-        loggedOut,
-        tradingHalted,
-        switchover,
-        reconcileRequest,
-        acceptedDiscrepancies,
-        acceptedEpoch,
-        requests);
   }
 }

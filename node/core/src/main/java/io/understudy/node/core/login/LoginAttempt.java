@@ -1,6 +1,7 @@
 package io.understudy.node.core.login;
 
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.time.Instant;
  * @param byTool it was a start of the user's login tool, which submits by itself
  */
 @Immutable
+@RecordBuilder
 public record LoginAttempt(
     String id,
     NodeId node,
@@ -28,7 +30,8 @@ public record LoginAttempt(
     boolean secondCode,
     boolean overruled,
     boolean yields,
-    boolean byTool) {
+    boolean byTool)
+    implements LoginAttemptBuilder.With {
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
     this(id, node, epoch, at, verdict, true, false, false, false, false, false);
@@ -59,34 +62,16 @@ public record LoginAttempt(
     return verdict != Verdict.SUCCEEDED && verdict != Verdict.NOT_SUBMITTED;
   }
 
-  public LoginAttempt withVerdict(Verdict value) {
-    return new LoginAttempt(
-        id, node, epoch, at, value, unproven, ibkrFault, secondCode, overruled, yields, byTool);
-  }
-
   LoginAttempt withIbkrFault() {
-    return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, true, secondCode, overruled, yields, byTool);
+    return withIbkrFault(true);
   }
 
   LoginAttempt withSecondCode() {
-    return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, ibkrFault, true, overruled, yields, byTool);
+    return withSecondCode(true);
   }
 
   LoginAttempt withOverruled() {
-    return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, true, yields, byTool);
-  }
-
-  public LoginAttempt withYields(boolean value) {
-    return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, overruled, value, byTool);
-  }
-
-  public LoginAttempt withByTool(boolean value) {
-    return new LoginAttempt(
-        id, node, epoch, at, verdict, unproven, ibkrFault, secondCode, overruled, yields, value);
+    return withOverruled(true);
   }
 
   /** How many failed logins IBKR may count for it. */
@@ -96,7 +81,6 @@ public record LoginAttempt(
 
   /** It has led to a stable service, or its end was intended. */
   public LoginAttempt proven() {
-    return new LoginAttempt(
-        id, node, epoch, at, verdict, false, ibkrFault, secondCode, overruled, yields, byTool);
+    return withUnproven(false);
   }
 }

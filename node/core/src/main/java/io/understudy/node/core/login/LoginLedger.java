@@ -2,6 +2,7 @@ package io.understudy.node.core.login;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param secrets the newest value of each secret, at most {@link #SECRETS_MAX}
  */
 @Immutable
+@RecordBuilder
 public record LoginLedger(
     ImmutableList<LoginAttempt> attempts,
     ImmutableList<TotpStep> steps,
@@ -32,7 +34,8 @@ public record LoginLedger(
     String lockReason,
     Optional<Instant> lastSuccess,
     ImmutableList<NodeLogin> logins,
-    ImmutableList<SecretMark> secrets) {
+    ImmutableList<SecretMark> secrets)
+    implements LoginLedgerBuilder.With {
   public static final int ATTEMPTS_MAX = 32;
   public static final int NODES_MAX = 16;
 
@@ -85,14 +88,8 @@ public record LoginLedger(
 
   /** Marks all logins so far as having led to a stable service. */
   public LoginLedger proven() {
-    return new LoginLedger(
-        attempts.stream().map(LoginAttempt::proven).collect(ImmutableList.toImmutableList()),
-        steps,
-        lockedUntil,
-        lockReason,
-        lastSuccess,
-        logins,
-        secrets);
+    return withAttempts(
+        attempts.stream().map(LoginAttempt::proven).collect(ImmutableList.toImmutableList()));
   }
 
   /** With the note that IBKR gave the attempt of that id no clear answer. */
@@ -109,16 +106,10 @@ public record LoginLedger(
   }
 
   private LoginLedger changing(String id, UnaryOperator<LoginAttempt> change) {
-    return new LoginLedger(
+    return withAttempts(
         attempts.stream()
             .map(attempt -> attempt.id().equals(id) ? change.apply(attempt) : attempt)
-            .collect(ImmutableList.toImmutableList()),
-        steps,
-        lockedUntil,
-        lockReason,
-        lastSuccess,
-        logins,
-        secrets);
+            .collect(ImmutableList.toImmutableList()));
   }
 
   public Optional<LoginAttempt> attempt(String id) {
@@ -129,14 +120,10 @@ public record LoginLedger(
   public LoginLedger withAttempt(LoginAttempt attempt) {
     ImmutableList<LoginAttempt> all =
         ImmutableList.<LoginAttempt>builder().addAll(attempts).add(attempt).build();
-    return new LoginLedger(
-        all.size() > ATTEMPTS_MAX ? without(all, leastImportant(all)) : all,
-        steps,
-        lockedUntil,
-        lockReason,
-        lastSuccess,
-        withSuccesses(attempts, logins),
-        secrets);
+    return with()
+        .attempts(all.size() > ATTEMPTS_MAX ? without(all, leastImportant(all)) : all)
+        .logins(withSuccesses(attempts, logins))
+        .build();
   }
 
   /** When a login from that node last succeeded, as far as the ledger knows. */
@@ -158,14 +145,12 @@ public record LoginLedger(
   /** With the note that that node's address must be confirmed with IBKR. */
   public LoginLedger withUnconfirmed(NodeId node, Instant since) {
     NodeLogin login = new NodeLogin(node, lastLogin(node), Optional.of(since));
-    return new LoginLedger(
-        attempts, steps, lockedUntil, lockReason, lastSuccess, with(logins, login), secrets);
+    return withLogins(with(logins, login));
   }
 
   /** An operator has confirmed the addresses, or tests whether that is needed. */
   public LoginLedger withAddressesConfirmed() {
-    return new LoginLedger(
-        attempts, steps, lockedUntil, lockReason, lastSuccess, confirmed(logins), secrets);
+    return withLogins(confirmed(logins));
   }
 
   private static ImmutableList<NodeLogin> confirmed(ImmutableList<NodeLogin> logins) {
@@ -236,17 +221,15 @@ public record LoginLedger(
             .map(attempt -> attempt.id().equals(id) ? attempt.withVerdict(verdict) : attempt)
             .collect(ImmutableList.toImmutableList());
     boolean succeeded = verdict == LoginAttempt.Verdict.SUCCEEDED;
-    return new LoginLedger(
-        settled,
-        steps,
-        lockedUntil,
-        lockReason,
-        succeeded ? Optional.of(at) : lastSuccess,
-        attempt(id)
-            .filter(_ -> succeeded)
-            .map(attempt -> with(logins, NodeLogin.succeeded(attempt.node(), at)))
-            .orElse(logins),
-        secrets);
+    return with()
+        .attempts(settled)
+        .lastSuccess(succeeded ? Optional.of(at) : lastSuccess)
+        .logins(
+            attempt(id)
+                .filter(_ -> succeeded)
+                .map(attempt -> with(logins, NodeLogin.succeeded(attempt.node(), at)))
+                .orElse(logins))
+        .build();
   }
 
   public Optional<SecretMark> secret(String series) {
@@ -260,14 +243,7 @@ public record LoginLedger(
                 secrets.stream().filter(other -> !other.series().equals(mark.series())),
                 Stream.of(mark))
             .collect(ImmutableList.toImmutableList());
-    return new LoginLedger(
-        attempts,
-        steps,
-        lockedUntil,
-        lockReason,
-        lastSuccess,
-        logins,
-        all.subList(Math.max(0, all.size() - SECRETS_MAX), all.size()));
+    return withSecrets(all.subList(Math.max(0, all.size() - SECRETS_MAX), all.size()));
   }
 
   /** With the step used up, before its code is submitted. */
@@ -277,14 +253,7 @@ public record LoginLedger(
             .distinct()
             .sorted()
             .collect(ImmutableList.toImmutableList());
-    return new LoginLedger(
-        attempts,
-        all.subList(Math.max(0, all.size() - STEPS_MAX), all.size()),
-        lockedUntil,
-        lockReason,
-        lastSuccess,
-        logins,
-        secrets);
+    return withSteps(all.subList(Math.max(0, all.size() - STEPS_MAX), all.size()));
   }
 
   public Optional<TotpStep> lastStep() {
@@ -292,8 +261,7 @@ public record LoginLedger(
   }
 
   public LoginLedger locked(Instant until, String reason) {
-    return new LoginLedger(
-        attempts, steps, Optional.of(until), reason, lastSuccess, logins, secrets);
+    return with().lockedUntil(Optional.of(until)).lockReason(reason).build();
   }
 
   /** Why logins are locked, and until when. */

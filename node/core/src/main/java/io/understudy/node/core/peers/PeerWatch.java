@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param doubts suspicions and conditions
  */
 @Immutable
+@RecordBuilder
 public record PeerWatch(
     NodeId node,
     String address,
@@ -42,7 +44,8 @@ public record PeerWatch(
     Optional<MonotonicTime> answeredAt,
     Optional<Instant> handshakeAt,
     Optional<MonotonicTime> goneSince,
-    ImmutableSortedMap<PeerCondition.Type, Suspicion> doubts) {
+    ImmutableSortedMap<PeerCondition.Type, Suspicion> doubts)
+    implements PeerWatchBuilder.With {
   private static final int MISSES_MAX = 3;
 
   /** Enough to include one that was not delayed on its way. */
@@ -67,34 +70,16 @@ public record PeerWatch(
   public PeerWatch registered(String recordedAddress) {
     return goneSince.isEmpty() && address.equals(recordedAddress)
         ? this
-        : new PeerWatch(
-            node,
-            recordedAddress,
-            reachable,
-            misses,
-            since,
-            answers,
-            answeredAt,
-            address.equals(recordedAddress) ? handshakeAt : Optional.empty(),
-            Optional.empty(),
-            doubts);
+        : with()
+            .address(recordedAddress)
+            .handshakeAt(address.equals(recordedAddress) ? handshakeAt : Optional.empty())
+            .goneSince(Optional.empty())
+            .build();
   }
 
   /** Its record is missing in a read of coordination that has just arrived. */
   public PeerWatch gone(MonotonicTime now) {
-    return goneSince.isPresent()
-        ? this
-        : new PeerWatch(
-            node,
-            address,
-            reachable,
-            misses,
-            since,
-            answers,
-            answeredAt,
-            handshakeAt,
-            Optional.of(now),
-            doubts);
+    return goneSince.isPresent() ? this : withGoneSince(Optional.of(now));
   }
 
   /** Another probe has ended. */
@@ -149,17 +134,7 @@ public record PeerWatch(
                       .orElseGet(() -> Suspicion.arisen(type, sentence.get(), now.monotonic())));
       after.ifPresent(doubt -> next.put(type, doubt));
     }
-    return new PeerWatch(
-        node,
-        address,
-        reachable,
-        misses,
-        since,
-        answers,
-        answeredAt,
-        handshakeAt,
-        goneSince,
-        next.buildOrThrow());
+    return withDoubts(next.buildOrThrow());
   }
 
   /** Whether nothing about it is suspected. */

@@ -2,6 +2,7 @@ package io.understudy.node.core.positions;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.NodeId;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param basis empty from a version that does not report it
  */
 @Immutable
+@RecordBuilder
 public record ReconciliationReport(
     int compared,
     int differing,
@@ -30,7 +32,8 @@ public record ReconciliationReport(
     boolean unchecked,
     Optional<OrderListing> orders,
     Explanation explanation,
-    Optional<Basis> basis) {
+    Optional<Basis> basis)
+    implements ReconciliationReportBuilder.With {
   public static final int SHOWN_MAX = 20;
 
   /**
@@ -86,30 +89,12 @@ public record ReconciliationReport(
 
   /** The same with the orders that were open. */
   public ReconciliationReport with(OrderListing listing) {
-    return new ReconciliationReport(
-        compared,
-        differing,
-        discrepancies,
-        listing.count(),
-        expectedOpenOrders,
-        unchecked,
-        Optional.of(listing),
-        explanation,
-        basis);
+    return with().openOrders(listing.count()).orders(Optional.of(listing)).build();
   }
 
   /** For a final result, which a list that comes later can no longer complete. */
   public ReconciliationReport withoutPendingOrders() {
-    return new ReconciliationReport(
-        compared,
-        differing,
-        discrepancies,
-        openOrders,
-        expectedOpenOrders,
-        unchecked,
-        orders.filter(listing -> !listing.comesLater()),
-        explanation,
-        basis);
+    return withOrders(orders.filter(listing -> !listing.comesLater()));
   }
 
   /** The same with the orders of the earlier one, unless it has its own. */
@@ -122,30 +107,12 @@ public record ReconciliationReport(
   }
 
   public ReconciliationReport with(Basis value) {
-    return new ReconciliationReport(
-        compared,
-        differing,
-        discrepancies,
-        openOrders,
-        expectedOpenOrders,
-        unchecked,
-        orders,
-        explanation,
-        Optional.of(value));
+    return withBasis(Optional.of(value));
   }
 
   /** The same with only these discrepancies. */
   public ReconciliationReport assessed(ImmutableList<Discrepancy> remaining, Explanation why) {
-    return new ReconciliationReport(
-        compared,
-        remaining.size(),
-        remaining,
-        openOrders,
-        expectedOpenOrders,
-        unchecked,
-        orders,
-        why,
-        basis);
+    return with().differing(remaining.size()).discrepancies(remaining).explanation(why).build();
   }
 
   public boolean clean() {

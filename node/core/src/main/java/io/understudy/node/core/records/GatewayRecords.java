@@ -2,6 +2,7 @@ package io.understudy.node.core.records;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.drill.LastDrill;
 import io.understudy.node.core.engine.EngineHolder;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * checks.
  */
 @Immutable
+@RecordBuilder
 public record GatewayRecords(
     ElectionView election,
     Versioned<Optional<Claim>> claim,
@@ -27,7 +29,8 @@ public record GatewayRecords(
     Versioned<Directives> directives,
     Versioned<HighWaterMarks> marks,
     Versioned<LastDrill> drill,
-    Versioned<Optional<EngineHolder>> engine) {
+    Versioned<Optional<EngineHolder>> engine)
+    implements GatewayRecordsBuilder.With {
   /** The records of a gateway whose engine has never run. */
   public GatewayRecords(
       ElectionView election,
@@ -53,17 +56,7 @@ public record GatewayRecords(
     for (TotpStep step : used) {
       all = all.steps().contains(step) ? all : all.withStep(step);
     }
-    return all.equals(ledger.value())
-        ? this
-        : new GatewayRecords(
-            election,
-            claim,
-            custody,
-            new Versioned<>(all, ledger.version()),
-            directives,
-            marks,
-            drill,
-            engine);
+    return all.equals(ledger.value()) ? this : withLedger(new Versioned<>(all, ledger.version()));
   }
 
   /**
@@ -75,29 +68,13 @@ public record GatewayRecords(
   public GatewayRecords withFirstLoginOnRequest() {
     boolean isNew = claim.value().isEmpty() && directives.value().equals(Directives.NONE);
     return isNew
-        ? new GatewayRecords(
-            election,
-            claim,
-            custody,
-            ledger,
-            new Versioned<>(Directives.NONE.withLoggedOut(true), directives.version()),
-            marks,
-            drill,
-            engine)
+        ? withDirectives(new Versioned<>(Directives.NONE.withLoggedOut(true), directives.version()))
         : this;
   }
 
   /** As they are shown by a node that holds these prohibitions. Never written. */
   GatewayRecords withHeld(ImmutableList<Prohibition> held) {
-    return new GatewayRecords(
-        election,
-        claim,
-        custody,
-        ledger,
-        new Versioned<>(directives.value().withHeld(held), directives.version()),
-        marks,
-        drill,
-        engine);
+    return withDirectives(new Versioned<>(directives.value().withHeld(held), directives.version()));
   }
 
   /** Whether the gateway is logged out because no operator has let it log in yet. */

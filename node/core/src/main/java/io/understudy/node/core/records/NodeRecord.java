@@ -2,6 +2,7 @@ package io.understudy.node.core.records;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.leadership.Compliance;
@@ -40,6 +41,7 @@ public record NodeRecord(
    * version that does not report it. {@code engine}: empty if none is declared.
    */
   @Immutable
+  @RecordBuilder
   public record CellRecord(
       GatewayId gateway,
       Phase phase,
@@ -56,7 +58,8 @@ public record NodeRecord(
       RelayRecord relay,
       Optional<TermResults> results,
       Optional<Compliance> compliance,
-      Optional<EngineRecord> engine) {
+      Optional<EngineRecord> engine)
+      implements NodeRecordCellRecordBuilder.With {
     /**
      * A cell on a node that IBKR neither refuses nor distrusts, with a relay for this node alone.
      */
@@ -123,79 +126,17 @@ public record NodeRecord(
       return results.orElse(TermResults.NONE);
     }
 
-    public CellRecord withReason(Reason value) {
-      return with(phase, value, ready, gateOpen, session, reconciliation);
-    }
-
-    public CellRecord withGateOpen(boolean value) {
-      return with(phase, reason, ready, value, session, reconciliation);
-    }
-
-    public CellRecord withSession(GatewayStatus.SessionState value) {
-      return with(phase, reason, ready, gateOpen, value, reconciliation);
-    }
-
     public CellRecord withReconciliation(ReconciliationReport value) {
-      return with(phase, reason, ready, gateOpen, session, Optional.of(value));
-    }
-
-    public CellRecord withCompliance(Optional<Compliance> value) {
-      return with(value, engine);
+      return withReconciliation(Optional.of(value));
     }
 
     public CellRecord withEngine(EngineRecord value) {
-      return with(compliance, Optional.of(value));
-    }
-
-    private CellRecord with(Optional<Compliance> obeyed, Optional<EngineRecord> nextEngine) {
-      return new CellRecord(
-          gateway,
-          phase,
-          epoch,
-          phaseSince,
-          reason,
-          ready,
-          gateOpen,
-          process,
-          session,
-          gatewayDetail,
-          reconciliation,
-          access,
-          relay,
-          results,
-          obeyed,
-          nextEngine);
+      return withEngine(Optional.of(value));
     }
 
     /** The cell as a standby that could not take over. */
     public CellRecord notReady(Reason why) {
-      return with(Phase.STANDBY, why, false, false, session, reconciliation);
-    }
-
-    private CellRecord with(
-        Phase nextPhase,
-        Reason why,
-        boolean nowReady,
-        boolean open,
-        GatewayStatus.SessionState nextSession,
-        Optional<ReconciliationReport> report) {
-      return new CellRecord(
-          gateway,
-          nextPhase,
-          epoch,
-          phaseSince,
-          why,
-          nowReady,
-          open,
-          process,
-          nextSession,
-          gatewayDetail,
-          report,
-          access,
-          relay,
-          results,
-          compliance,
-          engine);
+      return with().phase(Phase.STANDBY).reason(why).ready(false).gateOpen(false).build();
     }
   }
 

@@ -2,6 +2,7 @@ package io.understudy.node.core.records;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.positions.ReconciliationReport;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param program its version, and the deadlines that IBKR has announced
  */
 @Immutable
+@RecordBuilder
 public record TermResults(
     String switchover,
     ImmutableList<Compared> comparisons,
@@ -28,7 +30,8 @@ public record TermResults(
     String settings,
     String remarks,
     Optional<String> openWindow,
-    Optional<ProgramReport> program) {
+    Optional<ProgramReport> program)
+    implements TermResultsBuilder.With {
   public static final TermResults NONE = claimedFor("");
 
   /** Few, because they are written with each renewal of the lease. */
@@ -66,16 +69,7 @@ public record TermResults(
   }
 
   public TermResults withSettings(String differences, String undeclared) {
-    return new TermResults(
-        switchover, comparisons, failure, differences, undeclared, openWindow, program);
-  }
-
-  public TermResults withOpenWindow(Optional<String> title) {
-    return new TermResults(switchover, comparisons, failure, settings, remarks, title, program);
-  }
-
-  public TermResults withProgram(Optional<ProgramReport> value) {
-    return new TermResults(switchover, comparisons, failure, settings, remarks, openWindow, value);
+    return with().settings(differences).remarks(undeclared).build();
   }
 
   public Optional<Compared> comparison(String requestId) {
@@ -85,14 +79,12 @@ public record TermResults(
   /** After a comparison; the request id is empty if no operator has ever asked for one. */
   public TermResults compared(String requestId, ReconciliationReport report) {
     Compared result = new Compared(requestId, report.differing(), Optional.empty());
-    return new TermResults(
-        switchover, with(result), Optional.empty(), settings, remarks, openWindow, program);
+    return with().comparisons(with(result)).failure(Optional.empty()).build();
   }
 
   public TermResults notCompared(String requestId, Failure why) {
     Compared result = new Compared(requestId, 0, Optional.of(why.sentence()));
-    return new TermResults(
-        switchover, with(result), Optional.of(why), settings, remarks, openWindow, program);
+    return with().comparisons(with(result)).failure(Optional.of(why)).build();
   }
 
   /** A request keeps its first result, so every reader gets the same answer. */

@@ -199,8 +199,8 @@ final class Mutants {
               Promise.STOP_BEFORE_RELEASE,
               10,
               "core/cell/CellMemory.java",
-              "withFailure(records().flatMap(r -> r.election().own()))",
-              "withFailure(Optional.empty())"),
+              "withFailedWith(records().flatMap(r -> r.election().own()))",
+              "withFailedWith(Optional.empty())"),
           // ---- the login
           new Mutant(
               "a node logs in with an outdated secret",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.Longs;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.sim.Search;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -161,6 +162,7 @@ final class Workshop {
             io.understudy.node.core.model.Now.class,
             Workshop.class,
             Splitter.class,
+            RecordBuilder.class,
             com.google.errorprone.annotations.Immutable.class,
             Nullable.class)) {
       CodeSource source = sample.getProtectionDomain().getCodeSource();

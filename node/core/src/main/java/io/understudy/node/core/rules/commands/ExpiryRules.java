@@ -146,7 +146,7 @@ final class ExpiryRules {
             .collect(toImmutableList());
     GuardedWrite.Update update =
         new GuardedWrite.DirectivesUpdate(
-            now.withRequests(requests), records.directives().version());
+            now.withCompleted(requests), records.directives().version());
     return cell.write(records, ImmutableList.of(), ImmutableList.of(update), Optional.empty());
   }
 

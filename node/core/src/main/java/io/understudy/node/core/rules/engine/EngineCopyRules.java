@@ -69,7 +69,7 @@ final class EngineCopyRules {
     engine.probeAgain();
     if (cell.outcome(task.effect()).orElseThrow() instanceof Observation.SnapshotTaken taken) {
       boolean overtaken = taken.stamp().last() && task.step() != Step.LAST_SNAPSHOT;
-      engine.keep(next.offering(Optional.of(taken.stamp()).filter(_ -> !overtaken)));
+      engine.keep(next.withOffer(Optional.of(taken.stamp()).filter(_ -> !overtaken)));
     } else if (cell.succeeded(task.effect())) {
       engine.keep(next);
       engine.tell(
@@ -103,7 +103,7 @@ final class EngineCopyRules {
     engine.keep(
         copying
             .doing(task, copying.nextAt())
-            .offering(copying.offer().filter(stamp -> !stamp.last()))
+            .withOffer(copying.offer().filter(stamp -> !stamp.last()))
             .failing(copying.failure().filter(failure -> failure.step() != Step.LAST_SNAPSHOT)));
   }
 

@@ -53,7 +53,7 @@ public final class EngineRules {
     EngineCopyRules.forgetLastIfItRuns(engine);
     EngineHandoverRules.observe(engine);
     if (engine.term().write().isPresent() && cell.settled(engine.term().write())) {
-      engine.keep(engine.term().writing(Optional.empty()));
+      engine.keep(engine.term().withWrite(Optional.empty()));
     }
     engine.keep(engine.term().clearing(engine.ended()));
   }
@@ -167,7 +167,7 @@ public final class EngineRules {
             cell.stillEntitled(records),
             ImmutableList.of(new GuardedWrite.EngineUpdate(own, records.engine().version())),
             stepChange(engine, inStep));
-    engine.keep(engine.term().writing(write));
+    engine.keep(engine.term().withWrite(write));
     if (!inStep.isEmpty()) {
       engine.keep(engine.term().with(engine.term().holding().naming(records.engine().version())));
     }
@@ -271,7 +271,7 @@ public final class EngineRules {
           Optional.of(cell.epoch())
               .filter(_ -> run.held() && EngineHandoverRules.switchesOver(engine));
       EffectId stop = cell.effect(id -> new Effect.StopEngine(id, cell.gateway(), patient));
-      engine.keep(run.calling(Optional.of(new EngineWork.Call(stop, true))));
+      engine.keep(run.withCall(Optional.of(new EngineWork.Call(stop, true))));
     }
   }
 
@@ -292,7 +292,7 @@ public final class EngineRules {
       }
       return;
     }
-    engine.keep(run.calling(Optional.empty()));
+    engine.keep(run.withCall(Optional.empty()));
     if (!succeeded && run.instance().isPresent()) {
       failed(engine, "could not start the engine: " + cell.failure(call.effect()));
     }

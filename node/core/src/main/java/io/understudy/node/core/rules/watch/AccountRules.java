@@ -37,7 +37,7 @@ public final class AccountRules {
 
   public static void apply(CellPass cell) {
     if (cell.phase() != Phase.SERVING && cell.accountPoll().silent()) {
-      cell.poll(cell.accountPoll().withSilence(false));
+      cell.poll(cell.accountPoll().withSilent(false));
     }
     if (!readIsOver(cell)) {
       return;
@@ -79,7 +79,7 @@ public final class AccountRules {
             && cell.phase() == Phase.SERVING;
     Duration pause = silent || (awaited && !before) ? SOON : EVERY;
     cell.poll(
-        cell.accountPoll().polled(cell.now.monotonic().plus(pause), awaited).withSilence(silent));
+        cell.accountPoll().polled(cell.now.monotonic().plus(pause), awaited).withSilent(silent));
     return true;
   }
 
