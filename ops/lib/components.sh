@@ -26,10 +26,13 @@ list_components() {
   ' "$ROOT/$1/target/bom.json"
 }
 
+# A list has the checksums of our own jars, too.
 lists_are_current() {
-  local list
-  for list in "$ROOT"/{node,controller}/target/bom.json; do
-    [ -s "$list" ] && [ -z "$(cd "$ROOT" && find . -name target -prune -o -name pom.xml -newer "$list" -print -quit)" ] || return 1
+  local target
+  build_is_current || return 1
+  for target in "$ROOT"/{node,controller}/target; do
+    [ -s "$target/bom.json" ] &&
+      [ -z "$(find "$ROOT/pom.xml" "$target/../pom.xml" "$target/lib" -type f -newer "$target/bom.json" -print -quit)" ] || return 1
   done
 }
 
@@ -37,7 +40,6 @@ lists_are_current() {
 build_with_lists() {
   lists_are_current || with_progress "Building, with the lists of components" \
     locked build build_all -q -Dunchecked -Dmaven.test.skip=true >&2 || die "the build failed, see above"
-  build_jars_if_needed
 }
 
 # Fails when a build made no list.

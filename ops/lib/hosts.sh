@@ -15,7 +15,7 @@ GROUP=understudy-lab-$(cksum <<<"$ROOT${LAB_SLOT:-}" | cut -d' ' -f1)
 LAB=/run/$GROUP
 LIBRARY=$ROOT/ops/lib
 PACKAGES=$ROOT/target/lab/packages${LAB_SLOT:+-$LAB_SLOT}
-CACHES=$ROOT/target/lab/caches
+CACHES=$ROOT/target/lab/caches${LAB_SLOT:+-$LAB_SLOT}
 # What a rented Debian has, and what the bundles' install scripts need from Debian: the hosts have no way to a mirror.
 ROOT_PACKAGES=systemd,systemd-sysv,dbus,udev,iproute2,procps,iputils-ping,openssh-server,ca-certificates,kmod,nftables,wireguard-tools,wireguard-go
 # Debian starts services of their own with these, which the lab does not need.
@@ -63,8 +63,10 @@ make_packages() {
 # Each host would make the same start-up caches. So they are made here once for a build, with the paths of a host.
 make_hosts_caches() {
   mkdir -p "$CACHES"
+  # What an interrupted run has left.
+  rm -rf "$CACHES"/{*.lock,work.*}
   # shellcheck disable=SC2016 # the inner shell expands its own arguments
-  locked caches unshare --mount --net bash -euc '
+  unshare --mount --net bash -euc '
     . "$1/ops/lib/java.sh"
     ip link set lo up
     mount -t tmpfs tmpfs /var/cache
@@ -72,7 +74,7 @@ make_hosts_caches() {
     mount --bind "$3" /var/cache/understudy
     for deb in "$2"/*.deb; do dpkg-deb -x "$deb" /var/cache/unpacked; done
     mount --bind /var/cache/unpacked/opt /opt
-    ensure_caches /opt/understudy "${PROGRAMS[@]}"' lab "$ROOT" "$PACKAGES" "$CACHES"
+    ensure_caches /opt/understudy "${PROGRAMS[@]}"' lab "$ROOT" "$PACKAGES" "$CACHES" || die "the hosts' caches could not be made, see above"
 }
 
 # An archive, because a folder below target/ would hold programs with the set-user-id bit, and modes that other programs might correct. Another list of packages is

@@ -110,13 +110,13 @@ version_is_current() {
 
 build_is_current() {
   local folder
-  version_is_current || return 1
+  version_is_current && [ -e "$ROOT/target/build-begun" ] || return 1
   for folder in {node,controller,ops/proof/{broker,lab}}/target/{lib,classes} node/{copier,undertaker}/target/classes; do
     [ -d "$ROOT/$folder" ] || return 1
   done
   # A folder is newer when a file was removed from it.
   [ -z "$(cd "$ROOT" && find pom.xml proto node controller ops -name target -prune \
-    -o \( -path '*/src/main/*' -o -path 'ops/host/*' -o -name pom.xml \) -newer target/built -print -quit)" ]
+    -o \( -path '*/src/main/*' -o -path 'ops/host/*' -o -name pom.xml \) -newer target/build-begun -print -quit)" ]
 }
 
 # Those with a start-up cache, the slowest first.
@@ -124,12 +124,13 @@ PROGRAMS=(node/bin/understudyd node/bin/understudy-zookeeper controller/bin/unde
 
 # ensure_caches FOLDER PROGRAM...: makes those that are outdated, side by side.
 ensure_caches() {
-  local program makers=()
+  local program maker makers=() status=0
   for program in "${@:2}"; do
-    "$1/$program" --ensure-cache </dev/null >&2 || echo "${program##*/} starts slower without its cache." >&2 &
+    "$1/$program" --ensure-cache </dev/null >&2 &
     makers+=($!)
   done
-  wait "${makers[@]}"
+  for maker in "${makers[@]}"; do wait "$maker" || status=1; done
+  return "$status"
 }
 
 # The compiler runs in Maven's JVM, and Error Prone needs its internals. A build needs less CPU time without the JVM's second compiler.
@@ -169,7 +170,10 @@ build_all() {
   # What the lab's programs share of their classes is made again by their next run.
   build_is_current || rm -rf "$ROOT/target/lab/classes"
   remove_stale_jars
+  # A file that is edited during the build must count as newer.
+  touch "$ROOT/target/build-begun.new"
   run_maven "$@" package || return
+  mv "$ROOT/target/build-begun.new" "$ROOT/target/build-begun"
   echo "$version" >"$ROOT/target/built"
 }
 
@@ -181,7 +185,7 @@ build_jars_if_needed() {
 # Builds without tests, unless the last build is newer than every source, and provides the start-up caches.
 build_if_needed() {
   build_jars_if_needed
-  locked build ensure_caches "$ROOT" "${PROGRAMS[@]}"
+  locked build ensure_caches "$ROOT" "${PROGRAMS[@]}" || echo "Without its cache, a program only starts more slowly." >&2
 }
 
 # Builds the core and its simulation alone, unless their sources are those of the last time.
@@ -190,7 +194,6 @@ build_simulation_if_needed() {
   sources=$(checksum_of pom.xml node/core)
   [ ! -e "$stamp" ] || [ "$(<"$stamp")" != "$sources" ] ||
     [ -n "$(find "$ROOT"/node/core/target/{,test-}classes -name '*.class' -newer "$stamp" -print -quit)" ] || return 0
-  remove_stale_jars
   with_progress "Building the simulation" locked build run_maven -q "${UNCHECKED[@]}" -DskipTests -pl node/core -am package >&2 ||
     die "the build failed, see above"
   echo "$sources" >"$stamp"

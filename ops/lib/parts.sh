@@ -4,7 +4,7 @@
 # The caller defines three functions of a part's name:
 #   kind_of     prints `lab` (two run at once), `search` (one runs beside the labs) or `alone`
 #   seed_of     prints the part's seed, or - if it has none; its second argument is a random one
-#   run_part    runs it, with SEED set, and with LAB_SLOT, in which two labs differ
+#   run_part    runs it, with SEED set, with LAB_SLOT, in which two labs differ, and with LAB_OUTPUT, a folder for its tables
 
 RESULTS=$ROOT/target/test-results
 # A line for each run: part, result, seed, commit, seconds, end.
@@ -16,7 +16,7 @@ declare -A RUNNING=()
 tested_commit() {
   local commit changes
   commit=$(git -C "$ROOT" rev-parse --short=8 --verify --quiet HEAD 2>/dev/null) || { checksum_of . | cut -c1-8; return; }
-  changes=$(cd "$ROOT" && git diff --binary HEAD && git ls-files -z --others --exclude-standard | xargs -0r cksum)
+  changes=$(cd "$ROOT" && git diff --binary HEAD -- . ':!ops/proof/model/passed.sha256' && git ls-files -z --others --exclude-standard | xargs -0r cksum)
   echo "$commit${changes:+"+$(cksum <<<"$changes" | cut -d' ' -f1)"}"
 }
 
@@ -47,11 +47,11 @@ record_result() { # PART RESULT SEED COMMIT SECONDS
   printf '%s\t%s\t%s\t%s\t%s\t%s\n' "$@" "$(date -u +%FT%TZ)" >>"$RESULTS_TABLE"
 }
 
-# A part that has not passed keeps its seed, so that a second try cannot hide the failure.
+# A part that has failed keeps its seed, so that a second try cannot hide the failure.
 run_and_record() { # PART SLOT
   local result seed commit status begun=$SECONDS log=$RESULTS/$1.log
   read -r _ result seed _ < <(last_result "$1")
-  [[ $result != passed && $seed != - ]] || seed=$(seed_of "$1" $((SRANDOM % 1000000)))
+  [[ ($result == FAILED || $result == unfinished) && $seed != - ]] || seed=$(seed_of "$1" $((SRANDOM % 1000000)))
   commit=$(tested_commit)
   record_result "$1" unfinished "$seed" "$commit" -
   echo "$1 began; its output is in ${log#"$ROOT/"}"
@@ -59,7 +59,8 @@ run_and_record() { # PART SLOT
   set +e
   (
     set -e
-    export LAB_SLOT=$2
+    exec 8>&-
+    export LAB_SLOT=$2 LAB_OUTPUT=$RESULTS/$1
     [ "$seed" = - ] || export SEED=$seed
     run_part "$1"
   ) </dev/null >"$log" 2>&1

@@ -55,8 +55,6 @@ public final class SampleEngine {
         false);
   }
 
-  
-
   public static EngineRecord afterAborting(String requestId, String why) {
     return of(
         Condition.RUNNING,

@@ -129,9 +129,9 @@ final class NamedKeysTest {
   @ValueSource(
       strings = {
         "node/src/main",
-"node/core/src/main",
-"node/copier/src/main",
-"node/undertaker/src/main",
+        "node/core/src/main",
+        "node/copier/src/main",
+        "node/undertaker/src/main",
         "controller/src/main",
         "ops/bundle/src/main",
         "ops/host",

@@ -1,4 +1,6 @@
-/** The part of the daemon's loop that the simulation runs too. The module {@code node} has the rest. */
+/**
+ * The part of the daemon's loop that the simulation runs too. The module {@code node} has the rest.
+ */
 @NullMarked
 package io.understudy.node.loop;
 

@@ -1,6 +1,5 @@
 package io.understudy.node.sim;
 
-import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import java.util.ArrayList;
 import java.util.List;

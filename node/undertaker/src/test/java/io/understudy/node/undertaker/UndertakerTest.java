@@ -1,16 +1,15 @@
 package io.understudy.node.undertaker;
 
-import java.io.File;
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.apache.curator.test.InstanceSpec;
 import io.understudy.node.undertaker.DaemonRecord.Gateway;
 import io.understudy.node.undertaker.DaemonRecord.Life;
 import io.understudy.node.undertaker.DaemonRecord.Session;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.SystemTier;
+import java.io.File;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -71,8 +71,19 @@ class UndertakerTest {
   @BeforeAll
   static void startServer(@TempDir Path folder) throws Exception {
     int any = -1;
-File data = Files.createDirectory(folder.resolve("data")).toFile();
-server = new TestingServer(new InstanceSpec(data, FreePorts.next(), FreePorts.next(), FreePorts.next(), true, any, TICK_MILLIS, any), true);
+    File data = Files.createDirectory(folder.resolve("data")).toFile();
+    server =
+        new TestingServer(
+            new InstanceSpec(
+                data,
+                FreePorts.next(),
+                FreePorts.next(),
+                FreePorts.next(),
+                true,
+                any,
+                TICK_MILLIS,
+                any),
+            true);
   }
 
   @AfterAll

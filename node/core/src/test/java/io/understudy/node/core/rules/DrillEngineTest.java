@@ -6,7 +6,6 @@ import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.drill.DrillMark;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.DrillVerdict;
-import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;

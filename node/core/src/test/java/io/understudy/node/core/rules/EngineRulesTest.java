@@ -106,10 +106,7 @@ final class EngineRulesTest {
   }
 
   private FakeCoordination standby(OneNode a) throws DriverException {
-    return other(
-        a,
-        OneNode.with(
-            a.standbyRecord(B, true, Optional.empty()), PeerEngines.IDLE));
+    return other(a, OneNode.with(a.standbyRecord(B, true, Optional.empty()), PeerEngines.IDLE));
   }
 
   private FakeCoordination other(OneNode a, NodeRecord record) throws DriverException {

@@ -9,8 +9,10 @@ import java.util.Optional;
 
 /** What another node publishes about its engine. */
 final class PeerEngines {
-  static final EngineRecord IDLE = of(Condition.IDLE, new EngineStatus(Activity.STOPPED, Health.UNKNOWN, ""), false);
-  static final EngineRecord RUNNING = of(Condition.RUNNING, new EngineStatus(Activity.RUNNING, Health.UNCHECKED, ""), false);
+  static final EngineRecord IDLE =
+      of(Condition.IDLE, new EngineStatus(Activity.STOPPED, Health.UNKNOWN, ""), false);
+  static final EngineRecord RUNNING =
+      of(Condition.RUNNING, new EngineStatus(Activity.RUNNING, Health.UNCHECKED, ""), false);
 
   /** On a standby that has handed over because its engine kept failing. */
   static final EngineRecord FAILED_THERE = of(Condition.IDLE, EngineStatus.UNSEEN, true);
@@ -18,6 +20,7 @@ final class PeerEngines {
   private PeerEngines() {}
 
   private static EngineRecord of(Condition condition, EngineStatus status, boolean failed) {
-    return new EngineRecord(condition, "", status, Optional.empty(), 0, Optional.empty(), Optional.empty(), failed);
+    return new EngineRecord(
+        condition, "", status, Optional.empty(), 0, Optional.empty(), Optional.empty(), failed);
   }
 }

@@ -124,7 +124,7 @@ final class EngineCrashes {
     engines.declare(
         Stream.concat(KEYS.stream(), Stream.of("start-after-crash: always"))
             .toArray(String[]::new));
-    Random random = new Random();
+    Random random = new Random(seed());
     for (int cut = 1; cut <= CUTS; cut++) {
       EngineCluster.awaitWhole(scene.world());
       var _ = cut(engines, random, true);

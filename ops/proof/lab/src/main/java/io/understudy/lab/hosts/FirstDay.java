@@ -86,7 +86,7 @@ final class FirstDay {
     }
     var _ = types("cd ~/understudy");
     var _ = types(readme().toOne().getFirst());
-    return "the last commit; played: the JDK, Maven and Maven Central, by this machine's";
+    return "the checkout's current files; played: the JDK, Maven and Maven Central, by this machine's";
   }
 
   String serve() {

@@ -57,7 +57,11 @@ final class HostsTable {
     this.world = world;
     this.out = out;
     this.file = whole ? "hosts.md" : "hosts-some.md";
-    this.output = world.installation().root().resolve("target/lab");
+    this.output =
+        world
+            .installation()
+            .root()
+            .resolve(System.getenv().getOrDefault("LAB_OUTPUT", "target/lab"));
   }
 
   /** Whether it passed. */

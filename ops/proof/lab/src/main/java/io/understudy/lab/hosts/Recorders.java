@@ -45,7 +45,9 @@ record Recorders(HostsScene scene, HostEngine engine) {
             + "\n\noperators:";
     if (!EngineCluster.declares(world(), text)) {
       if (text.contains("compose") && !EngineCluster.declares(world(), "engine_db")) {
-        var _ = leader().shell(FIRST_DATABASE);
+        // apply leaves only an engine that has never run on the node that has its files.
+        boolean hasRun = EngineCluster.declares(world(), "week.service");
+        (hasRun ? world().nodes() : List.of(leader())).forEach(node -> node.shell(FIRST_DATABASE));
       }
       var _ = EngineCluster.declare(scene, text.replace("\noperators:", ""));
     }

@@ -21,7 +21,7 @@ final class FreshMachineTest {
   private static final String MACHINE =
       """
       export HOME=$PWD/home PATH=$PWD/bin:$PATH no_proxy=127.0.0.1
-      unset JAVA_HOME
+      unset JAVA_HOME SUDO_USER
       program() { printf '#!/bin/sh\\n%s\\n' "$2" | install -D /dev/stdin "$1"; }
       program bin/java 'exit 1'
       program bin/sudo 'exit 1'
