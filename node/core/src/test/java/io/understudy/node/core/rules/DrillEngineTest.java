@@ -6,6 +6,7 @@ import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.drill.DrillMark;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.DrillVerdict;
+import io.understudy.node.core.engine.EngineRecord.Condition;
 import io.understudy.node.core.engine.EngineStatus.Activity;
 import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -14,6 +15,7 @@ import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.testing.SampleEngine;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ class DrillEngineTest extends DrilledNode {
 
   @Override
   NodeRecord recordOfB(boolean ready) {
-    return OneNode.with(super.recordOfB(ready), PeerEngines.IDLE);
+    return OneNode.with(super.recordOfB(ready), SampleEngine.in(Condition.IDLE, ""));
   }
 
   @BeforeEach

@@ -32,6 +32,7 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.node.testing.SampleEngine;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,7 +107,10 @@ final class EngineRulesTest {
   }
 
   private FakeCoordination standby(OneNode a) throws DriverException {
-    return other(a, OneNode.with(a.standbyRecord(B, true, Optional.empty()), PeerEngines.IDLE));
+    return other(
+        a,
+        OneNode.with(
+            a.standbyRecord(B, true, Optional.empty()), SampleEngine.in(Condition.IDLE, "")));
   }
 
   private FakeCoordination other(OneNode a, NodeRecord record) throws DriverException {
@@ -285,7 +289,7 @@ final class EngineRulesTest {
     OneNode a = running(false);
     var _ =
         other(
-            a, OneNode.with(a.standbyRecord(B, true, Optional.empty()), PeerEngines.FAILED_THERE));
+            a, OneNode.with(a.standbyRecord(B, true, Optional.empty()), SampleEngine.failedHere()));
 
     assertThat(startsWithin(260, a, failingService(Activity.STARTING))).isEmpty();
 
@@ -635,7 +639,7 @@ final class EngineRulesTest {
   void aStandbyWithTheFirstDeclaredStateIsReadyWhileTheLeaderHasNoneToOffer() throws Exception {
     OneNode a = withState(B);
 
-    standsBehindB(a, PeerEngines.RUNNING);
+    standsBehindB(a, SampleEngine.running(Health.UNCHECKED));
 
     assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
   }

@@ -55,6 +55,19 @@ public final class SampleEngine {
         false);
   }
 
+  /** On a standby that has handed over because it kept failing. */
+  public static EngineRecord failedHere() {
+    return new EngineRecord(
+        Condition.IDLE,
+        "",
+        EngineStatus.UNSEEN,
+        Optional.empty(),
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        true);
+  }
+
   public static EngineRecord afterAborting(String requestId, String why) {
     return of(
         Condition.RUNNING,
