@@ -290,6 +290,10 @@ public final class Broker implements AutoCloseable {
       case HANG -> new Answer.Hang();
       case DROP -> new Answer.Drop();
       case ACCESS_DENIED -> EdgePage.accessDenied(path, call.at());
+      case ANSWER_DELAYED -> {
+        Answer answer = paced(call, session, () -> carryOut(call, session));
+        yield answer instanceof HttpResponse response ? response.delayedBy(found.delay()) : answer;
+      }
       case ANSWER_WITHHELD, ANSWER_DROPPED -> {
         var _ = paced(call, session, () -> carryOut(call, session));
         yield found.kind() == Fault.Kind.ANSWER_DROPPED ? new Answer.Drop() : new Answer.Hang();

@@ -21,6 +21,8 @@ final class Fault {
     ANSWER_WITHHELD,
     /** Carries out the call and closes the connection without an answer. */
     ANSWER_DROPPED,
+    /** Carries out the call at once and answers after {@code delay}. */
+    ANSWER_DELAYED,
     /** The edge in front of IBKR refuses the address: 403 with a page "Access Denied". */
     ACCESS_DENIED,
     /** Never answers a submission of credentials. */

@@ -123,7 +123,8 @@ final class Faults {
 
   private static boolean isTransport(Fault.Kind kind) {
     return switch (kind) {
-      case HANG, STATUS, DROP, ANSWER_WITHHELD, ANSWER_DROPPED, ACCESS_DENIED -> true;
+      case HANG, STATUS, DROP, ANSWER_WITHHELD, ANSWER_DROPPED, ANSWER_DELAYED, ACCESS_DENIED ->
+          true;
       default -> false;
     };
   }

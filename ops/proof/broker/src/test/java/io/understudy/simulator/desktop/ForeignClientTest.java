@@ -1,25 +1,19 @@
 package io.understudy.simulator.desktop;
 
-import static io.understudy.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.simulator.tws.ApiFault;
+import io.understudy.simulator.Example;
 import io.understudy.simulator.tws.ApiServer;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,14 +29,13 @@ final class ForeignClientTest {
   private static final Path CLIENTS =
       Path.of("../../../target/clients").toAbsolutePath().normalize();
 
-  private static final Path PAGE = Path.of("../../../docs/connect/trading.md");
-
   @BeforeAll
   static void theClientIsInstalled() throws InterruptedException {
     assumeTrue(
         Files.isDirectory(CLIENTS.resolve("node_modules/@stoqey/ib")),
         "skipped without the client: npm install --prefix " + CLIENTS + " @stoqey/ib@1.6.10");
-    assumeTrue(hasNode(), "skipped without node: apt-get install nodejs");
+    assumeTrue(
+        Example.succeeds("node", "--version"), "skipped without node: apt-get install nodejs");
   }
 
   @ParameterizedTest
@@ -97,67 +90,11 @@ final class ForeignClientTest {
     }
   }
 
-  /** Only the addresses are replaced. */
-  @Test
-  void theExampleOfTheManualGoesOnAfterSilenceAndAfterAnEnd(@TempDir Path folder) throws Exception {
-    String page = Files.readString(PAGE);
-    int start = page.indexOf("```js\n") + "```js\n".length();
-    try (DesktopWorld world = DesktopWorld.withoutSecondFactor()) {
-      BrokerLink link = world.logIn("a");
-      ApiServer first = world.serve(link, 187, false);
-      ApiServer second = world.serve(link, 187, false);
-      String example =
-          page.substring(start, page.indexOf("```", start))
-              .replace("'10.77.0.1', 4001", "'127.0.0.1', " + first.port())
-              .replace("'10.77.0.2', 4001", "'localhost', " + second.port());
-      assertThat(example).doesNotContain("10.77.");
-      Path log = folder.resolve("log");
-      Process process =
-          node(Files.writeString(folder.resolve("example.js"), example).toString())
-              .redirectOutput(log.toFile())
-              .start();
-      try {
-        awaitPositions(process, log, "127.0.0.1");
-        first.setFault(ApiFault.NO_TIME);
-        awaitPositions(process, log, "127.0.0.1", "localhost");
-        first.setFault(ApiFault.NONE);
-        second.close();
-        awaitPositions(process, log, "127.0.0.1", "localhost", "127.0.0.1");
-      } finally {
-        var _ = process.destroyForcibly().waitFor();
-      }
-    }
-  }
-
-  private static void awaitPositions(Process process, Path log, String... hosts) {
-    String expected =
-        Stream.of(hosts)
-            .map("%1$s AAPL 100\n%1$s ES -1\n"::formatted)
-            .collect(Collectors.joining());
-    await("the client has printed the positions")
-        .atMost(Duration.ofSeconds(80))
-        .timeoutMessage(() -> contentOf(log.toFile(), UTF_8))
-        .until(() -> {
-          String said = Files.readString(log);
-          assertThat(expected).startsWith(said);
-          assertThat(process.isAlive()).as("ended after: %s", said).isTrue();
-          return said.equals(expected);
-        });
-  }
-
-  private static ProcessBuilder node(String... arguments) {
+  static ProcessBuilder node(String... arguments) {
     ProcessBuilder builder = new ProcessBuilder("node").redirectErrorStream(true);
     builder.command().addAll(List.of(arguments));
     builder.environment().put("NODE_PATH", CLIENTS.resolve("node_modules").toString());
     return builder;
-  }
-
-  private static boolean hasNode() throws InterruptedException {
-    try {
-      return new ProcessBuilder("node", "--version").start().waitFor() == 0;
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private static List<String> run(Path folder, String name, int port)

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -238,6 +239,15 @@ final class TradingTest {
       assertThat(answer).isNotDone();
       client.shutdownNow();
     }
+  }
+
+  @Test
+  void anOrderWhoseAnswerIsDelayedIsPlacedAndAnswered() {
+    world.control("POST", "faults", "{\"kind\": \"answer-delayed\", \"delay\": \"300ms\"}");
+    long start = System.nanoTime();
+
+    assertThat(gateway.post(ORDERS, ORDER).text()).contains("Submitted");
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(300));
   }
 
   /** Sends the order while IBKR asks questions; returns the id of the question, if one came. */
