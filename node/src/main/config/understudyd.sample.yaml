@@ -110,6 +110,9 @@ gateways:
       # The wait for a typed code. Values: 100ms to 10m.
       code-timeout: 2m
 
+    # Whether a halt shuts the relay, or lets programs only read. Values: shut, refuse-orders.
+    on-halt: shut
+
     # Whether to take the session back, once, when somebody else logs in. Only with driver
     # client-portal or ib-gateway or web-api. Values: retake, yield.
     competing-session: retake

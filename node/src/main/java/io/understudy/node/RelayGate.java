@@ -3,12 +3,12 @@ package io.understudy.node;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.OrderHold;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.TradingRelay;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,7 +23,8 @@ record RelayGate(
     GatewayId gateway,
     Supplier<Optional<TradingRelay>> relay,
     Supplier<Optional<NodeStatus>> status,
-    OrderHold orders)
+    OrderHold orders,
+    boolean readsInHalt)
     implements Endpoint.Gate {
   private static final String NO_LEADER = "no node leads this gateway now";
 
@@ -38,17 +39,32 @@ record RelayGate(
   }
 
   @Override
+  public OrderIntake intake() {
+    return relay.get().map(TradingRelay::intake).orElse(OrderIntake.NONE);
+  }
+
+  @Override
   public String reason() {
     return status.get().map(this::reason).orElse("this node is starting");
   }
 
+  @Override
+  public boolean haltRefuses() {
+    return readsInHalt
+        && status.get().map(this::directives).filter(Directives::tradingHalted).isPresent();
+  }
+
+  private Directives directives(NodeStatus now) {
+    return now.cluster()
+        .map(cluster -> cluster.gateways().get(gateway))
+        .map(known -> known.directives().value())
+        .orElse(Directives.NONE)
+        .withHeld(now.self().cell(gateway).map(CellRecord::held).orElse(ImmutableList.of()));
+  }
+
   private String reason(NodeStatus now) {
-    Optional<GatewayRecords> records =
-        now.cluster().flatMap(cluster -> Optional.ofNullable(cluster.gateways().get(gateway)));
-    Directives directives =
-        records.map(known -> known.directives().value()).orElse(Directives.NONE);
+    Directives directives = directives(now);
     Optional<CellRecord> own = now.self().cell(gateway);
-    directives = directives.withHeld(own.map(CellRecord::held).orElse(ImmutableList.of()));
     if (directives.tradingHalted()) {
       return "an operator has halted trading";
     }

@@ -158,7 +158,7 @@ final class Wiring {
           () -> SecretFile.readUsername(gateway.path(GatewayKeys.USERNAME_FILE));
       gatewayDrivers.openEndpoint(
           gateway,
-          gate(gateway.id()),
+          gate(gateway.id(), gateway.cellSettings().readsInHalt()),
           coordination.choices(gateway.id(), username),
           coordination.relayedOrders(gateway.id()));
     }
@@ -182,12 +182,13 @@ final class Wiring {
     madeLoop = Optional.of(loop);
   }
 
-  private RelayGate gate(GatewayId gateway) {
+  private RelayGate gate(GatewayId gateway, boolean readsInHalt) {
     return new RelayGate(
         gateway,
         () -> Optional.ofNullable(relayOf.get(gateway)),
         () -> madeLoop.map(ControlLoop::status),
-        hold(gateway));
+        hold(gateway),
+        readsInHalt);
   }
 
   private OrderHold hold(GatewayId gateway) {
@@ -365,6 +366,8 @@ final class Wiring {
             config.stateDirectory(),
             InstantSource.system());
     metrics.watch(gatewayDrivers::requests);
+    relayOf.forEach(
+        (gateway, relay) -> relay.onWait(metrics.watchOrders(gateway, relay::undelivered)));
     gatewayDrivers.orderIdEvents().forEach(metrics::watchOrderIds);
     for (GatewayId gateway : config.gateways().keySet()) {
       metrics.watchCancellations(gateway, outcome -> loop.cancellations(gateway, outcome));

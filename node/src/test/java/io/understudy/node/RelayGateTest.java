@@ -18,7 +18,8 @@ final class RelayGateTest {
           ClusterScript.LIVE,
           Optional::empty,
           () -> Optional.of(cluster.status()),
-          Optional::empty);
+          Optional::empty,
+          true);
 
   @Test
   void aStandbySaysWhatTheLeaderDoesUnlessItCannotKnow() {

@@ -103,7 +103,7 @@ final class StatusTable {
 
   private static Table.Cell gate(Cell cell) {
     if (!cell.getGateOpen()) {
-      return Table.Cell.of("shut");
+      return Table.Cell.of(cell.getReadsInHalt() ? "reads" : "shut");
     }
     return cell.getRefusesOrders()
         ? Table.Cell.of("reads", Style.BAD)

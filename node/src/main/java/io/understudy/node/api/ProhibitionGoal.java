@@ -178,7 +178,7 @@ final class ProhibitionGoal {
 
   private String done(NodeStatus status) {
     return switch (kind) {
-      case HALT -> "Trading on " + gateway + " is halted: the gate is shut";
+      case HALT -> "Trading on " + gateway + " is halted: the gate is shut for orders";
       case PAUSE -> "Automation of " + gateway + " is paused: no automatic login or takeover";
       case LOGOUT ->
           gateway

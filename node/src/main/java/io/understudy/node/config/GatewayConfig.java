@@ -18,6 +18,7 @@ import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.ExplainedPolicy;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
+import io.understudy.settings.gateway.HaltPolicy;
 import io.understudy.settings.gateway.Key;
 import io.understudy.settings.gateway.SessionPolicy;
 import io.understudy.settings.gateway.Window;
@@ -125,6 +126,8 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
                 .addAll(windows(GatewayKeys.MAINTENANCE))
                 .build(),
             drill())
+        .withReadsInHalt(get(GatewayKeys.ON_HALT) == HaltPolicy.REFUSE_ORDERS)
+        .withDrains(true)
         .withComparisons(
             new ComparisonSettings(
                 get(GatewayKeys.EXPLAINED) == ExplainedPolicy.OPEN,

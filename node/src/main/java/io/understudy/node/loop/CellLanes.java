@@ -20,6 +20,7 @@ import io.understudy.node.desk.OrderDesk;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.PeerClient;
 import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
@@ -93,8 +94,8 @@ final class CellLanes implements AutoCloseable {
 
   private volatile Optional<MonotonicTime> passOnAgainAt = Optional.empty();
 
-  /** Under which epoch the relay was opened last; empty once it was told to shut. */
-  private volatile Optional<Epoch> openedUnder = Optional.empty();
+  /** How the relay was opened last; empty once it was told to shut. */
+  private volatile Optional<Effect.OpenRelay> openedUnder = Optional.empty();
 
   /** Not before then is a relay opened again. Of the loop's thread. */
   private MonotonicTime reopenFrom;
@@ -454,19 +455,41 @@ final class CellLanes implements AutoCloseable {
             }));
   }
 
-  void openRelay(EffectId id, Epoch epoch) {
+  void openRelay(Effect.OpenRelay open) {
     relayOpened = true;
     // An opening that fails has shut what was there before.
     routeForgotten = true;
     relay.run(() ->
         EffectRunner.finish(
             mailbox,
-            id,
+            open.id(),
             () -> {
-              cell.relay().open(epoch);
-              openedUnder = Optional.of(epoch);
-              log.info("Opened the gate gateway={} epoch={}", cell.id(), epoch);
+              // If this fails, the core takes the relay for shut, so nothing may open it again.
+              openedUnder = Optional.empty();
+              open(open);
+              openedUnder = Optional.of(open);
+              if (open.readsOnly()) {
+                log.info("Opened the relay for reads gateway={} epoch={}", cell.id(), open.epoch());
+              } else {
+                log.info("Opened the gate gateway={} epoch={}", cell.id(), open.epoch());
+              }
             }));
+  }
+
+  private void open(Effect.OpenRelay open) throws DriverException {
+    if (open.readsOnly()) {
+      cell.relay().openForReads(open.epoch());
+    } else {
+      cell.relay().open(open.epoch());
+    }
+  }
+
+  /** The lane does not wait, so that a halt or a fence can shut the relay meanwhile. */
+  void drainRelay(EffectId id) {
+    relay.run(() -> {
+      openedUnder = Optional.empty();
+      var _ = cell.relay().drain().thenRun(() -> EffectRunner.finish(mailbox, id, () -> {}));
+    });
   }
 
   void shutRelay(EffectId id) {
@@ -484,7 +507,8 @@ final class CellLanes implements AutoCloseable {
    * again.
    */
   private void reopen() {
-    Optional<Epoch> epoch = openedUnder;
+    Optional<Effect.OpenRelay> last = openedUnder;
+    Optional<Epoch> epoch = last.map(Effect.OpenRelay::epoch);
     if (epoch.isEmpty()
         || cell.relay().servingOpening() != 0
         || !guard.permits(cell.id(), epoch.get())
@@ -494,8 +518,8 @@ final class CellLanes implements AutoCloseable {
     reopenFrom = clocks.monotonic().plus(REOPEN_PAUSE);
     relay.run(() -> {
       try {
-        if (openedUnder.equals(epoch)) {
-          cell.relay().open(epoch.get());
+        if (openedUnder.equals(last) && cell.relay().servingOpening() == 0) {
+          open(last.orElseThrow());
           log.info("Opened the relay again gateway={} epoch={}", cell.id(), epoch.get());
         }
       } catch (DriverException e) {
@@ -510,8 +534,12 @@ final class CellLanes implements AutoCloseable {
    * shut, or some time after it could not follow the last one. On the relay's lane, so that it
    * comes after the shutting and before the opening that the same decisions led to.
    */
-  void passOn(Optional<Route> next) {
+  void passOn(Optional<Route> next, boolean halted) {
     reopen();
+    refusals.countHaltOrders(
+        halted || openedUnder.filter(Effect.OpenRelay::readsOnly).isPresent(),
+        cell.relay().undelivered(OrderIntake.Undelivered.HALT),
+        clocks.now().wall());
     refusals
         .news(cell.relay().traffic(), clocks.monotonic())
         .ifPresent(recent -> mailbox.post(new Observation.RefusalsCounted(cell.id(), recent)));

@@ -52,7 +52,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -290,7 +289,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
       guard.prolong(leaseEnd);
       routine.repeats(now.monotonic()).forEach(effects::run);
       if (rested) {
-        effects.passOn(last.routes());
+        effects.passOn(last.routes(), this::isHalted);
         publish(last.self().asOf(now.wall(), leaseEnd.map(end -> end.since(now.monotonic()))), now);
         restEnd = restEnd();
       }
@@ -331,7 +330,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     decision.transitions().forEach(ControlLoop::tell);
     effects.about(decision.transitions());
     decision.effects().forEach(effects::run);
-    effects.passOn(decision.routes());
+    effects.passOn(decision.routes(), this::isHalted);
     passes++;
     publish(decision.self(), now);
     lastPass = clocks.monotonic().since(now.monotonic());
@@ -574,16 +573,20 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   @Override
   public Cancellation cancelOrders(GatewayId gateway, String operator, String reason)
       throws DriverException {
-    BooleanSupplier isHalted =
-        () ->
-            status
-                .cluster()
-                .map(all -> all.gateways().get(gateway))
-                .filter(records -> records.directives().value().tradingHalted())
-                .isPresent();
+
     BiConsumer<Epoch, String> history =
         (epoch, line) -> recordCommand(gateway, epoch, operator, line);
-    return effects.desk(gateway).cancel(() -> guard.leased(gateway), isHalted, reason, history);
+    return effects
+        .desk(gateway)
+        .cancel(() -> guard.leased(gateway), () -> isHalted(gateway), reason, history);
+  }
+
+  private boolean isHalted(GatewayId gateway) {
+    return status
+        .cluster()
+        .map(all -> all.gateways().get(gateway))
+        .filter(records -> records.directives().value().tradingHalted())
+        .isPresent();
   }
 
   /** How many orders of one of this node's gateways came to this by {@link #cancelOrders}. */

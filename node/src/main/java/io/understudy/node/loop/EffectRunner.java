@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,7 +123,8 @@ final class EffectRunner implements AutoCloseable {
       case Effect.ReadAccount read -> cell(read.gateway()).readAccount(read);
       case Effect.InjectFault fault -> cell(fault.gateway()).inject(fault);
       case Effect.ForEngine engine -> cell(engine.gateway()).engine().run(engine);
-      case Effect.OpenRelay open -> cell(open.gateway()).openRelay(open.id(), open.epoch());
+      case Effect.OpenRelay open -> cell(open.gateway()).openRelay(open);
+      case Effect.DrainRelay drain -> cell(drain.gateway()).drainRelay(drain.id());
       case Effect.ShutRelay shut -> cell(shut.gateway()).shutRelay(shut.id());
       case Effect.AnswerCommand answer -> calls.answer(answer.call(), answer.answer());
       case Effect.AnswerRelinquish answer ->
@@ -132,8 +134,9 @@ final class EffectRunner implements AutoCloseable {
   }
 
   /** Where the relays of gateways that another node serves lead. */
-  void passOn(ImmutableMap<GatewayId, Route> routes) {
-    cells.forEach((gateway, cell) -> cell.passOn(Optional.ofNullable(routes.get(gateway))));
+  void passOn(ImmutableMap<GatewayId, Route> routes, Predicate<GatewayId> halted) {
+    cells.forEach((gateway, cell) ->
+        cell.passOn(Optional.ofNullable(routes.get(gateway)), halted.test(gateway)));
   }
 
   private CellLanes cell(GatewayId gateway) {

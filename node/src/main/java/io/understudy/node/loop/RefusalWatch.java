@@ -5,13 +5,15 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.records.RelayRecord.Refusals;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Turns the counters of a relay into its refusals of the last five minutes. It has news once a
- * second at most, so a flood of connections does not become a flood of passes. The loop's thread.
+ * Turns the counters of a relay into its refusals of the last five minutes, and of the present
+ * halt. It has news once a second at most, so a flood of connections does not become a flood of
+ * passes. The loop's thread.
  */
 final class RefusalWatch {
   private static final Duration WINDOW = Duration.ofMinutes(5);
@@ -24,11 +26,28 @@ final class RefusalWatch {
   private MonotonicTime nextCheck;
   private Refusals reported = Refusals.NONE;
 
+  private long ordersBeforeHalt;
+  private long haltOrders;
+  private Optional<Instant> lastHaltOrder = Optional.empty();
+
   private record Sample(MonotonicTime at, long full, long silent) {}
 
   RefusalWatch(MonotonicTime start) {
     beforeWindow = new Sample(start, 0, 0);
     nextCheck = start;
+  }
+
+  /**
+   * @param refused the orders of all halts so far
+   */
+  void countHaltOrders(boolean halted, long refused, Instant now) {
+    if (!halted) {
+      ordersBeforeHalt = refused;
+      lastHaltOrder = Optional.empty();
+    } else if (refused - ordersBeforeHalt > haltOrders) {
+      lastHaltOrder = Optional.of(now);
+    }
+    haltOrders = refused - ordersBeforeHalt;
   }
 
   /** Empty unless the refusals differ from those that it returned last. */
@@ -47,7 +66,9 @@ final class RefusalWatch {
     Refusals recent =
         new Refusals(
             Ints.saturatedCast(traffic.refusedAsFull() - beforeWindow.full()),
-            Ints.saturatedCast(traffic.refusedAsSilent() - beforeWindow.silent()));
+            Ints.saturatedCast(traffic.refusedAsSilent() - beforeWindow.silent()),
+            Ints.saturatedCast(haltOrders),
+            lastHaltOrder);
     if (recent.equals(reported)) {
       return Optional.empty();
     }

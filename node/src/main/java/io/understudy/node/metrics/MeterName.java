@@ -333,6 +333,18 @@ public enum MeterName {
       "",
       by("gateway"),
       "Connections reset because the peer stopped answering"),
+  RELAY_ORDERS_UNDELIVERED(
+      "understudy.relay.orders.undelivered",
+      Kind.COUNTER,
+      "",
+      by("gateway", "reason"),
+      "Orders and cancellations that the relay refused or cut off"),
+  RELAY_ORDER_WAIT(
+      "understudy.relay.order.wait",
+      Kind.HISTOGRAM,
+      "seconds",
+      by("gateway"),
+      "Waits of orders for the copy of the state"),
   RELAY_ORDER_IDS(
       "understudy.relay.order.ids",
       Kind.COUNTER,

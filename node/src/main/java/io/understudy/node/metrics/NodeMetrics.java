@@ -20,12 +20,14 @@ import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -44,6 +46,24 @@ public final class NodeMetrics implements AutoCloseable {
   private static final Pattern NEXT_LOGIN = Pattern.compile("; (next login.*|trying again)$");
 
   private final Meters meters = new Meters();
+  private final EpochHistogram orderWaits =
+      meters.histogram(
+          MeterName.RELAY_ORDER_WAIT,
+          0.001,
+          0.0025,
+          0.005,
+          0.01,
+          0.015,
+          0.025,
+          0.05,
+          0.075,
+          0.1,
+          0.15,
+          0.25,
+          0.5,
+          1,
+          2.5,
+          10);
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final NodeControl control;
   private final InstantSource clock;
@@ -94,6 +114,20 @@ public final class NodeMetrics implements AutoCloseable {
   /** Adds the meters of the requests for IBKR's Web API. */
   public void watch(Supplier<ImmutableList<RequestCount>> requests) {
     RequestMeters.register(meters, requests);
+  }
+
+  /** Adds the meters of a relay's orders. Returns what records the wait of one. */
+  public Consumer<Duration> watchOrders(
+      GatewayId gateway, ToLongFunction<Undelivered> undelivered) {
+    for (Undelivered reason : Undelivered.values()) {
+      meters.counter(
+          MeterName.RELAY_ORDERS_UNDELIVERED,
+          Tags.of("gateway", gateway.value(), "reason", Ascii.toLowerCase(reason.name())),
+          undelivered,
+          counted -> (double) counted.applyAsLong(reason));
+    }
+    orderWaits.show(gateway.value());
+    return time -> orderWaits.observe(time, gateway.value());
   }
 
   /** Adds the meters of the order ids of a gateway with the TWS API. */

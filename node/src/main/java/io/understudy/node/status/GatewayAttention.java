@@ -6,6 +6,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.RelayRecord;
 import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.GatewayView.LocatedCell;
@@ -19,6 +20,8 @@ import io.understudy.v1.Node;
 import io.understudy.v1.RelayRefusals;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,6 +46,7 @@ final class GatewayAttention {
     return Stream.of(
             flow(gateway, OrderFlow.of(view, status)),
             directives(gateway, commands, OrderFlow.loggedOutByDrill(view)),
+            refusedInHalt(gateway, view).stream(),
             logins(gateway, commands, status.at()),
             gateway.getCellsList().stream()
                 .flatMap(cell ->
@@ -212,6 +216,28 @@ final class GatewayAttention {
               refusedBy(cell, refused.getSilent(), "that sent nothing")));
     }
     return all.build().map(each -> each.named("ClientsRefused"));
+  }
+
+  /** Shows before an unhalt whether a program still tries to trade. */
+  private static Optional<Attention> refusedInHalt(Gateway gateway, GatewayView view) {
+    List<RelayRecord> relays = view.located().map(located -> located.cell().relay()).toList();
+    long orders = relays.stream().mapToLong(relay -> relay.refusals().haltOrders()).sum();
+    return relays.stream()
+        .flatMap(relay -> relay.refusals().lastHaltOrder().stream())
+        .max(Comparator.naturalOrder())
+        .map(last ->
+            "this halt has refused %d %s, the last at %s"
+                .formatted(
+                    orders,
+                    orders == 1 ? "order or cancellation" : "orders or cancellations",
+                    last.truncatedTo(ChronoUnit.SECONDS)))
+        .or(() ->
+            relays.stream()
+                .filter(RelayRecord::readsInHalt)
+                .findAny()
+                .map(_ -> "this halt has refused no order"))
+        .filter(_ -> gateway.getDirectives().getTradingHalted())
+        .map(sentence -> Attention.ofGateway(Level.INFO, gateway.getId(), sentence));
   }
 
   private static String refusedBy(Cell cell, int count, String why) {

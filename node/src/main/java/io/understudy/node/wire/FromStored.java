@@ -37,6 +37,7 @@ import io.understudy.v1.Cell;
 import io.understudy.v1.ComparisonFailure;
 import io.understudy.v1.GatewayProcess;
 import io.understudy.v1.Reconciliation;
+import io.understudy.v1.RelayRefusals;
 import io.understudy.v1.StoredClaim;
 import io.understudy.v1.StoredCustody;
 import io.understudy.v1.StoredDirectives;
@@ -136,12 +137,19 @@ final class FromStored {
   }
 
   private static RelayRecord relay(Cell message) {
+    RelayRefusals refused = message.getRelayRefusals();
     return new RelayRecord(
         Optional.of(message.getRelay()).filter(relay -> !relay.isEmpty()),
         message.getRelayReadsClientAddress(),
         new RelayRecord.Refusals(
-            message.getRelayRefusals().getFull(), message.getRelayRefusals().getSilent()),
-        message.getRefusesOrders());
+            refused.getFull(),
+            refused.getSilent(),
+            refused.getHaltOrders(),
+            Optional.of(refused.getLastHaltOrder())
+                .filter(_ -> refused.hasLastHaltOrder())
+                .map(WireTimes::instant)),
+        message.getRefusesOrders(),
+        message.getReadsInHalt());
   }
 
   private static Access access(Cell message) {

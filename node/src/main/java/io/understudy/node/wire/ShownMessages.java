@@ -91,11 +91,18 @@ public final class ShownMessages {
     relay.address().ifPresent(message::setRelay);
     message.setRelayReadsClientAddress(relay.readsClientAddress());
     message.setRefusesOrders(relay.refusesOrders());
+    message.setReadsInHalt(relay.readsInHalt());
     if (!relay.refusals().equals(RelayRecord.Refusals.NONE)) {
       message.setRelayRefusals(
           RelayRefusals.newBuilder()
               .setFull(relay.refusals().full())
-              .setSilent(relay.refusals().silent()));
+              .setSilent(relay.refusals().silent())
+              .setHaltOrders(relay.refusals().haltOrders()));
+      relay
+          .refusals()
+          .lastHaltOrder()
+          .map(WireTimes::timestamp)
+          .ifPresent(message.getRelayRefusalsBuilder()::setLastHaltOrder);
     }
   }
 

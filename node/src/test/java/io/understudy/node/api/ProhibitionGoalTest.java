@@ -87,7 +87,7 @@ final class ProhibitionGoalTest {
     recorded();
 
     assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE))
-        .isEqualTo("Trading on live is halted: the gate is shut");
+        .isEqualTo("Trading on live is halted: the gate is shut for orders");
   }
 
   @Test
@@ -119,7 +119,7 @@ final class ProhibitionGoalTest {
     recorded();
     bAnswers(holds(""));
 
-    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE)).endsWith("the gate is shut");
+    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE)).endsWith("the gate is shut for orders");
   }
 
   @Test
@@ -150,7 +150,8 @@ final class ProhibitionGoalTest {
     recorded();
     assertThat(after(Duration.ZERO)).isEqualTo(Verdict.RUNNING);
 
-    assertThat(ends(Duration.ofSeconds(2), Outcome.OUTCOME_DONE)).endsWith("the gate is shut");
+    assertThat(ends(Duration.ofSeconds(2), Outcome.OUTCOME_DONE))
+        .endsWith("the gate is shut for orders");
   }
 
   @Test

@@ -35,6 +35,7 @@ import io.understudy.node.core.rules.Routine;
 import io.understudy.node.core.rules.commands.DeskRules;
 import io.understudy.node.core.rules.engine.EnginePass;
 import io.understudy.node.loop.NodeControl;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.TradingRelay;
 import io.understudy.node.undertaker.Undertaker;
 import java.time.Clock;
@@ -536,7 +537,8 @@ class LayeringTest {
                         && !ImmutableSet.of("status", "subscribe").contains(call.getName())))
         .orShould()
         .dependOnClassesThat(
-            resideInAPackage(ROOT + ".spi").and(not(belongToAnyOf(TradingRelay.Traffic.class))))
+            resideInAPackage(ROOT + ".spi")
+                .and(not(belongToAnyOf(TradingRelay.Traffic.class, OrderIntake.Undelivered.class))))
         .because(
             "a scrape must cost no call to the broker, to coordination or to a peer: have the loop"
                 + " publish what is to be measured")

@@ -551,6 +551,7 @@ final class NodeConfigTest {
             gateways.live.second-factor.kind=totp
             gateways.live.second-factor.push-timeout=2m
             gateways.live.second-factor.code-timeout=2m
+            gateways.live.on-halt=shut
             gateways.live.competing-session=retake
             gateways.live.warm-standby=true
             gateways.live.client-portal.java-options=[-Xmx128m]

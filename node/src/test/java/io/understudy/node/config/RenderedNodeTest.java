@@ -55,6 +55,7 @@ class RenderedNodeTest {
           relay-port: 4000
           second-factor: totp
           competing-session: yield
+          on-halt: refuse-orders
           warm-standby: false
           engine: {units: [engine.service], state: [/opt/engine/state], start-after-crash: always,
             copy-interval: 2s, copy-timeout: 1m,

@@ -113,7 +113,7 @@ final class ComparingPositionsTest {
     try (CellLanes lanes =
         new CellLanes(cell, new DeafPeers(), (_, _) -> true, clocks, mailbox, _ -> {})) {
       if (gateIsOpen) {
-        lanes.openRelay(new EffectId(6), new Epoch(1));
+        lanes.openRelay(new Effect.OpenRelay(new EffectId(6), TestNode.LIVE, new Epoch(1), false));
         MonotonicTime asked = clocks.monotonic();
         assertThat(mailbox.take(asked, asked.plus(PATIENCE))).hasSize(1);
       }

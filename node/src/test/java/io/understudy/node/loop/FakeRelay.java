@@ -2,8 +2,12 @@ package io.understudy.node.loop;
 
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.ports.Route;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.TradingRelay;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +30,29 @@ final class FakeRelay implements TradingRelay {
     open = Optional.of(epoch);
     openedNanos = System.nanoTime();
   }
+
+  @Override
+  public void openForReads(Epoch epoch) {
+    open(epoch);
+  }
+
+  @Override
+  public CompletableFuture<Void> drain() {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public OrderIntake intake() {
+    return OrderIntake.NONE;
+  }
+
+  @Override
+  public long undelivered(OrderIntake.Undelivered reason) {
+    return 0;
+  }
+
+  @Override
+  public void onWait(Consumer<Duration> listener) {}
 
   @Override
   public synchronized void passOn(Optional<Route> next) {

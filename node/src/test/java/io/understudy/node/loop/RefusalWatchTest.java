@@ -6,6 +6,7 @@ import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.records.RelayRecord.Refusals;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -34,5 +35,18 @@ final class RefusalWatchTest {
   private Optional<Refusals> news(int second, long full, long silent) {
     return watch.news(
         new Traffic(0, 0, 0, 0, 0, full, silent, 0, 0), START.plus(Duration.ofSeconds(second)));
+  }
+
+  @Test
+  void eachHaltCountsItsOwnOrders() {
+    watch.countHaltOrders(true, 3, Instant.ofEpochSecond(1));
+    watch.countHaltOrders(true, 3, Instant.ofEpochSecond(2));
+    assertThat(news(2, 0, 0))
+        .contains(new Refusals(0, 0, 3, Optional.of(Instant.ofEpochSecond(1))));
+    watch.countHaltOrders(false, 3, Instant.ofEpochSecond(4));
+    assertThat(news(4, 0, 0)).contains(Refusals.NONE);
+    watch.countHaltOrders(true, 4, Instant.ofEpochSecond(6));
+    assertThat(news(6, 0, 0))
+        .contains(new Refusals(0, 0, 1, Optional.of(Instant.ofEpochSecond(6))));
   }
 }

@@ -42,6 +42,7 @@ final class BusyNode implements AutoCloseable {
           cluster::now);
 
   BusyNode() {
+    metrics.watchOrders(LIVE, _ -> 1).accept(Duration.ofMillis(12));
     metrics.watchOrderIds(LIVE, _ -> 1);
     metrics.watchCancellations(LIVE, _ -> 1);
     metrics.watch(() ->

@@ -180,7 +180,7 @@ public final class ClusterScript {
   public ClusterScript refusesOrders(NodeId node) {
     return with(
         node,
-        new RelayRecord(Optional.empty(), true, RelayRecord.Refusals.NONE, true),
+        new RelayRecord(Optional.empty(), true, RelayRecord.Refusals.NONE, true, false),
         cellOf(node).recorded());
   }
 

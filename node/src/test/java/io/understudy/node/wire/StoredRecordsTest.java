@@ -590,7 +590,12 @@ final class StoredRecordsTest {
         Optional.of(report),
         new NodeRecord.Access(
             Optional.of(AT), Optional.of(AT.minusSeconds(1)), true, Optional.of(false)),
-        new RelayRecord(Optional.of("10.77.0.1:4001"), true, new RelayRecord.Refusals(2, 30), true),
+        new RelayRecord(
+            Optional.of("10.77.0.1:4001"),
+            true,
+            new RelayRecord.Refusals(2, 30, 4, Optional.of(Instant.ofEpochSecond(77))),
+            true,
+            true),
         TermResults.claimedFor("r0")
             .withOpenWindow(Optional.of("Order Preview"))
             .withProgram(

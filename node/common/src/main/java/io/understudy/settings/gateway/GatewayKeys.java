@@ -143,6 +143,13 @@ public final class GatewayKeys {
           .byDefault(ofMinutes(2));
   public static final Key<Duration> CODE_TIMEOUT =
       key("second-factor.code-timeout", STEP, "The wait for a typed code.").byDefault(ofMinutes(2));
+  public static final Key<HaltPolicy> ON_HALT =
+      key(
+              "on-halt",
+              oneOf(HaltPolicy.class),
+              "Whether a halt shuts the relay, or lets programs only read.")
+          .byDefault(HaltPolicy.SHUT);
+
   public static final Key<SessionPolicy> COMPETING_SESSION =
       key(
               "competing-session",

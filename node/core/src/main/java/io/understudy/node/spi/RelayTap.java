@@ -14,7 +14,7 @@ public interface RelayTap {
   RelayTap NONE = () -> new Conversation() {};
 
   /** The relay leads to the gateway under this epoch from now on. */
-  default void opened(Epoch epoch) {}
+  default void opened(Epoch epoch, OrderIntake intake) {}
 
   /** A trading client was connected to the gateway. */
   Conversation begin();
@@ -35,6 +35,17 @@ public interface RelayTap {
      * @param wake makes the relay call {@link #toClient} soon, even if the gateway sends nothing
      */
     default void wakeWith(Runnable wake) {}
+
+    /**
+     * Whether the relay may go on reading from the client during a pause. Such a tap leaves nothing
+     * in the buffers.
+     */
+    default boolean readsAhead() {
+      return false;
+    }
+
+    /** All that was passed to the gateway so far is in its socket. */
+    default void delivered() {}
 
     default void end() {}
   }

@@ -2,7 +2,10 @@ package io.understudy.node.spi;
 
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.ports.Route;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The port that trading clients connect to. On a node that serves it leads to the gateway, and on a
@@ -14,6 +17,28 @@ import java.util.Optional;
 public interface TradingRelay extends AutoCloseable {
   /** Listens and forwards to the gateway's port under the epoch. Idempotent for the same epoch. */
   void open(Epoch epoch) throws DriverException;
+
+  /**
+   * The same for a halt: it resets all connections, and then refuses orders until the next {@link
+   * #open}, which keeps the connections.
+   */
+  void openForReads(Epoch epoch) throws DriverException;
+
+  /**
+   * Takes no further order until it is shut and opened again. Does not block.
+   *
+   * @return completes when those that it has taken are delivered, or it is shut
+   */
+  CompletableFuture<Void> drain();
+
+  /** For the endpoint behind it, which sees the orders of REST. */
+  OrderIntake intake();
+
+  /** How many orders and cancellations it has not delivered since the start. */
+  long undelivered(OrderIntake.Undelivered reason);
+
+  /** Sets the one listener that hears how long each order has waited for the state's copy. */
+  void onWait(Consumer<Duration> listener);
 
   /**
    * Listens and passes clients on to the relay of another node, once at most for each connection.
@@ -34,7 +59,7 @@ public interface TradingRelay extends AutoCloseable {
    */
   long servingOpening();
 
-  /** {@link LeaseGuard#refusesOrders} for its gateway. */
+  /** Whether programs may only read, because of a halt or by {@link LeaseGuard#refusesOrders}. */
   boolean refusesOrders();
 
   /** Whether its port is open, or about to be, wherever it leads. */

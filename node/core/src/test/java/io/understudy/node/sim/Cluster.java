@@ -121,6 +121,9 @@ final class Cluster {
     cells =
         plain.stream()
             .map(cell -> plan.engines() ? Engines.declared(world, cell, first) : cell)
+            .map(cell ->
+                cell.withDrains(plan.gateRules())
+                    .withReadsInHalt(plan.gateRules() && plan.seed() % 3 != 0))
             .collect(ImmutableList.toImmutableList());
     cellById = Maps.uniqueIndex(cells, CellSettings::gateway);
     usernames =

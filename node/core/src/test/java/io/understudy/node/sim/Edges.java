@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The lanes of one run, and what happens on them. */
 final class Edges {
@@ -44,6 +45,12 @@ final class Edges {
     final PositionJudge.Notes notes = new PositionJudge.Notes();
     final PaceJudge.Notes pace = new PaceJudge.Notes();
     Optional<Epoch> relayOpen = Optional.empty();
+    boolean readsOnly;
+
+    /** When the core asked for the drain of this opening, if it has. */
+    OptionalLong drainAskedAt = OptionalLong.empty();
+
+    boolean drained;
     Optional<LoginRun> login = Optional.empty();
     int operatorCodes;
 
@@ -102,8 +109,9 @@ final class Edges {
     return cell.relayOpen.isPresent() && daemon.permits(cell.gateway, cell.relayOpen.orElseThrow());
   }
 
+  /** Not in a halt that lets programs only read. */
   boolean forwards(GatewayId gateway) {
-    return forwards(cell(gateway));
+    return forwards(cell(gateway)) && !cell(gateway).readsOnly;
   }
 
   void carryOut(Effect effect) {
@@ -151,11 +159,14 @@ final class Edges {
       case Effect.OpenRelay open ->
           cell(open.gateway())
               .relay
-              .run(done -> relay(open.gateway(), open.id(), Optional.of(open.epoch()), done));
-      case Effect.ShutRelay shut ->
-          cell(shut.gateway())
-              .relay
-              .run(done -> relay(shut.gateway(), shut.id(), Optional.empty(), done));
+              .run(done -> relay(open.gateway(), open.id(), Optional.of(open), done));
+      case Effect.DrainRelay drain -> drain(drain);
+      case Effect.ShutRelay shut -> {
+        cluster.judge().shuts(daemon, cell(shut.gateway()));
+        cell(shut.gateway())
+            .relay
+            .run(done -> relay(shut.gateway(), shut.id(), Optional.empty(), done));
+      }
       case Effect.AnswerCommand _, Effect.AnswerRelinquish _, Effect.Exit _ ->
           throw new IllegalStateException("not for a lane: " + effect);
     }
@@ -431,14 +442,33 @@ final class Edges {
         compare.id(), Optional.empty(), "positions out of reach");
   }
 
-  private void relay(GatewayId gateway, EffectId id, Optional<Epoch> open, Runnable done) {
+  /** Mostly no order is under way. An answer of IBKR may also take longer than the core waits. */
+  private void drain(Effect.DrainRelay drain) {
+    Cell cell = cell(drain.gateway());
+    OptionalLong asked = OptionalLong.of(world.now());
+    cell.drainAskedAt = asked;
+    daemon.later(
+        chance.millis(1, chance.of(0.6) ? 20 : 4_000),
+        () -> {
+          cell.drained |= cell.drainAskedAt.equals(asked);
+          daemon.finish(drain.id(), true);
+        });
+  }
+
+  private void relay(
+      GatewayId gateway, EffectId id, Optional<Effect.OpenRelay> open, Runnable done) {
     daemon.later(
         chance.delay(Duration.ofMillis(1), RELAY_MAX),
         () -> {
           boolean works =
               open.isEmpty() || (chance.of(0.98) && program(gateway).defect != Defect.PORT_TAKEN);
-          if (works) {
-            cell(gateway).relayOpen = open;
+          // An opening that fails has shut what was there before.
+          Cell cell = cell(gateway);
+          cell.relayOpen = open.filter(_ -> works).map(Effect.OpenRelay::epoch);
+          cell.readsOnly = open.filter(Effect.OpenRelay::readsOnly).isPresent();
+          if (open.isEmpty()) {
+            cell.drainAskedAt = OptionalLong.empty();
+            cell.drained = false;
           }
           finish(id, works, done);
         });

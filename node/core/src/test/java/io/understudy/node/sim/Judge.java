@@ -10,6 +10,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sees everything at every instant, and says when a promise is broken. */
 final class Judge {
+  /** Two seconds on the fastest clock, less the time until the effect is handed out. */
+  private static final long DRAIN_MIN = 1_900 * World.MILLI;
+
   /** A pass, a lane and a fence: what stopping may take once nothing stands in its way. */
   private static final long STOP_MAX = 700 * World.MILLI;
 
@@ -392,7 +396,26 @@ final class Judge {
               + cluster.ensemble().claim(gateway).map(Claim::epoch));
     }
     positions.passes(daemon, cell, epoch);
-    prohibitions.passes(daemon, gateway);
+    if (!cell.readsOnly || !cluster.cell(gateway).readsInHalt()) {
+      prohibitions.passes(daemon, gateway);
+    }
+  }
+
+  /** The core asks to shut the relay. Only a halt spares a switchover its wait for orders. */
+  void shuts(Daemon daemon, Edges.Cell cell) {
+    NodeRecord.CellRecord record = daemon.cell(cell.gateway);
+    if (cluster.cell(cell.gateway).drains()
+        && record.reason().code().equals("Switchover")
+        && record.phase() == Phase.CEDING
+        && cell.relayOpen.isPresent()
+        && !cell.readsOnly
+        && record.compliance().orElseThrow().known().isEmpty()) {
+      checks(Promise.NO_SILENT_LOSS);
+      if (!cell.drained && world.now() - cell.drainAskedAt.orElse(world.now()) < DRAIN_MIN) {
+        throw new PromiseBroken(
+            Promise.NO_SILENT_LOSS, daemon.id() + " hands over while orders may be under way");
+      }
+    }
   }
 
   boolean tooLate(@Nullable Long since, long thawedAt) {

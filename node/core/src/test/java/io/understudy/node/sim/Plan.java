@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param traced whether the lines of the trace are made
  * @param engines whether each gateway has an engine
  * @param tools whether the users' own tools log in, which submit three times at each start
+ * @param gateRules whether switchovers drain, and most gateways let programs read in a halt
  */
 record Plan(
     long seed,
@@ -23,7 +24,8 @@ record Plan(
     ImmutableSet<Action> without,
     boolean traced,
     boolean engines,
-    boolean tools) {
+    boolean tools,
+    boolean gateRules) {
   /** In ordinary runs, one seed in so many has engines. */
   static final int ENGINES_EVERY = 5;
 
@@ -36,36 +38,51 @@ record Plan(
         ImmutableSet.of(),
         false,
         false,
+        false,
         false);
   }
 
   Plan without(ImmutableSet<Action> actions) {
-    return new Plan(seed, nodes, cells, troubled, actions, traced, engines, tools);
+    return new Plan(seed, nodes, cells, troubled, actions, traced, engines, tools, gateRules);
   }
 
   Plan withEngines() {
-    return new Plan(seed, nodes, cells, troubled, without, traced, true, tools);
+    return new Plan(seed, nodes, cells, troubled, without, traced, true, tools, gateRules);
+  }
+
+  Plan withGateRules() {
+    return new Plan(seed, nodes, cells, troubled, without, traced, engines, tools, true);
   }
 
   Plan withTools() {
-    return new Plan(seed, nodes, cells, troubled, without, traced, engines, true);
+    return new Plan(seed, nodes, cells, troubled, without, traced, engines, true, gateRules);
   }
 
   Plan withTrace() {
-    return new Plan(seed, nodes, cells, troubled, without, true, engines, tools);
+    return new Plan(seed, nodes, cells, troubled, without, true, engines, tools, gateRules);
   }
 
   Plan withNodes(int number) {
-    return new Plan(seed, OptionalInt.of(number), cells, troubled, without, traced, engines, tools);
+    return new Plan(
+        seed, OptionalInt.of(number), cells, troubled, without, traced, engines, tools, gateRules);
   }
 
   /** The load case. */
   Plan withCells(int number) {
     return new Plan(
-        seed, OptionalInt.of(2), OptionalInt.of(number), troubled, without, traced, engines, tools);
+        seed,
+        OptionalInt.of(2),
+        OptionalInt.of(number),
+        troubled,
+        without,
+        traced,
+        engines,
+        tools,
+        gateRules);
   }
 
   Plan withTroubled(long nanos) {
-    return new Plan(seed, nodes, cells, OptionalLong.of(nanos), without, traced, engines, tools);
+    return new Plan(
+        seed, nodes, cells, OptionalLong.of(nanos), without, traced, engines, tools, gateRules);
   }
 }

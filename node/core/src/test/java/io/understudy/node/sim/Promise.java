@@ -25,6 +25,8 @@ public enum Promise {
   NO_WORSE_THAN_REBOOT,
   /** A switchover loses nothing, and no engine starts on nothing while a node has its state. */
   NEWEST_STATE,
+  /** A switchover shuts the relay only when no order is under way, or it has waited for that. */
+  NO_SILENT_LOSS,
   LIVENESS,
   /**
    * IBKR is asked no more often than it allows, nor again for what it has refused until an operator

@@ -10,6 +10,8 @@ public enum Search {
   GENERAL(1_500),
   /** With engines, which {@code ops/simulate} gives only to every fifth seed. */
   ENGINE(200),
+  /** With reads in a halt, and a switchover's wait for orders. */
+  GATE(100),
   EXPIRY(300),
   CROWD(3),
   LIVENESS(60),
@@ -61,6 +63,7 @@ public enum Search {
     switch (this) {
       case GENERAL -> simulate(Plan.of(seed));
       case ENGINE -> simulate(Plan.of(seed).withEngines());
+      case GATE -> simulate(Plan.of(seed).withGateRules());
       case EXPIRY -> ExpiryHunt.play(seed);
       case CROWD -> CrowdHunt.play(seed);
       case LIVENESS -> LivenessHunt.play(seed);

@@ -188,8 +188,8 @@ final class Simulate {
     }
 
     Plan plan(long number) {
-      Plan plan =
-          number % Plan.ENGINES_EVERY == 0 ? Plan.of(number).withEngines() : Plan.of(number);
+      Plan plan = Plan.of(number).withGateRules();
+      plan = number % Plan.ENGINES_EVERY == 0 ? plan.withEngines() : plan;
       plan = nodes.isPresent() ? plan.withNodes(nodes.getAsInt()) : plan;
       return troubled.isPresent() ? plan.withTroubled(troubled.getAsLong()) : plan;
     }

@@ -55,6 +55,6 @@ record ProgramUpstream(GatewayCalls calls) implements Upstream {
     STREAM_HEADERS.forEach(name -> request.header(name).ifPresent(it -> headers.put(name, it)));
     URI address =
         URI.create(calls.address(request.target()).toString().replaceFirst("^http", "ws"));
-    return Optional.of(new Stream(address, headers.buildOrThrow()));
+    return Optional.of(new Stream(address, headers.buildOrThrow(), Optional.empty()));
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.endpoint;
 
+import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -11,8 +12,13 @@ import java.util.function.BooleanSupplier;
  * @param gate whether the gate through which the request came is still open
  * @param waiting whether the program still waits for the answer
  * @param outlet takes an answer that is too large to hold; without one, such an answer fails
+ * @param refusal present if orders were refused when the request arrived. It then stays refused
  */
-public record Caller(BooleanSupplier gate, BooleanSupplier waiting, Optional<Outlet> outlet) {
+public record Caller(
+    BooleanSupplier gate,
+    BooleanSupplier waiting,
+    Optional<Outlet> outlet,
+    Optional<Undelivered> refusal) {
   /** Writes an answer to the program while it arrives. */
   @FunctionalInterface
   public interface Outlet {
@@ -23,6 +29,10 @@ public record Caller(BooleanSupplier gate, BooleanSupplier waiting, Optional<Out
      * @throws IOException if either side broke off
      */
     void write(Response head, InputStream body) throws IOException;
+  }
+
+  public Caller(BooleanSupplier gate, BooleanSupplier waiting, Optional<Outlet> outlet) {
+    this(gate, waiting, outlet, Optional.empty());
   }
 
   /** A caller that takes whole answers only. */
@@ -47,11 +57,11 @@ public record Caller(BooleanSupplier gate, BooleanSupplier waiting, Optional<Out
 
   /** For a stage's own request, whose answer must never reach the program. */
   public Caller forOwnRequest() {
-    return new Caller(gate, waiting);
+    return new Caller(gate, waiting, Optional.empty(), refusal);
   }
 
   /** For a request whose answer others wait for too. */
   public Caller waitingWhile(BooleanSupplier anyWaits) {
-    return new Caller(gate, anyWaits, outlet);
+    return new Caller(gate, anyWaits, outlet, refusal);
   }
 }

@@ -17,10 +17,12 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,17 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private static final HttpRequest UNREAD =
       new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
 
+  /** Reading goes on up to this size of the backlog, so that the program's end is noticed. */
+  private static final int BACKLOG_BYTES_MAX = 64 << 10;
+
+  /** What each part and each header takes besides its text. */
+  private static final int OVERHEAD_BYTES = 64;
+
+  /**
+   * @param refusal present if orders were refused at its arrival
+   */
+  private record Arrival(HttpObject part, int bytes, Optional<Undelivered> refusal) {}
+
   private enum State {
     /** TLS has its own time limit. */
     HANDSHAKING,
@@ -54,12 +67,18 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private final Channel channel;
   private final Forwarder forwarder;
+  private final AccountedOrders orders;
   private final Endpoint.Gate gate;
   private final Endpoints shared;
   private final Connections all;
 
-  /** What was read before its turn. Nothing more is read while it holds anything. */
-  private final Deque<HttpObject> backlog = new ArrayDeque<>();
+  /** What was read before its turn. */
+  private final Deque<Arrival> backlog = new ArrayDeque<>();
+
+  private int backlogBytes;
+
+  /** Completes when the last request that may trade has had its answer. */
+  private CompletableFuture<Void> traded = CompletableFuture.completedFuture(null);
 
   /** The relay's opening through which this connection came; 0 if it is never admitted. */
   private volatile long opening;
@@ -74,6 +93,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     this.channel = channel;
     this.forwarder = forwarder;
     this.gate = gate;
+    this.orders = new AccountedOrders(gate, forwarder::pass);
     this.shared = shared;
     this.opening = gate.opening();
     this.lastActive = shared.nanoTime.getAsLong();
@@ -131,26 +151,43 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (message instanceof HttpObject part) {
-      backlog.add(part);
+      backlog.add(new Arrival(part, size(part), ReadsOnly.reason(gate)));
+      backlogBytes += backlog.getLast().bytes();
       readBacklog();
     } else {
       ReferenceCountUtil.release(message);
     }
   }
 
-  private void readBacklog() {
-    while (!backlog.isEmpty() && (state == State.IDLE || state == State.READING)) {
-      HttpObject part = backlog.remove();
-      try {
-        read(part);
-      } finally {
-        ReferenceCountUtil.release(part);
-      }
-    }
-    channel.config().setAutoRead(backlog.isEmpty());
+  private static int size(HttpObject part) {
+    return OVERHEAD_BYTES
+        + switch (part) {
+          case HttpRequest head ->
+              head.uri().length()
+                  + head.headers().entries().stream()
+                      .mapToInt(header ->
+                          OVERHEAD_BYTES + header.getKey().length() + header.getValue().length())
+                      .sum();
+          case HttpContent content -> content.content().readableBytes();
+          default -> 0;
+        };
   }
 
-  private void read(HttpObject part) {
+  private void readBacklog() {
+    while (!backlog.isEmpty() && (state == State.IDLE || state == State.READING)) {
+      Arrival next = backlog.remove();
+      backlogBytes -= next.bytes();
+      try {
+        read(next);
+      } finally {
+        ReferenceCountUtil.release(next.part());
+      }
+    }
+    channel.config().setAutoRead(backlogBytes < BACKLOG_BYTES_MAX);
+  }
+
+  private void read(Arrival arrival) {
+    HttpObject part = arrival.part();
     enter(State.READING);
     if (part.decoderResult().isFailure()) {
       answerLast(UNREAD, RequestReader.unreadable(part.decoderResult().cause()));
@@ -161,7 +198,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       current.add(content.content());
       if (part instanceof LastHttpContent) {
         reader = null;
-        dispatch(current);
+        dispatch(current, arrival.refusal());
       }
     }
   }
@@ -182,25 +219,37 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void dispatch(RequestReader read) {
+  private void dispatch(RequestReader read, Optional<Undelivered> refusal) {
     HttpRequest head = read.head();
     ResponseWriter writer = new ResponseWriter(channel, head);
     Optional<Request> request = read.finish();
     if (request.isEmpty()) {
+      orders.report(named(head), Undelivered.REJECTED);
       answer(writer, read.refusal().orElseThrow());
     } else if (head.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true)) {
       read.close();
       openStream(head, request.get());
     } else {
-      Caller caller = new Caller(this::isAdmitted, channel::isActive, Optional.of(writer));
+      Caller caller = new Caller(this::isAdmitted, channel::isActive, Optional.of(writer), refusal);
+      // The cancellations of a program that has gone are dispatched together, and keep their order.
+      CompletableFuture<Void> before = traded;
+      CompletableFuture<Void> answered = new CompletableFuture<>();
+      traded = OrderPages.trades(request.get()) ? answered : before;
       await(
           () -> {
             try (read) {
-              return forwarder.pass(request.get(), caller);
+              before.join();
+              return orders.send(request.get(), caller);
+            } finally {
+              answered.complete(null);
             }
           },
           response -> answer(writer, response));
     }
+  }
+
+  private static Request named(HttpRequest head) {
+    return Request.of(head.method().name(), Targets.escaped(head.uri()));
   }
 
   /** IBKR is asked first, so that a refusal is an answer and not a stream that ends at once. */
@@ -278,16 +327,23 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         });
   }
 
-  /** Cancellations that were read whole are still sent. */
+  /**
+   * Cancellations that were read whole are still sent. Orders are not: their program may repeat
+   * them.
+   */
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     boolean deletes = false;
-    for (HttpObject part : backlog) {
-      if (part instanceof HttpRequest head) {
+    for (Arrival arrival : backlog) {
+      if (arrival.part() instanceof HttpRequest head) {
         deletes = head.method().equals(HttpMethod.DELETE);
+        if (!deletes) {
+          orders.report(
+              named(head), isAdmitted() ? Undelivered.PROGRAM_GONE : Undelivered.GATE_SHUT);
+        }
       }
       if (deletes) {
-        read(part);
+        read(arrival);
       }
     }
     context.fireChannelInactive();
@@ -295,7 +351,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
-    backlog.forEach(ReferenceCountUtil::release);
+    backlog.forEach(arrival -> ReferenceCountUtil.release(arrival.part()));
     backlog.clear();
     if (reader != null) {
       reader.close();

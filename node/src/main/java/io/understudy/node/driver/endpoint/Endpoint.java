@@ -19,6 +19,7 @@ import io.understudy.node.driver.rest.Sessions;
 import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.OrderHold;
+import io.understudy.node.spi.OrderIntake;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -49,8 +50,16 @@ public final class Endpoint implements AutoCloseable {
     /** Whether programs may only read at this instant. */
     boolean refusesOrders();
 
+    /** Whether the cluster is halted with {@code on-halt: refuse-orders}, whoever serves. */
+    default boolean haltRefuses() {
+      return false;
+    }
+
     /** What an order waits for. */
     OrderHold orders();
+
+    /** Where orders are accounted for. */
+    OrderIntake intake();
 
     /** Why programs are not served now: a sentence without its full stop. */
     String reason();
@@ -83,7 +92,7 @@ public final class Endpoint implements AutoCloseable {
     RequestPipeline stages =
         new RequestPipeline(exchange, settings, gate, choices, sessions, shared);
     sessions.watch(stages);
-    this.validation = new LastValidation(stages, shared.nanoTime);
+    this.validation = new LastValidation(new LastScannerParameters(stages), shared.nanoTime);
     this.forwarder = new Forwarder(settings, this::upstream, validation, sessions);
   }
 

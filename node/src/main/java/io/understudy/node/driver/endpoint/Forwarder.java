@@ -7,12 +7,9 @@ import io.understudy.node.driver.rest.RestSession;
 import io.understudy.node.driver.rest.Sessions;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.Secret;
-import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +21,6 @@ import org.slf4j.LoggerFactory;
 final class Forwarder {
   private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
   private static final String REAUTHENTICATE = Targets.API + "iserver/reauthenticate";
-  private static final Duration STREAM_OPENING_MAX = Duration.ofSeconds(10);
 
   private final EndpointSettings settings;
   private final Supplier<Optional<Upstream>> upstream;
@@ -120,7 +116,7 @@ final class Forwarder {
    * @param bridge gets the WebSocket and its messages
    * @return why there is none; empty when it is open
    */
-  Optional<Response> openStream(Request request, WebSocket.Listener bridge, Caller caller) {
+  Optional<Response> openStream(Request request, StreamBridge bridge, Caller caller) {
     Optional<Response> refusal = refusal(request, caller);
     if (refusal.isPresent()) {
       return refusal;
@@ -140,18 +136,6 @@ final class Forwarder {
           Response.problem(
               503, "Not passed on: IBKR's limits or its session allow no WebSocket now."));
     }
-    WebSocket.Builder builder =
-        present.orElseThrow().client().newWebSocketBuilder().connectTimeout(STREAM_OPENING_MAX);
-    stream.get().headers().forEach(builder::header);
-    try {
-      var _ = builder.buildAsync(stream.get().address(), bridge).join();
-      return Optional.empty();
-    } catch (CompletionException e) {
-      String status =
-          e.getCause() instanceof WebSocketHandshakeException refused
-              ? " (" + refused.getResponse().statusCode() + ")"
-              : "";
-      return Optional.of(Response.problem(502, "IBKR did not open its WebSocket" + status + "."));
-    }
+    return bridge.connect(stream.get(), present.get().client().sslContext());
   }
 }

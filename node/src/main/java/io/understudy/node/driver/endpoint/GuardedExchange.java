@@ -65,8 +65,9 @@ final class GuardedExchange implements RequestStage {
   @Override
   public Response send(Request request, Caller caller) {
     // Orders may have been allowed when the request began to wait for its turn.
-    if (ReadsOnly.refuses(gate, request)) {
-      return ReadsOnly.REFUSAL;
+    Optional<Response> refusal = ReadsOnly.refusal(gate, request, caller);
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     BooleanSupplier mayLeave = () -> caller.isAdmitted() && !ReadsOnly.refuses(gate, request);
     HttpRequest.Builder builder = HttpRequest.newBuilder();

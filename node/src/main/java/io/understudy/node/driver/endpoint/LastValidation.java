@@ -49,8 +49,9 @@ final class LastValidation implements RequestStage {
     if (response.source() == Response.Source.IBKR) {
       note(response.status(), response.text());
     }
-    boolean hadNoTurn = response.source() == Response.Source.ENDPOINT && response.status() == 503;
-    return last.filter(kept -> hadNoTurn && nanoTime.getAsLong() - kept.at() < KEPT.toNanos())
+
+    return last.filter(
+            kept -> response.asksForRetry() && nanoTime.getAsLong() - kept.at() < KEPT.toNanos())
         .map(Kept::answer)
         .orElse(response);
   }

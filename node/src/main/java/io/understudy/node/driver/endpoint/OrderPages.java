@@ -11,6 +11,8 @@ final class OrderPages {
   private static final String ACCOUNT = "/v1/api/iserver/account/([\\w.-]{1,64})";
   private static final Pattern PLACING = Pattern.compile(ACCOUNT + "/orders");
   private static final Pattern ORDERING = Pattern.compile(ACCOUNT + "/orders?(/[^/]+)?");
+  private static final Pattern TRADING =
+      Pattern.compile("/v1/api/iserver/(account/([^/]+/)?orders?|reply)(/.*)?");
   private static final Pattern REPLY = Pattern.compile("/v1/api/iserver/reply/([^/]+)");
   private static final Pattern WITHOUT_ACCOUNT =
       Pattern.compile("/v1/api/iserver/account/(orders?|trades)(/.*)?");
@@ -30,6 +32,11 @@ final class OrderPages {
   /** Whether a request places, changes or previews an order in an account that it names. */
   static boolean mayRaiseQuestion(Request request) {
     return posted(ORDERING, request).isPresent();
+  }
+
+  /** Whether a request places, changes, confirms or cancels an order. */
+  static boolean trades(Request request) {
+    return TRADING.matcher(request.page()).matches() && !ReadsOnly.isHarmless(request);
   }
 
   static boolean cancels(Request request) {

@@ -1,5 +1,7 @@
 package io.understudy.node.driver.endpoint;
 
+import io.understudy.node.spi.OrderIntake.Undelivered;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -7,30 +9,45 @@ import java.util.regex.Pattern;
  * RepeatedOrders}, so a program that repeats an order still learns that IBKR has it.
  */
 record ReadsOnly(Endpoint.Gate gate, RequestStage next) implements RequestStage {
-  /** Not 503, after which programs send the same order again. */
-  static final Response REFUSAL =
-      Response.problem(
-          403,
-          "Not passed on: Understudy refuses orders while positions differ from the books. Programs"
-              + " can only read.");
 
-  /** They read, keep the session alive, or choose something in it. */
+  /** They read, preview, keep the session alive, or choose something in it. */
   private static final Pattern HARMLESS_POSTS =
       Pattern.compile(
           Targets.API
-              + "(tickle|sso/validate|trsrv/secdef|hmds/(auth/init|scanner)"
+              + "(tickle|sso/validate|trsrv/secdef|hmds/(auth/init|scanner(/run)?)"
               + "|pa/(allperiods|performance|summary|transactions)"
               + "|portfolio/(allocation|[\\w.-]+/positions/invalidate)"
               + "|fa/(fa-preset/get|model/(accounts-details|list|positions|summary))"
               + "|iserver/(auth/(status|ssodh/init)|account|dynaccount|questions/suppress(/reset)?"
               + "|account/allocation/group/single|contract/rules|marketdata/unsubscribe"
-              + "|scanner/run|secdef/search))");
+              + "|account/[\\w.-]+/orders?/whatif|scanner/run|secdef/search))");
 
   /** The start and the end of each subscription, the signs of life, and the session's id. */
   private static final Pattern HARMLESS_MESSAGES =
       Pattern.compile(
           "(?s)\\s*([su](md|mh|bd|or|tr|pl|sd|ld)([+{].*)?|tic|ech\\+hb"
               + "|\\{\\s*\"session\"\\s*:\\s*\"[^\"]*\"\\s*})\\s*");
+
+  /** Why orders are refused at this instant, if they are. */
+  static Optional<Undelivered> reason(Endpoint.Gate gate) {
+    return gate.intake().halted()
+        ? Optional.of(Undelivered.HALT)
+        : Optional.of(Undelivered.DIFFERENCE).filter(_ -> gate.refusesOrders());
+  }
+
+  /** Not 503, after which programs send the same order again. */
+  static Response refusal(Undelivered reason) {
+    return Response.problem(403, "Not passed on: " + reason.refusal() + " Programs can only read.");
+  }
+
+  /** The answer to a request that is refused now, or was at its arrival. */
+  static Optional<Response> refusal(Endpoint.Gate gate, Request request, Caller caller) {
+    return caller
+        .refusal()
+        .or(() -> reason(gate))
+        .filter(_ -> !isHarmless(request))
+        .map(ReadsOnly::refusal);
+  }
 
   static boolean refuses(Endpoint.Gate gate, Request request) {
     return gate.refusesOrders() && !isHarmless(request);
@@ -51,6 +68,6 @@ record ReadsOnly(Endpoint.Gate gate, RequestStage next) implements RequestStage 
 
   @Override
   public Response send(Request request, Caller caller) {
-    return refuses(gate, request) ? REFUSAL : next.send(request, caller);
+    return refusal(gate, request, caller).orElseGet(() -> next.send(request, caller));
   }
 }

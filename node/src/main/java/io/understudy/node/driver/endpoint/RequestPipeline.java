@@ -53,7 +53,8 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
     this.comparisonIsAwaited = () -> shared.limits.comparisonIsAwaited(settings.gateway());
     RequestStage counted =
         new CountedOrders(
-            new ReadsOnly(gate, new AfterCopy(gate.orders(), paced)),
+            new ReadsOnly(
+                gate, new AfterCopy(gate.orders(), time -> gate.intake().waited(time), paced)),
             sessions.tally(),
             sessions.relayed(),
             this::listed);
@@ -66,7 +67,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
 
   @Override
   public Response send(Request request, Caller caller) {
-    if (gate.refusesOrders()) {
+    if (gate.refusesOrders() && !gate.intake().halted()) {
       comparisonIsAwaited.run();
     }
     return choices.send(request, caller);

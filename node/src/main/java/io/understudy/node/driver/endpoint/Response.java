@@ -97,6 +97,11 @@ public record Response(int status, HttpHeaders headers, byte[] body, Source sour
     return source == Source.IBKR || source == Source.STREAMED;
   }
 
+  /** Whether this node serves, but could not send the request in time. */
+  boolean asksForRetry() {
+    return source == Source.ENDPOINT && status == 503;
+  }
+
   /** Whether the body is here, so that other programs can get this answer too. */
   public boolean isWhole() {
     return source != Source.STREAMED;

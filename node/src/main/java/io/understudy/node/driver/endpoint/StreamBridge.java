@@ -1,54 +1,52 @@
 package io.understudy.node.driver.endpoint;
 
-import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
-import java.io.IOException;
-import java.net.http.WebSocket;
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import io.understudy.node.spi.OrderIntake;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the frames of a WebSocket on, in both directions, each when the one before has left: a
- * slow side slows down the other. The end of one side ends the other.
+ * Joins a program's WebSocket with IBKR's. IBKR's bytes pass unparsed, and the program's frames
+ * unchanged, pings and pongs too. A slow side slows down the other, and the end of one side ends
+ * the other. Event loop only, except for {@link #connect}.
  */
-final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
-    implements WebSocket.Listener {
+final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame> {
   private static final int MESSAGE_BYTES_MAX = 1 << 20;
 
   private final Channel program;
   private final Caller caller;
-  private final CompletableFuture<WebSocket> broker = new CompletableFuture<>();
   private final Endpoint.Gate gate;
+  private final FrameBoundaries boundaries = new FrameBoundaries();
 
-  // Guarded by this: whether a message of IBKR is half passed on, and a refusal waits for its end.
-  private boolean continues;
-  private boolean owesRefusal;
+  /** What IBKR has sent before the program had its answer. */
+  private final List<ByteBuf> early = new ArrayList<>();
 
-  /** Ends when the last message of the trading program has left; event loop only. */
-  private CompletableFuture<?> sending = broker;
+  private @Nullable Channel broker;
+  private boolean accepted;
+
+  /** A refusal waits for the end of IBKR's message. */
+  private Optional<Response> refusal = Optional.empty();
 
   /**
    * @param caller its gate is checked for each frame
@@ -57,7 +55,6 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
     this.gate = gate;
     this.program = program;
     this.caller = caller;
-    program.closeFuture().addListener(_ -> abort());
   }
 
   /** Whether a request for a WebSocket is complete, and in the one version that is in use. */
@@ -68,7 +65,10 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
         && head.headers().containsValue(HttpHeaderNames.CONNECTION, "upgrade", true);
   }
 
-  // ---- from the trading program, on the event loop
+  /** Blocks while it opens IBKR's side. Returns why that has failed, if it has. */
+  Optional<Response> connect(Upstream.Stream stream, SSLContext trust) {
+    return new StreamOpening(stream).open(program.eventLoop(), trust, new FromBroker());
+  }
 
   /** Answers the program's request, once IBKR's WebSocket is open. */
   void accept(HttpRequest head) {
@@ -81,86 +81,73 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
         .handshake(program, whole)
         .addListener(done -> {
           if (done.isSuccess()) {
-            program.config().setAutoRead(true);
-            var _ = broker.thenAccept(socket -> socket.request(1));
+            begin();
           } else {
             var _ = program.close();
           }
         });
   }
 
+  private void begin() {
+    accepted = true;
+    program.config().setAutoRead(true);
+    early.forEach(this::toProgram);
+    early.clear();
+    broker().config().setAutoRead(program.isWritable());
+    broker().closeFuture().addListener(_ -> closeProgram());
+  }
+
+  private Channel broker() {
+    return Objects.requireNonNull(broker);
+  }
+
   @Override
   protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
-    switch (frame) {
-      case TextWebSocketFrame text -> {
-        String message = text.text();
-        send(
-            socket -> ReadsOnly.refuses(gate, message) ? refuse() : socket.sendText(message, true));
-      }
-      case BinaryWebSocketFrame binary -> {
-        ByteBuffer message = ByteBuffer.wrap(ByteBufUtil.getBytes(binary.content()));
-        send(socket -> gate.refusesOrders() ? refuse() : socket.sendBinary(message, true));
-      }
-      case PingWebSocketFrame ping -> {
-        // A program that reads nothing gets no further answers.
-        if (program.isWritable()) {
-          var _ = context.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-        }
-      }
-      case CloseWebSocketFrame close -> {
-        var _ = context.writeAndFlush(close.retain()).addListener(ChannelFutureListener.CLOSE);
-      }
-      default -> {}
+    Optional<OrderIntake.Undelivered> refused =
+        ReadsOnly.reason(gate)
+            .filter(_ ->
+                frame instanceof TextWebSocketFrame text
+                    ? ReadsOnly.refuses(gate, text.text())
+                    : frame instanceof BinaryWebSocketFrame);
+    if (!caller.isAdmitted()) {
+      var _ = program.close();
+    } else if (refused.isPresent()) {
+      refusal = refused.map(ReadsOnly::refusal);
+      sendRefusal();
+    } else {
+      var _ = broker().writeAndFlush(frame.retain());
     }
   }
 
-  private void send(Function<WebSocket, CompletableFuture<WebSocket>> message) {
-    program.config().setAutoRead(false);
-    CompletableFuture<?> sent =
-        sending.thenCompose(_ ->
-            caller.isAdmitted()
-                ? message.apply(broker.join())
-                : CompletableFuture.<WebSocket>failedFuture(new IOException("the gate is shut")));
-    sending = sent;
-    var _ =
-        sent.whenCompleteAsync(
-            (_, failure) -> {
-              if (failure != null) {
-                var _ = program.close();
-              } else if (sending.isDone()) {
-                program.config().setAutoRead(true);
-              }
-            },
-            program.eventLoop());
-  }
-
-  private synchronized CompletableFuture<WebSocket> refuse() {
-    owesRefusal = true;
-    sendRefusal();
-    return broker;
-  }
-
-  /** As a task, so that it follows the frames that IBKR's thread has given to the event loop. */
+  /** A program that reads nothing gets no further refusals. */
   private void sendRefusal() {
-    if (owesRefusal && !continues && program.isWritable()) {
-      owesRefusal = false;
-      program
-          .eventLoop()
-          .execute(() -> {
-            var _ = program.writeAndFlush(new TextWebSocketFrame(ReadsOnly.REFUSAL.text()));
-          });
+    if (refusal.isPresent() && boundaries.isBetweenMessages() && program.isWritable()) {
+      String text = refusal.get().text();
+      refusal = Optional.empty();
+      var _ = program.writeAndFlush(new TextWebSocketFrame(text));
     }
   }
 
-  /** What the program sent before it closed still leaves, unless IBKR does not take it. */
-  private void abort() {
-    var _ =
-        sending
-            .copy()
-            .orTimeout(1, TimeUnit.SECONDS)
-            .whenComplete((_, _) -> {
-              var _ = broker.thenAccept(WebSocket::abort);
-            });
+  private void toProgram(ByteBuf bytes) {
+    if (!caller.isAdmitted()) {
+      var _ = program.close();
+      return;
+    }
+    ByteBuf scanned = bytes.duplicate();
+    while (scanned.isReadable()) {
+      boundaries.advance(scanned);
+      if (refusal.isPresent() || !scanned.isReadable()) {
+        var _ =
+            program.writeAndFlush(
+                bytes.readRetainedSlice(scanned.readerIndex() - bytes.readerIndex()));
+        sendRefusal();
+      }
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    broker().config().setAutoRead(program.isWritable());
   }
 
   @Override
@@ -168,75 +155,73 @@ final class StreamBridge extends SimpleChannelInboundHandler<WebSocketFrame>
     var _ = context.close();
   }
 
-  // ---- from IBKR, one call at a time
-
-  @Override
-  public void onOpen(WebSocket socket) {
-    broker.complete(socket);
-  }
-
-  @Override
-  public synchronized @Nullable CompletionStage<?> onText(
-      WebSocket socket, CharSequence data, boolean last) {
-    String text = data.toString();
-    pass(
-        socket,
-        continues
-            ? new ContinuationWebSocketFrame(last, 0, text)
-            : new TextWebSocketFrame(last, 0, text));
-    continues = !last;
-    sendRefusal();
-    return null;
-  }
-
-  /** IBKR sends some of its JSON this way. */
-  @Override
-  public synchronized @Nullable CompletionStage<?> onBinary(
-      WebSocket socket, ByteBuffer data, boolean last) {
-    var copy = Unpooled.copiedBuffer(data);
-    pass(
-        socket,
-        continues
-            ? new ContinuationWebSocketFrame(last, 0, copy)
-            : new BinaryWebSocketFrame(last, 0, copy));
-    continues = !last;
-    sendRefusal();
-    return null;
-  }
-
-  private void pass(WebSocket socket, WebSocketFrame frame) {
-    if (!caller.isAdmitted()) {
-      frame.release();
-      var _ = program.close();
-      return;
-    }
-    program
-        .writeAndFlush(frame)
-        .addListener(written -> {
-          if (written.isSuccess()) {
-            socket.request(1);
-          } else {
-            socket.abort();
-          }
-        });
-  }
-
-  @Override
-  public @Nullable CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
-    // Some only say how a connection ended, and may not be sent.
-    int shown =
-        WebSocketCloseStatus.isValidStatusCode(status)
-            ? status
-            : WebSocketCloseStatus.ENDPOINT_UNAVAILABLE.code();
-    var _ =
+  /** After IBKR's last bytes, unless the program does not read them. */
+  private void closeProgram() {
+    var timeout =
         program
-            .writeAndFlush(new CloseWebSocketFrame(shown, reason))
-            .addListener(ChannelFutureListener.CLOSE);
-    return null;
+            .eventLoop()
+            .schedule(
+                () -> {
+                  var _ = program.close();
+                },
+                ConnectionHandler.STALL_MAX.toMillis(),
+                TimeUnit.MILLISECONDS);
+    program.closeFuture().addListener(_ -> timeout.cancel(false));
+    program.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
   }
 
-  @Override
-  public void onError(WebSocket socket, Throwable failure) {
-    var _ = program.close();
+  private final class FromBroker extends SimpleChannelInboundHandler<ByteBuf> {
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+      broker = context.channel();
+      program.closeFuture().addListener(_ -> endOutput());
+    }
+
+    /**
+     * Closing with unread quotes would reset the connection, and discard what the program sent
+     * last. So IBKR gets a moment to close first.
+     */
+    private void endOutput() {
+      SocketChannel socket = (SocketChannel) broker();
+      if (!caller.isAdmitted()) {
+        var _ = socket.close();
+        return;
+      }
+      socket.config().setAutoRead(true);
+      socket
+          .writeAndFlush(Unpooled.EMPTY_BUFFER)
+          .addListener(_ -> {
+            var _ = socket.shutdownOutput();
+          });
+      var _ =
+          socket
+              .eventLoop()
+              .schedule(
+                  () -> {
+                    var _ = socket.close();
+                  },
+                  1,
+                  TimeUnit.SECONDS);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+      if (accepted) {
+        toProgram(bytes);
+      } else if (program.isActive()) {
+        early.add(Unpooled.copiedBuffer(bytes));
+        context.channel().config().setAutoRead(false);
+      }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+      program.config().setAutoRead(context.channel().isWritable());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      var _ = context.close();
+    }
   }
 }

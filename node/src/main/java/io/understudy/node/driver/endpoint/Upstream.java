@@ -29,8 +29,8 @@ public interface Upstream {
    */
   Optional<Stream> stream(Request request, RequestStage stages, Caller caller);
 
-  /** Address and headers with which a WebSocket is opened. */
-  record Stream(URI address, ImmutableMap<String, String> headers) {
+  /** Address and headers with which a WebSocket is opened, and the local address, if one is set. */
+  record Stream(URI address, ImmutableMap<String, String> headers, Optional<String> localAddress) {
     /** Both may hold secrets. */
     @Override
     public String toString() {

@@ -1,8 +1,10 @@
 package io.understudy.node.driver.relay;
 
+import com.google.common.base.CaseFormat;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.spi.OrderIntake;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,14 +23,17 @@ final class ClientLog {
   static final int LINES_MAX = 5;
   static final int SUBJECTS_MAX = 100;
 
+  /** For each reason. Enough to name every order of a basket. */
+  static final int ORDER_LINES_MAX = 100;
+
   private static final Logger log = LoggerFactory.getLogger(ClientLog.class);
 
   private final GatewayId gateway;
   private final Consumer<Runnable> afterPeriod;
   private final Map<Subject, Long> counts = new LinkedHashMap<>();
 
-  /** What happened to the connections of one machine. */
-  private record Subject(Level level, String event, String machine) {}
+  /** What happened to the connections of one machine, or to orders for one reason. */
+  private record Subject(Level level, String event, String group, int linesMax) {}
 
   /**
    * @param afterPeriod runs a task on the event loop when {@link #PERIOD} has passed
@@ -67,6 +72,17 @@ final class ClientLog {
     note(Level.WARN, "Reset a connection whose peer no longer answered gateway=" + gateway, peer);
   }
 
+  void undelivered(OrderIntake.Undelivered reason, String request) {
+    String why = "reason=" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, reason.name());
+    note(
+        new Subject(
+            Level.WARN,
+            "Refused or cut off an order or cancellation gateway=" + gateway,
+            why,
+            ORDER_LINES_MAX),
+        why + " " + request);
+  }
+
   private void refused(Epoch epoch, String reason, Client client) {
     note(
         Level.WARN,
@@ -75,25 +91,29 @@ final class ClientLog {
   }
 
   private void note(Level level, String event, Client client) {
+    Subject own = new Subject(level, event, client.machine(), LINES_MAX);
+    note(
+        counts.size() < SUBJECTS_MAX || counts.containsKey(own)
+            ? own
+            : new Subject(level, event, "client=others", LINES_MAX),
+        client.connection());
+  }
+
+  private void note(Subject subject, String details) {
     if (counts.isEmpty()) {
       afterPeriod.accept(this::endPeriod);
     }
-    Subject own = new Subject(level, event, client.machine());
-    Subject subject =
-        counts.size() < SUBJECTS_MAX || counts.containsKey(own)
-            ? own
-            : new Subject(level, event, "client=others");
-    if (counts.merge(subject, 1L, Long::sum) <= LINES_MAX) {
-      log.atLevel(level).log("{} {}", event, client.connection());
+    if (counts.merge(subject, 1L, Long::sum) <= subject.linesMax()) {
+      log.atLevel(subject.level()).log("{} {}", subject.event(), details);
     }
   }
 
   /** Counts the connections that got no line of their own. */
   void endPeriod() {
     counts.forEach((subject, count) -> {
-      if (count > LINES_MAX) {
+      if (count > subject.linesMax()) {
         log.atLevel(subject.level())
-            .log("{} {} more={}", subject.event(), subject.machine(), count - LINES_MAX);
+            .log("{} {} more={}", subject.event(), subject.group(), count - subject.linesMax());
       }
     });
     counts.clear();

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A trading client's connection to the gateway. Closes normally when both sides have finished
- * sending, and otherwise resets both. Event loop only.
+ * sending, or the client has gone and the gateway has all that it sent. Otherwise it resets both.
+ * Event loop only.
  */
 final class Connection {
   private static final int DIRECTIONS = 2;
@@ -36,11 +37,29 @@ final class Connection {
   /** The end of one side ends the other. */
   void leadsTo(Channel gatewayChannel) {
     gateway = gatewayChannel;
+    // An answer that cannot be written must not discard the requests that are still unread.
+    client.config().setAutoClose(false);
     client.closeFuture().addListener(closed -> reset());
     gatewayChannel.closeFuture().addListener(closed -> reset());
   }
 
+  /**
+   * Reading or writing on that side has failed. NoSilentLoss: what a client sent before it went is
+   * still delivered. Any other failure resets the connection.
+   *
+   * @return whether the connection goes on
+   */
+  boolean survivesFailureOf(Channel side) {
+    if (!side.equals(client) || !permitted()) {
+      reset();
+    }
+    return !ended;
+  }
+
   void directionEnded() {
+    if (ended) {
+      return;
+    }
     directionsEnded++;
     if (directionsEnded < DIRECTIONS) {
       // A client that is gone looks like one that has only finished sending: it must not stay

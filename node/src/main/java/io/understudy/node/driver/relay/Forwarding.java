@@ -7,18 +7,21 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.understudy.node.spi.RelayTap.Conversation;
 import io.understudy.node.spi.RelayTap.Passage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One direction of a connection: reads from its own channel and writes to the other. It reads again
  * only when the last bytes are in the socket, so that a slow receiver slows down the sender and
- * each direction holds at most one buffer. Event loop only.
+ * each direction holds at most one buffer besides what its tap keeps. Event loop only.
  */
 final class Forwarding extends ChannelInboundHandlerAdapter {
   private static final Logger log = LoggerFactory.getLogger(Forwarding.class);
@@ -27,26 +30,30 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
   private final Channel own;
   private final GuardedSocketChannel other;
   private final AtomicLong bytes;
-  private final Function<ByteBuffer, Passage> tap;
+  private final Conversation talk;
+  private final boolean toGateway;
   private int writing;
-  private boolean paused;
+  private Optional<CompletableFuture<Void>> pause = Optional.empty();
   private boolean woken;
   private boolean inputEnded;
+  private boolean endPassedOn;
 
   /**
-   * @param tap decides what is passed on, and when
+   * @param talk decides what is passed on, and when
    */
   Forwarding(
       Connection connection,
       Channel own,
       Channel other,
       AtomicLong bytes,
-      Function<ByteBuffer, Passage> tap) {
+      Conversation talk,
+      boolean toGateway) {
     this.connection = connection;
     this.own = own;
     this.other = (GuardedSocketChannel) other;
     this.bytes = bytes;
-    this.tap = tap;
+    this.talk = talk;
+    this.toGateway = toGateway;
   }
 
   @Override
@@ -66,14 +73,13 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
   private void forward(ByteBuf buffer) {
     woken = false;
     ByteBuffer read = buffer.nioBuffer();
-    Passage passage = tap.apply(read);
+    Passage passage = toGateway ? talk.toGateway(read) : talk.toClient(read);
     @SuppressWarnings("ReferenceEquality") // The tap's way to say "unchanged", which needs no copy.
     ByteBuf passed =
         passage.bytes() == read ? buffer.retain() : Unpooled.wrappedBuffer(passage.bytes());
-    paused = passage.pause().isPresent();
-    if (paused) {
-      ByteBuf rest = Unpooled.copiedBuffer(read);
-      var _ = passage.pause().orElseThrow().thenRunAsync(() -> resume(rest), own.eventLoop());
+    if (!passage.pause().equals(pause)) {
+      pause = passage.pause();
+      pause.ifPresent(until -> resumeAfter(until, Unpooled.copiedBuffer(read)));
     }
     int length = passed.readableBytes();
     writing++;
@@ -81,10 +87,23 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
         .addListener((ChannelFuture written) -> written(written, length));
   }
 
+  private void resumeAfter(CompletableFuture<Void> until, ByteBuf rest) {
+    var _ =
+        until.thenRunAsync(
+            () -> {
+              // Bytes that were read ahead may have ended this pause already.
+              if (pause.equals(Optional.of(until))) {
+                pause = Optional.empty();
+                resume(rest);
+              }
+            },
+            own.eventLoop());
+  }
+
   /** Asks the tap for bytes of its own, as soon as the last ones are in the socket. */
   void wake() {
     woken = true;
-    if (writing == 0 && !paused) {
+    if (writing == 0 && pause.isEmpty()) {
       resume(Unpooled.EMPTY_BUFFER);
     }
   }
@@ -97,16 +116,20 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
 
   private void written(ChannelFuture written, int length) {
     writing--;
-    if (!written.isSuccess()) {
-      connection.reset();
+    if (written.isSuccess()) {
+      bytes.addAndGet(length);
+    } else if (!connection.survivesFailureOf(other)) {
       return;
     }
-    bytes.addAndGet(length);
+    // The socket also takes bytes for a gateway that has closed it.
+    if (toGateway && writing == 0 && !other.isInputShutdown()) {
+      talk.delivered();
+    }
     if (woken) {
       wake();
     } else if (inputEnded) {
       passOnTheEnd();
-    } else if (writing == 0 && !paused) {
+    } else if (writing == 0 && (pause.isEmpty() || (toGateway && talk.readsAhead()))) {
       own.read();
     }
   }
@@ -121,14 +144,13 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
 
   /** The sender has finished: the other side's output ends, too, once everything is written. */
   private void passOnTheEnd() {
-    if (writing == 0 && !paused) {
+    if (writing == 0 && pause.isEmpty() && !endPassedOn) {
+      endPassedOn = true;
       other
           .shutdownOutput()
           .addListener(ended -> {
-            if (ended.isSuccess()) {
+            if (ended.isSuccess() || connection.survivesFailureOf(other)) {
               connection.directionEnded();
-            } else {
-              connection.reset();
             }
           });
     }
@@ -136,10 +158,14 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (!(cause instanceof IOException)) {
+    if (cause instanceof IOException && connection.survivesFailureOf(own)) {
+      inputEnded = true;
+      passOnTheEnd();
+      return;
+    }
+    if (!(cause instanceof IOException || cause instanceof UncheckedIOException)) {
       log.error("Reset a trading client's connection because of a bug", cause);
     }
-    // The connection broke: the other side gets a reset.
     connection.reset();
   }
 }

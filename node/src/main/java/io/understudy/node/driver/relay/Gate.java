@@ -3,6 +3,7 @@ package io.understudy.node.driver.relay;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderIntake;
 
 /**
  * One opening of a relay, under one epoch. Once closed it stays closed; checks the lease at each
@@ -12,9 +13,11 @@ final class Gate {
   private final GatewayId gateway;
   private final Epoch epoch;
   private final LeaseGuard guard;
+  private final OrderIntake orders;
   private volatile boolean closed;
 
-  Gate(GatewayId gateway, Epoch epoch, LeaseGuard guard) {
+  Gate(GatewayId gateway, Epoch epoch, LeaseGuard guard, OrderIntake orders) {
+    this.orders = orders;
     this.gateway = gateway;
     this.epoch = epoch;
     this.guard = guard;
@@ -30,7 +33,7 @@ final class Gate {
   }
 
   boolean refusesOrders() {
-    return guard.refusesOrders(gateway);
+    return orders.halted() || guard.refusesOrders(gateway);
   }
 
   /** Whether it was shut on purpose, or is about to be. */

@@ -17,6 +17,7 @@ import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.ports.Route;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.TradingRelay;
 import io.understudy.settings.gateway.Dialect;
@@ -27,9 +28,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +75,7 @@ final class NettyRelay implements TradingRelay {
   private final LostPeers lostPeers;
   private final SingleThreadEventLoop loop;
   private final ClientLog clients;
+  private final RelayOrders orders;
 
   private final AtomicLong shuts = new AtomicLong();
   private final AtomicLong openings = new AtomicLong();
@@ -113,15 +117,51 @@ final class NettyRelay implements TradingRelay {
             task -> {
               var _ = loop.schedule(task, ClientLog.PERIOD.toMillis(), TimeUnit.MILLISECONDS);
             });
+    orders = new RelayOrders(loop, clients, () -> servingOpening() != 0);
     guard.onWithdrawal(this::checkSoon);
   }
 
   @Override
   public void open(Epoch epoch) throws DriverException {
-    Opening.Way way = new Opening.ToGateway(program(), served, tap);
-    if (!isOpen(way, epoch)) {
-      open(new Gate(gateway, epoch, guard), way);
+    if (isOpen(toGateway(), epoch)) {
+      orders.halted(false);
+    } else {
+      openToGateway(epoch, /* halted= */ false);
     }
+  }
+
+  @Override
+  public void openForReads(Epoch epoch) throws DriverException {
+    openToGateway(epoch, /* halted= */ true);
+  }
+
+  private void openToGateway(Epoch epoch, boolean halted) throws DriverException {
+    orders.halted(halted);
+    open(new Gate(gateway, epoch, guard, orders), toGateway());
+  }
+
+  private Opening.Way toGateway() {
+    return new Opening.ToGateway(program(), served, tap);
+  }
+
+  @Override
+  public CompletableFuture<Void> drain() {
+    return orders.drain();
+  }
+
+  @Override
+  public OrderIntake intake() {
+    return orders;
+  }
+
+  @Override
+  public long undelivered(OrderIntake.Undelivered reason) {
+    return orders.count(reason);
+  }
+
+  @Override
+  public void onWait(Consumer<Duration> listener) {
+    orders.onWait(listener);
   }
 
   private InetSocketAddress program() {
@@ -143,7 +183,7 @@ final class NettyRelay implements TradingRelay {
       throw e;
     }
     if (!isOpen(way, next.epoch())) {
-      open(new Gate(gateway, next.epoch(), OTHER_DECIDES), way);
+      open(new Gate(gateway, next.epoch(), OTHER_DECIDES, OrderIntake.NONE), way);
     }
   }
 
@@ -154,7 +194,7 @@ final class NettyRelay implements TradingRelay {
     }
     if (settings.explains() && opening == null) {
       open(
-          new Gate(gateway, Epoch.NONE, OTHER_DECIDES),
+          new Gate(gateway, Epoch.NONE, OTHER_DECIDES, OrderIntake.NONE),
           new Opening.ToExplanation(program(), turnedAway));
     }
   }
@@ -237,6 +277,7 @@ final class NettyRelay implements TradingRelay {
     try {
       loop.execute(() -> {
         endCurrent();
+        orders.endDrain();
         afterNextSelection(() -> done.setSuccess(true));
       });
     } catch (RejectedExecutionException e) {
@@ -257,7 +298,7 @@ final class NettyRelay implements TradingRelay {
 
   @Override
   public boolean refusesOrders() {
-    return guard.refusesOrders(gateway);
+    return orders.halted() || guard.refusesOrders(gateway);
   }
 
   @Override
@@ -301,7 +342,7 @@ final class NettyRelay implements TradingRelay {
     }
     opening = next;
     if (next.way instanceof Opening.ToGateway) {
-      tap.opened(next.gate.epoch());
+      tap.opened(next.gate.epoch(), orders);
       // Only this way depends on the lease. The others end when they are shut.
       scheduleCheck(next);
     }

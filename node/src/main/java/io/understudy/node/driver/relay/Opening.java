@@ -190,14 +190,25 @@ final class Opening {
           upstream.closeFuture().addListener(closed -> talk.end());
           Counters counters = way.counters();
           Forwarding answers =
-              new Forwarding(connection, upstream, client, counters.bytesToClients, talk::toClient);
+              new Forwarding(
+                  connection,
+                  upstream,
+                  client,
+                  counters.bytesToClients,
+                  talk,
+                  /* toGateway= */ false);
           upstream.pipeline().addLast(answers);
           talk.wakeWith(answers::wake);
           client
               .pipeline()
               .addLast(
                   new Forwarding(
-                      connection, client, upstream, counters.bytesToGateway, talk::toGateway));
+                      connection,
+                      client,
+                      upstream,
+                      counters.bytesToGateway,
+                      talk,
+                      /* toGateway= */ true));
           upstream.read();
           client.pipeline().fireChannelRead(first);
         });

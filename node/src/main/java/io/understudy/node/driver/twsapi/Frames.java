@@ -4,7 +4,9 @@ import com.google.common.primitives.Ints;
 import io.understudy.node.spi.RelayTap.Passage;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -52,10 +54,7 @@ final class Frames {
 
   record Pause(CompletableFuture<Void> until) implements Verdict {}
 
-  /** The message does not pass, and the next one is not read before that. */
-  record Drop(CompletableFuture<Void> until) implements Verdict {}
-
-  private record Insertion(Message message, CompletableFuture<Void> passed) {}
+  record Drop() implements Verdict {}
 
   private enum Part {
     LENGTH,
@@ -82,7 +81,7 @@ final class Frames {
   /** Whether anything in the passage that is being made may trade. */
   private boolean mayTrade;
 
-  private Optional<Insertion> insertion = Optional.empty();
+  private final Deque<Message> insertions = new ArrayDeque<>();
 
   /**
    * @param preamble how many bytes come before the first frame
@@ -92,14 +91,13 @@ final class Frames {
     this.reader = reader;
   }
 
-  /**
-   * Adds a message to the next passage that reaches the end of a frame. One at a time.
-   *
-   * @return completes when it has passed
-   */
-  CompletableFuture<Void> insert(Message message) {
-    insertion = Optional.of(new Insertion(message, new CompletableFuture<>()));
-    return insertion.orElseThrow().passed();
+  /** Adds a message to the next passage that reaches the end of a frame. */
+  void insert(Message message) {
+    insertions.add(message);
+  }
+
+  int insertionsWaiting() {
+    return insertions.size();
   }
 
   Passage pass(ByteBuffer in) {
@@ -131,12 +129,10 @@ final class Frames {
 
   /** A frame that is kept back has not begun for the receiver. */
   private void addInsertion(ByteArrayOutputStream out) {
-    if (insertion.isPresent() && passing == 0 && part != Part.NO_FRAME) {
-      Insertion due = insertion.orElseThrow();
-      insertion = Optional.empty();
-      out.writeBytes(Ints.toByteArray(due.message().bytes().length));
-      out.writeBytes(due.message().bytes());
-      due.passed().complete(null);
+    while (!insertions.isEmpty() && passing == 0 && part != Part.NO_FRAME) {
+      byte[] due = insertions.remove().bytes();
+      out.writeBytes(Ints.toByteArray(due.length));
+      out.writeBytes(due);
     }
   }
 
@@ -157,10 +153,7 @@ final class Frames {
         case Pause(var until) -> {
           return Optional.of(until);
         }
-        case Drop(var until) -> {
-          endMessage(length - message.bytes().length, true);
-          return Optional.of(until);
-        }
+        case Drop() -> endMessage(length - message.bytes().length, true);
         case Pass(Message passed) -> {
           endMessage(length - message.bytes().length, false);
           trading = reader.mayTrade(message);

@@ -11,6 +11,7 @@ import java.util.Locale;
 public record Notice(long request, int code, String text) {
   public static final long NO_REQUEST = -1;
 
+  static final int ORDER_REJECTED = 201;
   static final int REQUEST_REFUSED = 321;
 
   /** What a code means for a driver. */

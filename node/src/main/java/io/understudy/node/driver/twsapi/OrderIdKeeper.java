@@ -76,6 +76,11 @@ public final class OrderIdKeeper implements AutoCloseable {
     return Optional.of(progress);
   }
 
+  /** Whether the client has certainly not used this id on any node. */
+  synchronized boolean isUnused(int client, long id) {
+    return ids.read() && OrderIds.isOrderId(id) && id > ids.used().of(client);
+  }
+
   synchronized void seen(int client, int id) {
     change(ids.using(client, id));
   }

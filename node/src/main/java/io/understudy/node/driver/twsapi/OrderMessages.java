@@ -21,6 +21,7 @@ final class OrderMessages {
   static final int PLACE_ORDER = 3;
   static final int CANCEL_ORDER = 4;
   static final int EXERCISE_OPTIONS = 21;
+  static final int CANCEL_ALL = 58;
   static final int START = 71;
 
   // Answers.
@@ -41,6 +42,15 @@ final class OrderMessages {
   private static final int NOTICE_TEXT = 4;
 
   private OrderMessages() {}
+
+  /** Whether it places or changes an order, or exercises options. */
+  static boolean orders(Message request) {
+    return request.kind() == PLACE_ORDER || request.kind() == EXERCISE_OPTIONS;
+  }
+
+  static boolean cancels(Message request) {
+    return request.kind() == CANCEL_ORDER || request.kind() == CANCEL_ALL;
+  }
 
   /** The id in {@link #START}, {@link #EXERCISE_OPTIONS} or {@link #NEXT_ORDER_ID}. */
   static long id(Message message) throws DriverException {

@@ -2,7 +2,9 @@ package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.Range;
+import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.time.Instant;
+import java.util.function.LongPredicate;
 
 /** What a client may send while orders are refused, and the answer to everything else. */
 final class ReadOnlyApi {
@@ -24,7 +26,9 @@ final class ReadOnlyApi {
   /** Libraries recognise the gateway's own words, which come first. */
   private static final String REFUSED =
       "Error validating request.-'understudy' : cause - The API interface is currently in"
-          + " Read-Only mode. Understudy refuses orders while positions differ from the books.";
+          + " Read-Only mode. ";
+
+  private static final String REJECTED = "Order rejected - reason:";
 
   private ReadOnlyApi() {}
 
@@ -33,9 +37,19 @@ final class ReadOnlyApi {
     return start.bytes()[0] == 'v' || HARMLESS.contains(start.kind());
   }
 
-  static Message refusal(Message request, Dialect dialect, Instant at) {
+  /**
+   * Libraries end an order at a rejection. Some take a refusal for a warning, which is right only
+   * if the order goes on working.
+   *
+   * @param isNew whether the gateway certainly has no order with an id
+   */
+  static Message refusal(
+      Message request, Dialect dialect, Undelivered reason, LongPredicate isNew, Instant at) {
     long subject = OrderMessages.subject(request, dialect);
-    return OrderMessages.notice(
-        request, dialect, new Notice(subject, Notice.REQUEST_REFUSED, REFUSED), at);
+    Notice notice =
+        request.kind() == OrderMessages.PLACE_ORDER && isNew.test(subject)
+            ? new Notice(subject, Notice.ORDER_REJECTED, REJECTED + reason.refusal())
+            : new Notice(subject, Notice.REQUEST_REFUSED, REFUSED + reason.refusal());
+    return OrderMessages.notice(request, dialect, notice, at);
   }
 }

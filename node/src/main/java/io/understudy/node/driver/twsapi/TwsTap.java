@@ -1,6 +1,5 @@
 package io.understudy.node.driver.twsapi;
 
-import static io.understudy.node.driver.twsapi.OrderMessages.EXERCISE_OPTIONS;
 import static io.understudy.node.driver.twsapi.OrderMessages.NEXT_ORDER_ID;
 import static io.understudy.node.driver.twsapi.OrderMessages.NOTICE;
 import static io.understudy.node.driver.twsapi.OrderMessages.ORDER_STATUS;
@@ -16,7 +15,11 @@ import io.understudy.node.driver.twsapi.Frames.Pause;
 import io.understudy.node.driver.twsapi.Frames.Verdict;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.OrderHold;
+import io.understudy.node.spi.OrderIntake;
+import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.spi.RelayTap;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -39,10 +42,14 @@ import java.util.function.BooleanSupplier;
 public final class TwsTap implements RelayTap {
   private static final byte[] PREAMBLE = "API\0".getBytes(StandardCharsets.US_ASCII);
 
+  /** A client that reads none of so many refusals is reset. */
+  private static final int UNREAD_REFUSALS_MAX = 2_000;
+
   private final OrderWatch orders;
   private final OrderIdKeeper ids;
   private final BooleanSupplier refusesOrders;
   private final OrderHold hold;
+  private OrderIntake intake = OrderIntake.NONE;
 
   public TwsTap(
       OrderWatch orders, OrderIdKeeper ids, BooleanSupplier refusesOrders, OrderHold hold) {
@@ -53,7 +60,8 @@ public final class TwsTap implements RelayTap {
   }
 
   @Override
-  public void opened(Epoch epoch) {
+  public void opened(Epoch epoch, OrderIntake account) {
+    intake = account;
     ids.serve(epoch);
   }
 
@@ -62,7 +70,15 @@ public final class TwsTap implements RelayTap {
     return new Talk();
   }
 
+  private Optional<Undelivered> refusal() {
+    return intake.halted()
+        ? Optional.of(Undelivered.HALT)
+        : Optional.of(Undelivered.DIFFERENCE).filter(_ -> refusesOrders.getAsBoolean());
+  }
+
   private final class Talk implements Conversation {
+    private final RequestBacklog backlog =
+        new RequestBacklog(PREAMBLE.length, hold, intake, TwsTap.this::refusal, this::name);
     private final Frames requests = new Frames(PREAMBLE.length, new Requests());
     private final Frames answers = new Frames(0, new Answers());
     private int preambleSeen;
@@ -72,8 +88,11 @@ public final class TwsTap implements RelayTap {
     private OptionalInt client = OptionalInt.empty();
     private boolean orderWaits;
 
-    /** What is next on the connection has been held already. */
-    private boolean held;
+    /** The first id that the client was given. Older orders may have bypassed every relay. */
+    private OptionalInt firstId = OptionalInt.empty();
+
+    /** Whether an order may have passed without its id being noted. */
+    private boolean idsMissed;
 
     private Runnable wake = () -> {};
 
@@ -90,18 +109,29 @@ public final class TwsTap implements RelayTap {
           orders.missed(this);
         }
       }
-      if (!otherProtocol) {
-        return requests.pass(bytes);
+      if (otherProtocol) {
+        Optional<CompletableFuture<Void>> pause = backlog.passUnreadable();
+        return new Passage(pause.isPresent() ? ByteBuffer.allocate(0) : bytes, pause, true);
       }
-      Optional<CompletableFuture<Void>> copied = holdOnce();
-      return new Passage(copied.isPresent() ? ByteBuffer.allocate(0) : bytes, copied, true);
+      Passage passage = requests.pass(backlog.add(bytes));
+      // Only after the pass: writing an answer can end the connection.
+      if (answers.insertionsWaiting() > 0) {
+        wake.run();
+      }
+      if (answers.insertionsWaiting() > UNREAD_REFUSALS_MAX) {
+        throw new UncheckedIOException(new IOException("the client does not read its refusals"));
+      }
+      return passage;
     }
 
-    /** Called again after the pause that it returns. */
-    private Optional<CompletableFuture<Void>> holdOnce() {
-      Optional<CompletableFuture<Void>> copied = held ? Optional.empty() : hold.hold();
-      held = copied.isPresent();
-      return copied;
+    @Override
+    public boolean readsAhead() {
+      return backlog.hasRoom();
+    }
+
+    @Override
+    public void delivered() {
+      backlog.delivered();
     }
 
     @Override
@@ -112,9 +142,26 @@ public final class TwsTap implements RelayTap {
     @Override
     public void end() {
       orders.ended(this);
+      backlog.end();
+    }
+
+    private String name(Optional<Message> request) {
+      String kind =
+          request
+              .map(one ->
+                  OrderMessages.orders(one)
+                      ? "order"
+                      : OrderMessages.cancels(one) ? "cancellation" : "other")
+              .orElse("unreadable");
+      long id =
+          request
+              .flatMap(one -> dialect.map(spoken -> OrderMessages.subject(one, spoken)))
+              .orElse(Notice.NO_REQUEST);
+      return "request=%s client_id=%d order_id=%d".formatted(kind, client.orElse(-1), id);
     }
 
     private Verdict unread(Message message) {
+      idsMissed = true;
       orders.missed(this);
       return new Pass(message);
     }
@@ -127,11 +174,7 @@ public final class TwsTap implements RelayTap {
         }
         return new Pass(request);
       }
-      // Without a dialect there can be no answer, and the relay resets the connection.
-      if (refusesOrders.getAsBoolean() && dialect.isPresent()) {
-        return refuse(request, dialect.get());
-      }
-      if (request.kind() != PLACE_ORDER && request.kind() != EXERCISE_OPTIONS) {
+      if (!OrderMessages.orders(request)) {
         return new Pass(request);
       }
       if (client.isEmpty() || dialect.isEmpty()) {
@@ -159,12 +202,18 @@ public final class TwsTap implements RelayTap {
       return new Pass(request);
     }
 
-    private Verdict refuse(Message request, Dialect spoken) {
+    private Verdict refuse(Message request, Dialect spoken, Undelivered reason) {
       orderWaits = false;
-      CompletableFuture<Void> answered =
-          answers.insert(ReadOnlyApi.refusal(request, spoken, Instant.now()));
-      wake.run();
-      return new Frames.Drop(answered);
+      backlog.refuseNext(reason);
+      answers.insert(ReadOnlyApi.refusal(request, spoken, reason, this::isNew, Instant.now()));
+      return new Frames.Drop();
+    }
+
+    private boolean isNew(long id) {
+      return !idsMissed
+          && firstId.isPresent()
+          && id >= firstId.getAsInt()
+          && ids.isUnused(client.orElseThrow(), id);
     }
 
     private Verdict answer(Message answer) throws DriverException {
@@ -198,8 +247,10 @@ public final class TwsTap implements RelayTap {
       }
       return switch (ids.next(own, (int) offered)) {
         case OrderIdKeeper.Later(var when) -> new Pause(when);
-        case OrderIdKeeper.Given(int id) ->
-            new Pass(id == offered ? answer : OrderMessages.withId(answer, id));
+        case OrderIdKeeper.Given(int id) -> {
+          firstId = OptionalInt.of(firstId.orElse(id));
+          yield new Pass(id == offered ? answer : OrderMessages.withId(answer, id));
+        }
       };
     }
 
@@ -234,19 +285,30 @@ public final class TwsTap implements RelayTap {
 
       @Override
       Verdict decide(Message message) throws DriverException {
-        boolean order = message.kind() == PLACE_ORDER || message.kind() == EXERCISE_OPTIONS;
-        Optional<CompletableFuture<Void>> copied = order ? holdOnce() : Optional.empty();
-        if (copied.isPresent()) {
-          return new Pause(copied.orElseThrow());
+        if (!mayTrade(message)) {
+          return request(message);
         }
-        Verdict verdict = request(message);
-        held = verdict instanceof Pause;
-        return verdict;
+        RequestBacklog.Entry entry = backlog.next();
+        Optional<Undelivered> refused = entry.refusal().or(TwsTap.this::refusal);
+        // Without a dialect there can be no answer, and the relay resets the connection.
+        if (refused.isPresent() && dialect.isPresent()) {
+          return refuse(message, dialect.get(), refused.get());
+        }
+        // A request that cannot be read passes, too.
+        Verdict verdict = new Pass(message);
+        try {
+          verdict = entry.ready().isDone() ? request(message) : new Pause(entry.ready());
+          return verdict;
+        } finally {
+          if (verdict instanceof Pass) {
+            backlog.passNext();
+          }
+        }
       }
 
       @Override
       public Optional<CompletableFuture<Void>> beforeUnread() {
-        return holdOnce();
+        return backlog.passUnreadable();
       }
     }
 

@@ -33,6 +33,7 @@ final class SignedCalls implements RestSession.Calls, AutoCloseable {
   static final String AGENT = "understudyd";
 
   private final URI upstream;
+  private final Optional<String> localAddress;
   private final boolean signQuery;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
@@ -43,6 +44,7 @@ final class SignedCalls implements RestSession.Calls, AutoCloseable {
   SignedCalls(WebApiSettings settings, InstantSource clock, IbkrLimits limits)
       throws UnknownHostException {
     this.upstream = settings.upstream();
+    this.localAddress = settings.localAddress();
     this.signQuery = settings.signQuery();
     this.clock = clock;
     this.client = client(settings);
@@ -64,6 +66,10 @@ final class SignedCalls implements RestSession.Calls, AutoCloseable {
 
   HttpClient client() {
     return client;
+  }
+
+  Optional<String> localAddress() {
+    return localAddress;
   }
 
   /** Signs with this token from now on; empty forgets the last one. */

@@ -78,7 +78,8 @@ record SignedUpstream(SignedCalls calls) implements Upstream {
         .map(address ->
             new Stream(
                 URI.create(address.toString().replaceFirst("^http", "ws")),
-                ImmutableMap.of("Cookie", "api=" + session, "User-Agent", STREAM_AGENT)));
+                ImmutableMap.of("Cookie", "api=" + session, "User-Agent", STREAM_AGENT),
+                calls.localAddress()));
   }
 
   private URI address(Request request) {

@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class AfterCopyTest {
   private final CompletableFuture<Void> copied = new CompletableFuture<>();
   private final RequestStage stage =
-      new AfterCopy(() -> Optional.of(copied), (_, _) -> Response.of(200, Response.JSON, "[]"));
+      new AfterCopy(
+          () -> Optional.of(copied), _ -> {}, (_, _) -> Response.of(200, Response.JSON, "[]"));
 
   @ParameterizedTest
   @CsvSource({

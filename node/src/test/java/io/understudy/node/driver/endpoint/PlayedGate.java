@@ -1,12 +1,13 @@
 package io.understudy.node.driver.endpoint;
 
 import io.understudy.node.spi.OrderHold;
+import io.understudy.node.spi.OrderIntake;
 
 /** A trading gate that a test opens and shuts. It begins open. */
 public final class PlayedGate implements Endpoint.Gate {
   @Override
   public OrderHold orders() {
-    return OrderHold.NONE;
+    return () -> hold.hold();
   }
 
   public static final String REASON = "an operator has halted trading";
@@ -15,13 +16,29 @@ public final class PlayedGate implements Endpoint.Gate {
   private volatile long opening = 1;
   private volatile boolean refusesOrders;
 
+  private volatile OrderHold hold = OrderHold.NONE;
+  private volatile OrderIntake intake = OrderIntake.NONE;
+
+  public void holdWith(OrderHold value) {
+    hold = value;
+  }
+
+  public void accountIn(OrderIntake value) {
+    intake = value;
+  }
+
+  @Override
+  public OrderIntake intake() {
+    return intake;
+  }
+
   public void refuseOrders(boolean value) {
     refusesOrders = value;
   }
 
   @Override
   public boolean refusesOrders() {
-    return refusesOrders;
+    return refusesOrders || intake.halted();
   }
 
   public synchronized void open() {

@@ -120,7 +120,7 @@ final class ClientsTest {
     explains = true;
     NettyRelay relay = serving(LONG);
     Socket leaving = speaking(OWN);
-    assertArrives();
+    Socket itsEndpoint = gateway.nextConnection();
     var _ = speaking(OWN);
     assertArrives();
     var _ = speaking(OWN);
@@ -132,7 +132,9 @@ final class ClientsTest {
 
     leaving.setSoLinger(true, 0);
     leaving.close();
-
+    try (itsEndpoint) {
+      assertThat(itsEndpoint.getInputStream().readAllBytes()).isNotEmpty();
+    }
     assertArrives();
     assertThat(relay.traffic().openConnections()).isEqualTo(PLACES);
     relay.shut();

@@ -10,6 +10,7 @@ import com.google.common.net.HostAndPort;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.TradingRelay.Traffic;
 import io.understudy.settings.gateway.Dialect;
@@ -175,7 +176,7 @@ final class NettyRelayTest {
   private static RelayTap pausingAfterOneByte(CompletableFuture<Void> pause, List<String> events) {
     return new RelayTap() {
       @Override
-      public void opened(Epoch epoch) {
+      public void opened(Epoch epoch, OrderIntake intake) {
         events.add("opened " + epoch.number());
       }
 

@@ -14,6 +14,7 @@ import io.understudy.node.core.account.OrderIds;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.RelayTap.Conversation;
 import io.understudy.node.spi.RelayTap.Passage;
 import java.io.ByteArrayOutputStream;
@@ -67,7 +68,7 @@ final class TwsTapTest {
 
     Node() {
       nodes.add(this);
-      tap.opened(new Epoch(nodes.size()));
+      tap.opened(new Epoch(nodes.size()), OrderIntake.NONE);
     }
 
     Conversation connect(int version, byte[] start) {
@@ -147,6 +148,8 @@ final class TwsTapTest {
 
     assertThat(held.pause()).isEqualTo(copied);
     assertThat(before).hasSize(readable ? 0 : 4);
+    copied.orElseThrow().complete(null);
+    copied = Optional.of(new CompletableFuture<>());
     assertThat(Bytes.concat(before, bytesOf(talk.toGateway(in)))).isEqualTo(bytes);
     assertThat(talk.toGateway(ByteBuffer.wrap(order(id + 1))).pause()).isEqualTo(copied);
   }
@@ -163,11 +166,11 @@ final class TwsTapTest {
     Conversation second = next.connect(0);
     byte[] tick = frame("1|6|9|4|185.10|100|0|");
     assertThat(through(second::toClient, Bytes.concat(tick, frame("9|1|1|"), tick)))
-        .isEqualTo(Bytes.concat(tick, frame("9|1|10002|"), tick));
-    unchanged(second::toGateway, order(10_002));
-    assertThat(given(second, 1)).as("after reqIds").isEqualTo(10_003);
+        .isEqualTo(Bytes.concat(tick, frame("9|1|1000000|"), tick));
+    unchanged(second::toGateway, order(1_000_000));
+    assertThat(given(second, 1)).as("after reqIds").isEqualTo(1_000_001);
     assertThat(given(next.connect(8), 1)).as("another client").isEqualTo(1);
-    assertThat(given(next.connect(0), 50_000)).as("the gateway is ahead").isEqualTo(50_000);
+    assertThat(given(next.connect(0), 5_000_000)).as("the gateway is ahead").isEqualTo(5_000_000);
     assertThat(next.ids.counted(OrderIdEvent.RAISED)).isEqualTo(2);
   }
 
@@ -273,8 +276,8 @@ final class TwsTapTest {
           line.startsWith("S") ? talk::toClient : talk::toGateway,
           Base64.getDecoder().decode(line.substring(2)));
     }
-    // Order 581, with a stop loss 582 and a profit taker 20000.
-    unchanged(talk::toGateway, protobuf(3, "08 c504 1204 08fe9a10 2207 08c604 18a09c01"));
+    // Order 581, with a stop loss 582 and a profit taker 2000000.
+    unchanged(talk::toGateway, protobuf(3, "08 c504 1204 08fe9a10 2207 08c604 1880897a"));
     // The recorded order is filled, and order 582 is refused.
     unchanged(talk::toClient, protobuf(3, "08 fd03 1206 46696c6c6564 30 fdd593ad03 48 01"));
     unchanged(talk::toClient, protobuf(4, "08 c604 18 c901"));
@@ -283,18 +286,18 @@ final class TwsTapTest {
 
     Conversation next = new Node().connect(226, protobuf(71, "08 01"));
     assertThat(through(next::toClient, protobuf(9, "08 01 10 05")))
-        .as("30001, and a field of a later version")
-        .isEqualTo(protobuf(9, "08 b1ea01 10 05"));
+        .as("2010001, and a field of a later version")
+        .isEqualTo(protobuf(9, "08 91d77a 10 05"));
   }
 
   @Test
   void textAfterABinaryKindIsReadAndRaised() {
     Conversation talk = new Node().connect(202, binary(71, Recording.bytes("2|7||")));
-    unchanged(talk::toGateway, binary(3, Recording.bytes("99|76792991|TSLA|")));
+    unchanged(talk::toGateway, binary(3, Recording.bytes("1000099|76792991|TSLA|")));
     assertThat(new Node().connect(202, binary(71, Recording.bytes("2|7||"))))
         .satisfies(next ->
             assertThat(through(next::toClient, binary(9, Recording.bytes("1|1|"))))
-                .isEqualTo(binary(9, Recording.bytes("1|10100|"))));
+                .isEqualTo(binary(9, Recording.bytes("1|1010100|"))));
   }
 
   @Test

@@ -103,6 +103,7 @@ public record GatewayDraft(
             "    container-network: br-engine\n    engine:\n      compose: %s\n".formatted(file)));
     text.append(
         """
+            on-halt: refuse-orders  # programs can still read, and book their fills
             maintenance-region: %s  # of your account: north-america, europe, asia-pacific or none
             positions:
               explained: open  # applies once there is a source; see docs/connect/positions.md

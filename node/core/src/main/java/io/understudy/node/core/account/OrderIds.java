@@ -1,5 +1,6 @@
 package io.understudy.node.core.account;
 
+import com.google.common.collect.Maps;
 import io.understudy.node.core.model.Epoch;
 
 /**
@@ -23,6 +24,12 @@ public record OrderIds(
 
   /** Each term skips at most this many ids: with one term a day, they last for 580 years. */
   public static final int BLOCK = 10_000;
+
+  /**
+   * Where a client's ids go on after a takeover, at least. NautilusTrader and rust-ibapi number
+   * their requests from about 10,000, and would take an order's error for that of a request.
+   */
+  public static final int INHERITED_MIN = 1_000_000;
 
   /** Ids have 32 bits, and the highest value stands for "unset". */
   public static final int LAST = Integer.MAX_VALUE - 1;
@@ -54,8 +61,18 @@ public record OrderIds(
     if (!asked.equals(term)) {
       return this;
     }
-    OrderIdMarks inherited = read ? used : used.merged(record);
+    OrderIdMarks inherited = read ? used : used.merged(clearOfRequestIds(record));
     return new OrderIds(term, true, inherited, wanted.merged(record), record);
+  }
+
+  private static OrderIdMarks clearOfRequestIds(OrderIdMarks marks) {
+    return OrderIdMarks.atLeast(
+        Maps.transformValues(marks.clients(), OrderIds::clearOfRequestIds),
+        clearOfRequestIds(marks.others()));
+  }
+
+  private static int clearOfRequestIds(int mark) {
+    return mark == 0 ? 0 : Math.max(mark, INHERITED_MIN - 1);
   }
 
   /** The client uses this id, or has used it. */

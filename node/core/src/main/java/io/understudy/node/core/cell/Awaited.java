@@ -49,6 +49,7 @@ final class Awaited {
   private static boolean by(CellState.Gate gate, EffectId effect) {
     return switch (gate) {
       case CellState.Opening opening -> opening.effect().equals(effect);
+      case CellState.Draining draining -> draining.effect().equals(effect);
       case CellState.Shutting shutting -> shutting.effect().equals(effect);
       case CellState.Open _, CellState.Shut _ -> false;
     };

@@ -153,13 +153,18 @@ public class CellMemory extends CellFacts {
     return gate instanceof CellState.Shut;
   }
 
+  /** Not while a halt lets programs only read. */
   public boolean gateOpen() {
-    return gate instanceof CellState.Open;
+    return (gate instanceof CellState.Open && !gate.readsOnly()) || gateDrains();
+  }
+
+  public boolean gateDrains() {
+    return gate instanceof CellState.Draining;
   }
 
   /** What is published: a gate counts as open until its shutting is confirmed. */
   public boolean gateShownOpen() {
-    return gate instanceof CellState.Open || gate instanceof CellState.Shutting;
+    return gateOpen() || (gate instanceof CellState.Shutting && !gate.readsOnly());
   }
 
   /** The records, if no acknowledged write of ours can be missing in them. */

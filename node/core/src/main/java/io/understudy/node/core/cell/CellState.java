@@ -149,19 +149,36 @@ public record CellState(
 
   /** The relay as ordered: shut, open under an epoch, or a change in flight. */
   @Immutable
-  public sealed interface Gate {}
+  public sealed interface Gate {
+    /** Whether the relay was opened during a halt, so that no order passes. */
+    default boolean readsOnly() {
+      return false;
+    }
+  }
 
   @Immutable
   public record Shut(MonotonicTime openAgainAt) implements Gate {}
 
+  /**
+   * The relay was told to open.
+   *
+   * @param afterReads the relay is open for reads meanwhile, and keeps its connections
+   */
   @Immutable
-  public record Opening(EffectId effect, Epoch epoch) implements Gate {}
+  public record Opening(EffectId effect, Epoch epoch, boolean readsOnly, boolean afterReads)
+      implements Gate {}
 
   @Immutable
-  public record Open(Epoch epoch) implements Gate {}
+  public record Open(Epoch epoch, boolean readsOnly) implements Gate {}
+
+  /**
+   * Before a switchover: open for the orders that are under way, for cancellations and for reads.
+   */
+  @Immutable
+  public record Draining(EffectId effect, MonotonicTime until) implements Gate {}
 
   @Immutable
-  public record Shutting(EffectId effect) implements Gate {}
+  public record Shutting(EffectId effect, boolean readsOnly) implements Gate {}
 
   /**
    * A command whose acceptance is being written.

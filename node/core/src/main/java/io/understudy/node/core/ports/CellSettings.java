@@ -2,6 +2,7 @@ package io.understudy.node.core.ports;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.drill.DrillSettings;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.login.LoginBudget;
@@ -21,8 +22,12 @@ import java.util.Optional;
  * @param drill how drills are run
  * @param relay host:port where other nodes reach its relay; empty if they cannot
  * @param engine empty if none is declared
+ * @param readsInHalt whether programs may read during a halt
+ * @param drains whether a switchover waits for the orders that are under way. A daemon always does;
+ *     journals of earlier versions replay without it
  */
 @Immutable
+@RecordBuilder
 public record CellSettings(
     GatewayId gateway,
     SecondFactorKind secondFactor,
@@ -36,7 +41,10 @@ public record CellSettings(
     DrillSettings drill,
     Optional<String> relay,
     ComparisonSettings comparisons,
-    Optional<EngineSettings> engine) {
+    Optional<EngineSettings> engine,
+    boolean readsInHalt,
+    boolean drains)
+    implements CellSettingsBuilder.With {
   /** A cell whose relay no other node reaches. */
   public CellSettings(
       GatewayId gateway,
@@ -62,44 +70,9 @@ public record CellSettings(
         drill,
         Optional.empty(),
         ComparisonSettings.DEFAULT,
-        Optional.empty());
-  }
-
-  public CellSettings withDrill(DrillSettings settings) {
-    return with(settings, relay, comparisons, engine);
-  }
-
-  public CellSettings withRelay(Optional<String> address) {
-    return with(drill, address, comparisons, engine);
-  }
-
-  public CellSettings withComparisons(ComparisonSettings settings) {
-    return with(drill, relay, settings, engine);
-  }
-
-  public CellSettings withEngine(Optional<EngineSettings> settings) {
-    return with(drill, relay, comparisons, settings);
-  }
-
-  private CellSettings with(
-      DrillSettings drills,
-      Optional<String> address,
-      ComparisonSettings comparing,
-      Optional<EngineSettings> following) {
-    return new CellSettings(
-        gateway,
-        secondFactor,
-        competing,
-        warm,
-        verifyTimeout,
-        probeInterval,
-        loginBudget,
-        cedesPerHourMax,
-        maintenance,
-        drills,
-        address,
-        comparing,
-        following);
+        Optional.empty(),
+        /* readsInHalt= */ false,
+        /* drains= */ false);
   }
 
   /** What to do when another program logs in with the same username. */

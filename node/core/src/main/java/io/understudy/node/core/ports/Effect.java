@@ -174,9 +174,17 @@ public sealed interface Effect {
       EffectId id, GatewayId gateway, Epoch epoch, DrillKind kind, String drill, Duration lasting)
       implements Effect {}
 
-  /** Let trading clients through. Ends with {@link Observation.EffectFinished}. */
+  /**
+   * Let trading clients through; during a halt, only their reads. Ends with {@link
+   * Observation.EffectFinished}.
+   */
   @Immutable
-  record OpenRelay(EffectId id, GatewayId gateway, Epoch epoch) implements Effect {}
+  record OpenRelay(EffectId id, GatewayId gateway, Epoch epoch, boolean readsOnly)
+      implements Effect {}
+
+  /** Take no further order. Ends with {@link Observation.EffectFinished} when none is under way. */
+  @Immutable
+  record DrainRelay(EffectId id, GatewayId gateway) implements Effect {}
 
   /** Let no trading client through. Ends with {@link Observation.EffectFinished}. */
   @Immutable

@@ -1,6 +1,7 @@
 package io.understudy.node.core.records;
 
 import com.google.errorprone.annotations.Immutable;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -10,25 +11,33 @@ import java.util.Optional;
  * @param readsClientAddress whether a node that passes a client on may name the client's address;
  *     an older relay would take that for the client's first bytes
  * @param refusesOrders whether programs can only read while its gate is open
+ * @param readsInHalt whether programs can read although a halt keeps its gate shut
  */
 @Immutable
 public record RelayRecord(
     Optional<String> address,
     boolean readsClientAddress,
     Refusals refusals,
-    boolean refusesOrders) {
+    boolean refusesOrders,
+    boolean readsInHalt) {
   /** A relay for its own node alone. */
   public static final RelayRecord LOCAL =
-      new RelayRecord(Optional.empty(), false, Refusals.NONE, false);
+      new RelayRecord(Optional.empty(), false, Refusals.NONE, false, false);
 
   /**
    * The connections that it has refused in the last five minutes, although a gate was open.
    *
    * @param full because the connection limit was reached
    * @param silent because the client sent nothing in time
+   * @param haltOrders the orders and cancellations that it has refused in the present halt, of any
+   *     age
    */
   @Immutable
-  public record Refusals(int full, int silent) {
+  public record Refusals(int full, int silent, int haltOrders, Optional<Instant> lastHaltOrder) {
     public static final Refusals NONE = new Refusals(0, 0);
+
+    public Refusals(int full, int silent) {
+      this(full, silent, 0, Optional.empty());
+    }
   }
 }

@@ -73,6 +73,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The core of node {@code a} with its surroundings in the test's hands: coordination in memory, a
@@ -222,6 +223,16 @@ final class OneNode implements CoordinationDriver.Listener {
             .withComparisons(
                 new ComparisonSettings(false, ComparisonSettings.OnDifference.SHUT, Duration.ZERO));
     return begun(new OneNode(ensemble, cell.withEngine(Optional.of(engine)), false));
+  }
+
+  static OneNode begunWith(FakeEnsemble ensemble, UnaryOperator<CellSettings> change)
+      throws DriverException {
+    ensemble.useBefore();
+    return begun(
+        new OneNode(
+            ensemble,
+            change.apply(cell(SecondFactorKind.NONE, DrillSettings.DEFAULT, ImmutableList.of())),
+            false));
   }
 
   /** The only node of its cluster. */
@@ -726,6 +737,7 @@ final class OneNode implements CoordinationDriver.Listener {
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,
+          Effect.DrainRelay _,
           Effect.ShutRelay _,
           Effect.CallFormerHolder _,
           Effect.ProbePeer _,

@@ -92,7 +92,7 @@ final class Mutants {
                   + " Optional.of(renewed.writtenAt()));"),
           new Mutant(
               "a calm node holds back a status that has changed",
-              Promise.SELF_FENCE,
+              Promise.GATE_AFTER_RECONCILE,
               251,
               ROUTINE,
               "last != null && last.status().sameAs(status)",
@@ -139,7 +139,7 @@ final class Mutants {
           // ---- claim and custody
           new Mutant(
               "the epoch is not advanced",
-              Promise.FENCE_BEFORE_START,
+              Promise.MONOTONIC_EPOCH,
               1,
               "core/model/Epoch.java",
               "Math.addExact(number, 1)",
@@ -189,14 +189,14 @@ final class Mutants {
               "boolean nothingToStop = cell.gateShut();"),
           new Mutant(
               "a fence that failed counts as done",
-              Promise.STOP_BEFORE_RELEASE,
+              Promise.SELF_FENCE,
               308,
               CEDING,
               "if (cell.succeeded(fence.orElseThrow())) {",
               "if (cell.finished(fence.orElseThrow())) {"),
           new Mutant(
               "a node that has lost its lease stays elected",
-              Promise.STOP_BEFORE_RELEASE,
+              Promise.LOGIN_BUDGET,
               10,
               "core/cell/CellMemory.java",
               "withFailedWith(records().flatMap(r -> r.election().own()))",
@@ -218,7 +218,7 @@ final class Mutants {
               "ledger.attempts().isEmpty()"),
           new Mutant(
               "a permit is written without the leadership check",
-              Promise.LOGIN_BUDGET,
+              Promise.LIVENESS,
               29,
               ImmutableList.of(
                   new Mutant.Edit(
@@ -276,14 +276,14 @@ final class Mutants {
               "if (end.isBefore(end)) {"),
           new Mutant(
               "a server fault spends the budget",
-              Promise.LOGIN_BUDGET,
+              Promise.LIVENESS,
               8,
               "core/login/LoginLedger.java",
               ".filter(LoginAttempt::counts).count();",
               ".filter(login -> login.counts() || login.ibkrFault()).count();"),
           new Mutant(
               "a login without an answer waits for a person",
-              Promise.LOGIN_BUDGET,
+              Promise.LIVENESS,
               8,
               "core/rules/phases/FailedLoginRules.java",
               "cell.stay(LoggingIn.Renewing.from(tries.failed(0, result.detail()).byIbkr(), soon));",
@@ -300,14 +300,14 @@ final class Mutants {
               """),
           new Mutant(
               "the return of IBKR does not end the wait",
-              Promise.LOGIN_BUDGET,
+              Promise.LIVENESS,
               162,
               OUTAGE,
               "Math.min(outage.returns(), step)",
               "step"),
           new Mutant(
               "a probe that is wrong keeps the login away",
-              Promise.LOGIN_BUDGET,
+              Promise.LIVENESS,
               8,
               OUTAGE,
               "if (!cell.reached(end)) {",
@@ -322,14 +322,14 @@ final class Mutants {
               "if (ledger.lockedUntil().filter(until -> until.isBefore(until)).isPresent()) {"),
           new Mutant(
               "the login does not ask again whether the lease runs",
-              Promise.LOGIN_BUDGET,
+              Promise.SELF_FENCE,
               13,
               "sim/LoginRun.java",
               "return daemon.permits(login.gateway(), login.permit().epoch());",
               "return true;"),
           new Mutant(
               "a new gateway logs in by itself",
-              Promise.LOGIN_BUDGET,
+              Promise.FIRST_LOGIN_ON_REQUEST,
               2,
               "core/records/GatewayRecords.java",
               "claim.value().isEmpty() && directives.value().equals(Directives.NONE);",
@@ -366,21 +366,21 @@ final class Mutants {
               "cell.phase().mayAct()"),
           new Mutant(
               "a trading halt is ignored",
-              Promise.GATE_AFTER_RECONCILE,
+              Promise.STOP_MEANS_STOP,
               1,
               GATE,
-              "&& !cell.directives().tradingHalted()",
+              "&& (!halted || mayRead(cell))",
               ""),
           new Mutant(
               "the relay does not ask whether the lease runs",
-              Promise.GATE_AFTER_RECONCILE,
+              Promise.SELF_FENCE,
               5,
               "sim/Edges.java",
               "&& daemon.permits(cell.gateway, cell.relayOpen.orElseThrow());",
               ";"),
           new Mutant(
               "the guard does not look at the clock",
-              Promise.GATE_AFTER_RECONCILE,
+              Promise.SELF_FENCE,
               161,
               "loop/EpochGuard.java",
               ".filter(end -> clock.get().isBefore(end))",

@@ -226,7 +226,7 @@ public final class ProhibitionRules {
 
   private static boolean obeys(CellPass cell, Prohibition.Kind kind) {
     return switch (kind) {
-      case HALT -> cell.gateShut();
+      case HALT -> cell.gateShut() || cell.gate().readsOnly();
       case LOGOUT -> cell.gateShut() && cell.harmless();
       case PAUSE -> true;
     };

@@ -124,7 +124,7 @@ public final class EngineRules {
   /** The record comes first: from then on, every other node knows that its state is old. */
   private static void start(EnginePass engine, boolean clean) {
     CellPass cell = engine.cell;
-    if (!cell.gateOpen() || !cell.due(engine.term().restarts().startAt())) {
+    if (!cell.gateOpen() || cell.gateDrains() || !cell.due(engine.term().restarts().startAt())) {
       return;
     }
     if (!engine.admitted()) {

@@ -130,7 +130,7 @@ public final class CedingRules {
     if (!able || custodyWriteInFlight(cell)) {
       return false;
     }
-    if (cell.seen.stopRequested() && EngineHandoverRules.done(cell)) {
+    if (cell.seen.stopRequested() && ordersHaveEnded(cell)) {
       return cede(cell, Stage.CedeCause.STOPPING, "Stopping", "this node is stopping; logging out");
     }
     Optional<NodeId> target =
@@ -140,7 +140,7 @@ public final class CedingRules {
     if (target.isPresent()
         && !cell.seen.stopRequested()
         && codeStepAwaited(cell).isEmpty()
-        && EngineHandoverRules.done(cell)) {
+        && ordersHaveEnded(cell)) {
       return cede(
           cell,
           Stage.CedeCause.SWITCHOVER,
@@ -166,6 +166,7 @@ public final class CedingRules {
     boolean forced = cell.switchover().filter(Directives.Switchover::force).isPresent();
     if (forced
         || EngineHandoverRules.begun(cell)
+        || cell.gateDrains()
         || cell.settings.secondFactor() != SecondFactorKind.TOTP
         || cell.phase() != Phase.SERVING) {
       return Optional.empty();
@@ -173,6 +174,11 @@ public final class CedingRules {
     Instant wall = cell.now.wall();
     Instant usable = cell.ledger().codeUsableAt(wall, TotpStep.REMAINING_MIN.plus(HAND_OVER));
     return cell.reached(usable) ? Optional.empty() : Optional.of(usable);
+  }
+
+  /** First the engine stops and its state is copied, then the relay delivers what it has taken. */
+  private static boolean ordersHaveEnded(CellPass cell) {
+    return (cell.gateDrains() || EngineHandoverRules.done(cell)) && DrainRules.drained(cell);
   }
 
   private static boolean custodyWriteInFlight(CellPass cell) {

@@ -17,7 +17,8 @@ import java.time.Duration;
  * GateAfterReconcile: the relay is open only while this cell serves, which it does only after
  * positions were reconciled in this epoch, with the lease running, the session not known to be
  * lost, no trading halt, and a program that is read-only exactly if that is declared. While the
- * cell refuses orders, the open relay passes only reads.
+ * cell refuses orders, the open relay passes only reads. A halt always shuts the relay; if programs
+ * may read in it, the relay then opens again for that alone.
  */
 public final class GateRules {
   private static final Duration OPEN_AGAIN = Duration.ofSeconds(1);
@@ -25,19 +26,18 @@ public final class GateRules {
   private GateRules() {}
 
   public static void apply(CellPass cell) {
+    boolean halted = cell.directives().tradingHalted();
     boolean wanted =
         !cell.status().settings().objects()
             && cell.phase() == Phase.SERVING
             && cell.mayKeepSession()
-            && !cell.directives().tradingHalted()
+            && (!halted || mayRead(cell))
             && notKnownToBeLost(cell)
             && EngineRules.gateMayOpen(cell);
     switch (cell.gate()) {
       case CellState.Shut shut -> {
         if (wanted && cell.due(shut.openAgainAt())) {
-          Epoch epoch = cell.epoch();
-          EffectId effect = cell.effect(id -> new Effect.OpenRelay(id, cell.gateway(), epoch));
-          cell.moveGate(new CellState.Opening(effect, epoch));
+          open(cell, halted);
         }
       }
       case CellState.Opening opening -> {
@@ -47,7 +47,7 @@ public final class GateRules {
           boolean open = cell.succeeded(opening.effect());
           cell.moveGate(
               open
-                  ? new CellState.Open(opening.epoch())
+                  ? new CellState.Open(opening.epoch(), opening.readsOnly())
                   : new CellState.Shut(cell.now.monotonic().plus(OPEN_AGAIN)));
           if (!open) {
             cell.explain(ReasonCode.RELAY_FAILED, cell.failure(opening.effect()));
@@ -56,6 +56,15 @@ public final class GateRules {
       }
       case CellState.Open open -> {
         if (!wanted || !open.epoch().equals(cell.epoch())) {
+          shut(cell);
+        } else if (open.readsOnly() && !halted) {
+          open(cell, false);
+        }
+      }
+      case CellState.Draining draining -> {
+        // Only a reset tells programs of their late orders.
+        boolean calledOff = cell.switchover().isEmpty() && !cell.seen.stopRequested();
+        if (!wanted || calledOff || DrainRules.isOver(cell, draining)) {
           shut(cell);
         }
       }
@@ -67,6 +76,17 @@ public final class GateRules {
     }
   }
 
+  /** Not through a relay that was opened for orders: those that wait in it must be dropped. */
+  private static boolean mayRead(CellPass cell) {
+    return cell.settings.readsInHalt() && (cell.gateShut() || cell.gate().readsOnly());
+  }
+
+  private static void open(CellPass cell, boolean readsOnly) {
+    Epoch epoch = cell.epoch();
+    EffectId effect = cell.effect(id -> new Effect.OpenRelay(id, cell.gateway(), epoch, readsOnly));
+    cell.moveGate(new CellState.Opening(effect, epoch, readsOnly, cell.gate().readsOnly()));
+  }
+
   private static boolean notKnownToBeLost(CellPass cell) {
     return switch (cell.status().session()) {
       case ESTABLISHED, UNKNOWN -> true;
@@ -76,7 +96,8 @@ public final class GateRules {
 
   private static void shut(CellPass cell) {
     cell.moveGate(
-        new CellState.Shutting(cell.effect(id -> new Effect.ShutRelay(id, cell.gateway()))));
+        new CellState.Shutting(
+            cell.effect(id -> new Effect.ShutRelay(id, cell.gateway())), cell.gate().readsOnly()));
   }
 
   /** Probes the gateway when it is due. */

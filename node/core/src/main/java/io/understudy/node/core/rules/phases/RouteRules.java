@@ -1,6 +1,7 @@
 package io.understudy.node.core.rules.phases;
 
 import io.understudy.node.core.cell.CellPass;
+import io.understudy.node.core.cell.CellState;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
@@ -13,7 +14,7 @@ public final class RouteRules {
   private RouteRules() {}
 
   /**
-   * Empty unless this cell stands by and knows a leader whose gate is open. Without a lease of its
+   * Empty unless this cell stands by and knows a leader whose relay is open. Without a lease of its
    * own, what the node knows of the others may be of any age. SingleEngine: an instance that still
    * runs here must not reach the leader.
    */
@@ -38,7 +39,9 @@ public final class RouteRules {
         cell.settings.relay(),
         /* readsClientAddress= */ true,
         cell.seen.refusals().getOrDefault(cell.gateway(), RelayRecord.Refusals.NONE),
-        cell.refusesOrders());
+        cell.refusesOrders(),
+        (cell.gate() instanceof CellState.Open open && open.readsOnly())
+            || (cell.gate() instanceof CellState.Opening opening && opening.afterReads()));
   }
 
   private static Optional<Route> to(CellPass cell, NodeId leader) {
@@ -46,7 +49,8 @@ public final class RouteRules {
         .snapshot()
         .flatMap(snapshot -> Optional.ofNullable(snapshot.nodes().get(leader)))
         .flatMap(record -> record.cell(cell.gateway()))
-        .filter(other -> other.phase() == Phase.SERVING && other.gateOpen())
+        .filter(other ->
+            other.phase() == Phase.SERVING && (other.gateOpen() || other.relay().readsInHalt()))
         .flatMap(other -> to(leader, other));
   }
 

@@ -1,0 +1,71 @@
+package io.understudy.node.spi;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * NoSilentLoss: a relay accounts here for each order and cancellation, from its arrival until it
+ * has reached the gateway or was reported as undelivered. Any thread; never blocks.
+ */
+public interface OrderIntake {
+  /** Takes everything, and keeps no account. */
+  OrderIntake NONE = new OrderIntake() {};
+
+  /** Ends the name of a request that had left before it was cut off. */
+  String MAY_HAVE_ARRIVED = " outcome=unknown";
+
+  /** Why an order or a cancellation has not reached the gateway, or may not have. */
+  enum Undelivered {
+    /** Refused for good, during a halt. */
+    HALT,
+    /** Refused for good, while positions differ. */
+    DIFFERENCE,
+    /** It came after a switchover had begun, or outlasted its wait. */
+    SWITCHOVER,
+    /** The gate was shut, or the lease ended. */
+    GATE_SHUT,
+    /** The connection to the gateway broke, or was reset. */
+    CONNECTION_LOST,
+    /** A REST program closed its connection before the order was sent. */
+    PROGRAM_GONE,
+    /** The REST endpoint answered with an error of its own, such as for IBKR's limits. */
+    REJECTED;
+
+    /** What programs are told of {@link #HALT} or {@link #DIFFERENCE}. */
+    public String refusal() {
+      return "Understudy refuses orders while "
+          + (this == HALT ? "an operator has halted trading." : "positions differ from the books.");
+    }
+  }
+
+  /** An order or cancellation for which a switchover waits until this is closed. */
+  interface Taken extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /** Whether the relay was last opened for reads alone, because of a halt. */
+  default boolean halted() {
+    return false;
+  }
+
+  /** Empty for an order that comes after a switchover has begun. */
+  default Optional<Taken> take(boolean cancels) {
+    return Optional.of(() -> {});
+  }
+
+  /** An order has waited so long for the copy of the engine's state. */
+  default void waited(Duration time) {}
+
+  /**
+   * Logs and counts a request.
+   *
+   * @param request names it for the log, as {@code key=value} pairs
+   */
+  default void undelivered(Undelivered reason, String request) {}
+
+  /** The reason for a request that is cut off at this instant. */
+  default Undelivered cutOff() {
+    return Undelivered.CONNECTION_LOST;
+  }
+}

@@ -1,0 +1,59 @@
+package io.understudy.node.sim.mutants;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.sim.Promise;
+import io.understudy.node.sim.Search;
+import io.understudy.testing.ComputeTier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A halt that lets programs read passes no order, and a switchover waits for orders. */
+@ComputeTier
+final class GateMutantsTest {
+  private static final String GATE = "core/rules/phases/GateRules.java";
+
+  static ImmutableList<Mutant> mutants() {
+    return ImmutableList.of(
+        new Mutant(
+            "the relay that opens during a halt passes orders",
+            Promise.STOP_MEANS_STOP,
+            1,
+            GATE,
+            "cell.gateway(), epoch, readsOnly)",
+            "cell.gateway(), epoch, false)"),
+        new Mutant(
+            "a halt leaves the relay as it is",
+            Promise.STOP_MEANS_STOP,
+            1,
+            GATE,
+            "&& (cell.gateShut() || cell.gate().readsOnly())",
+            ""),
+        new Mutant(
+            "programs read in a halt although it should shut the relay",
+            Promise.STOP_MEANS_STOP,
+            3,
+            GATE,
+            "cell.settings.readsInHalt() &&",
+            ""),
+        new Mutant(
+            "orders stay refused after the halt",
+            Promise.LIVENESS,
+            1,
+            GATE,
+            "open.readsOnly() && !halted",
+            "false"),
+        new Mutant(
+            "a switchover does not wait for orders",
+            Promise.NO_SILENT_LOSS,
+            1,
+            "core/rules/phases/DrainRules.java",
+            "cell.finished(draining.effect())",
+            "true"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutants")
+  void theSimulationFindsEveryMutant(Mutant mutant) throws Exception {
+    var _ = Workshop.find(Search.GATE, mutant);
+  }
+}

@@ -1,0 +1,123 @@
+package io.understudy.node.driver.relay;
+
+import com.google.common.util.concurrent.AtomicLongMap;
+import io.netty.channel.EventLoop;
+import io.understudy.node.spi.OrderIntake;
+import io.understudy.node.spi.OrderIntake.Undelivered;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The account of a relay's orders: which are under way, and which were not delivered. Any thread.
+ */
+final class RelayOrders implements OrderIntake {
+  /**
+   * A reset discards what is still in the sockets, and a logout what the gateway has not sent. So a
+   * drain ends only this long after the last order.
+   */
+  private static final Duration SETTLING = Duration.ofMillis(250);
+
+  private final EventLoop loop;
+  private final ClientLog log;
+  private final BooleanSupplier serving;
+  private final AtomicLongMap<Undelivered> counts = AtomicLongMap.create();
+  private volatile Consumer<Duration> waits = _ -> {};
+
+  /** It outlasts the opening, so that an order which was admitted just before is still refused. */
+  private volatile boolean halted;
+
+  // Guarded by this.
+  private int underWay;
+  private long settledAt = System.nanoTime();
+  private Optional<CompletableFuture<Void>> drain = Optional.empty();
+
+  RelayOrders(EventLoop loop, ClientLog log, BooleanSupplier serving) {
+    this.loop = loop;
+    this.log = log;
+    this.serving = serving;
+  }
+
+  @Override
+  public boolean halted() {
+    return halted;
+  }
+
+  void halted(boolean value) {
+    halted = value;
+  }
+
+  @Override
+  public synchronized Optional<Taken> take(boolean cancels) {
+    if (drain.isPresent() && !cancels) {
+      return Optional.empty();
+    }
+    underWay++;
+    return Optional.of(this::finished);
+  }
+
+  private synchronized void finished() {
+    underWay--;
+    settledAt = System.nanoTime() + SETTLING.toNanos();
+    checkDrained();
+  }
+
+  synchronized CompletableFuture<Void> drain() {
+    drain = drain.or(() -> Optional.of(new CompletableFuture<>()));
+    checkDrained();
+    return drain.orElseThrow();
+  }
+
+  private synchronized void checkDrained() {
+    if (drain.isEmpty() || underWay > 0) {
+      return;
+    }
+    long left = settledAt - System.nanoTime();
+    if (left > 0) {
+      CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS, Runnable::run)
+          .execute(this::checkDrained);
+    } else {
+      drain.orElseThrow().complete(null);
+    }
+  }
+
+  /** All connections have ended. */
+  synchronized void endDrain() {
+    drain.ifPresent(ended -> ended.complete(null));
+    drain = Optional.empty();
+  }
+
+  @Override
+  public synchronized Undelivered cutOff() {
+    if (serving.getAsBoolean()) {
+      return Undelivered.CONNECTION_LOST;
+    }
+    return drain.isPresent() ? Undelivered.SWITCHOVER : Undelivered.GATE_SHUT;
+  }
+
+  @Override
+  public void undelivered(Undelivered reason, String request) {
+    counts.incrementAndGet(reason);
+    if (loop.inEventLoop()) {
+      log.undelivered(reason, request);
+    } else if (!loop.isShuttingDown()) {
+      loop.execute(() -> log.undelivered(reason, request));
+    }
+  }
+
+  long count(Undelivered reason) {
+    return counts.get(reason);
+  }
+
+  @Override
+  public void waited(Duration time) {
+    waits.accept(time);
+  }
+
+  void onWait(Consumer<Duration> listener) {
+    waits = listener;
+  }
+}

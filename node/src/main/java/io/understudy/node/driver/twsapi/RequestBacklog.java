@@ -1,0 +1,185 @@
+package io.understudy.node.driver.twsapi;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.base.Suppliers;
+import io.understudy.node.spi.OrderHold;
+import io.understudy.node.spi.OrderIntake;
+import io.understudy.node.spi.OrderIntake.Undelivered;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What one client has sent and the gateway does not have yet. Each request that may trade is
+ * entered when it arrives, even behind others that wait. So a basket shares one copy of the state,
+ * and the end of the connection reports all that it cuts off. One thread.
+ */
+final class RequestBacklog {
+  // Beyond these, further requests stay in the socket.
+  private static final int BYTES_MAX = 128 << 10;
+  private static final int ENTRIES_MAX = 1_000;
+
+  private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
+
+  /**
+   * @param request empty for bytes that cannot be read
+   * @param refusal present if orders were refused at its arrival
+   * @param ready completes when it may pass; never, if it came too late for a switchover
+   */
+  record Entry(
+      Optional<Message> request,
+      Optional<Undelivered> refusal,
+      CompletableFuture<Void> ready,
+      Optional<OrderIntake.Taken> taken) {}
+
+  private final OrderHold hold;
+  private final OrderIntake intake;
+  private final Supplier<Optional<Undelivered>> refusal;
+  private final Function<Optional<Message>, String> names;
+  private final Frames arrivals;
+  private final Deque<Entry> waiting = new ArrayDeque<>();
+  private final List<Entry> leaving = new ArrayList<>();
+  private ByteBuffer bytes = ByteBuffer.allocate(0);
+
+  /** The copy for the orders of the last read. */
+  private Supplier<Optional<CompletableFuture<Void>>> copy = Optional::empty;
+
+  private boolean unreadable;
+  private boolean tooLate;
+
+  /**
+   * @param refusal why orders are refused at this instant, if they are
+   * @param names of requests, for the log
+   */
+  RequestBacklog(
+      int preamble,
+      OrderHold hold,
+      OrderIntake intake,
+      Supplier<Optional<Undelivered>> refusal,
+      Function<Optional<Message>, String> names) {
+    this.hold = hold;
+    this.intake = intake;
+    this.refusal = refusal;
+    this.names = names;
+    arrivals = new Frames(preamble, new Arrivals());
+  }
+
+  /**
+   * Takes all of these bytes. Returns those that have not passed yet, for the caller to consume.
+   */
+  ByteBuffer add(ByteBuffer read) {
+    if (read.hasRemaining()) {
+      copy = Suppliers.memoize(hold::hold);
+      var _ = arrivals.pass(read.duplicate());
+      bytes = ByteBuffer.allocate(bytes.remaining() + read.remaining()).put(bytes).put(read).flip();
+    }
+    return bytes;
+  }
+
+  /** Unreadable bytes get their copy only at their turn, so no more may arrive during that. */
+  boolean hasRoom() {
+    return !unreadable && bytes.remaining() < BYTES_MAX && waiting.size() < ENTRIES_MAX;
+  }
+
+  /** The oldest request that may trade. */
+  Entry next() {
+    return waiting.element();
+  }
+
+  void passNext() {
+    leaving.add(waiting.remove());
+  }
+
+  void refuseNext(Undelivered reason) {
+    report(waiting.remove(), reason, "");
+  }
+
+  /** Empty if bytes that cannot be read may pass now; otherwise when to ask again. */
+  Optional<CompletableFuture<Void>> passUnreadable() {
+    unreadable = true;
+    if (waiting.isEmpty()) {
+      copy = hold::hold;
+      enter(Optional.empty());
+    }
+    if (!next().ready().isDone()) {
+      return Optional.of(next().ready());
+    }
+    passNext();
+    return Optional.empty();
+  }
+
+  /** The gateway's socket has all that has passed. */
+  void delivered() {
+    leaving.forEach(entry -> entry.taken().ifPresent(OrderIntake.Taken::close));
+    leaving.clear();
+  }
+
+  void end() {
+    Undelivered reason = intake.cutOff();
+    leaving.forEach(entry -> report(entry, reason, OrderIntake.MAY_HAVE_ARRIVED));
+    waiting.forEach(entry -> report(entry, reason, ""));
+    leaving.clear();
+    waiting.clear();
+  }
+
+  private void report(Entry entry, Undelivered reason, String doubt) {
+    intake.undelivered(reason, names.apply(entry.request()) + doubt);
+    entry.taken().ifPresent(OrderIntake.Taken::close);
+  }
+
+  private void enter(Optional<Message> request) {
+    Optional<Undelivered> refused = refusal.get();
+    if (refused.isPresent()) {
+      waiting.add(new Entry(request, refused, AT_ONCE, Optional.empty()));
+      return;
+    }
+    // A cancellation stays behind a late order: it may be of the stop that this order replaces.
+    Optional<OrderIntake.Taken> taken =
+        tooLate
+            ? Optional.empty()
+            : intake.take(request.filter(OrderMessages::cancels).isPresent());
+    tooLate = taken.isEmpty();
+    boolean needsCopy = request.map(OrderMessages::orders).orElse(true);
+    waiting.add(
+        new Entry(
+            request,
+            refused,
+            tooLate ? new CompletableFuture<>() : needsCopy ? copied() : AT_ONCE,
+            taken));
+  }
+
+  private CompletableFuture<Void> copied() {
+    Stopwatch wait = Stopwatch.createStarted();
+    Optional<CompletableFuture<Void>> copied = copy.get();
+    copied.ifPresent(done -> {
+      var _ = done.thenRun(() -> intake.waited(wait.elapsed()));
+    });
+    return copied.orElse(AT_ONCE);
+  }
+
+  private final class Arrivals implements Frames.Reader {
+    @Override
+    public boolean wants(Message start) {
+      return !ReadOnlyApi.allows(start);
+    }
+
+    @Override
+    public Frames.Verdict read(Message message) {
+      if (wants(message)) {
+        enter(Optional.of(message));
+      }
+      return new Frames.Drop();
+    }
+
+    @Override
+    public void missed() {
+      unreadable = true;
+    }
+  }
+}
