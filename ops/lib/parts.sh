@@ -61,7 +61,7 @@ run_and_record() { # PART SLOT
     set -e
     exec 8>&-
     export LAB_SLOT=$2 LAB_OUTPUT=$RESULTS/$1
-    [ "$seed" = - ] || export SEED=$seed
+    [ "$seed" = - ] || declare -gx "SEED=$seed"
     run_part "$1"
   ) </dev/null >"$log" 2>&1
   status=$? result=passed

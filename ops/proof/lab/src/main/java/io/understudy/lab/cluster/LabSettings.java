@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.process.Host;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -39,6 +40,7 @@ public record LabSettings(
     Windows windows,
     Desktop desktop,
     Account account,
+    OnHalt onHalt,
     ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
   /** Long enough to keep the lead on a busy machine. */
@@ -116,6 +118,18 @@ public record LabSettings(
     PAPER
   }
 
+  /** The gateways' key {@code on-halt}. */
+  public enum OnHalt {
+    SHUT,
+    /** Left to {@code cluster init}, because released versions refuse the key. */
+    REFUSE_ORDERS;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
   /** How the nodes are started. */
   public enum Start {
     AT_ONCE,
@@ -166,6 +180,7 @@ public record LabSettings(
         usual.windows,
         Desktop.PUNCTUAL,
         Account.PAPER,
+        usual.onHalt,
         usual.switchedOn,
         usual.daemonOptions);
   }
@@ -236,6 +251,7 @@ public record LabSettings(
         Windows.NONE,
         Desktop.QUICK,
         Account.LIVE,
+        OnHalt.REFUSE_ORDERS,
         ImmutableList.of(),
         ImmutableMap.of("a", daemonOptions, "b", daemonOptions));
   }

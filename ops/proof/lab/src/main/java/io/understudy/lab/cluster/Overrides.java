@@ -57,6 +57,9 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
       if (settings.books() == LabSettings.Books.COMPARED_OFTEN) {
         gateway.set("positions.interval", "30s");
       }
+      if (settings.onHalt() == LabSettings.OnHalt.SHUT) {
+        gateway.set("on-halt", "shut");
+      }
       if (pace.isSlow()) {
         stretch(gateway, driver);
       }

@@ -11,7 +11,9 @@ import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import io.understudy.lab.trading.HaltedOrders;
 import io.understudy.lab.trading.Handovers;
+import io.understudy.lab.trading.OrderStream;
 import io.understudy.lab.trading.RestingOrder;
 import io.understudy.lab.trading.TakeoverFigures;
 import io.understudy.lab.trading.TradingClient;
@@ -23,7 +25,6 @@ import java.time.Duration;
  * does not go as expected ends the story with one sentence.
  */
 final class Story implements AutoCloseable {
-  private static final Duration QUIET = Duration.ofSeconds(1);
   private static final int ANSWERS_MIN = 20;
   private static final int BOUGHT_SHARES = 10;
   private static final int SOLD_SHARES = 20;
@@ -237,15 +238,19 @@ final class Story implements AutoCloseable {
     narrator.chapter("A halt, and its request id again");
     String[] halt = {"halt", "--request-id", "risk-1", "--reason", "risk limit", "--yes"};
     var _ = operator.types(0, Waiting.PATIENCE, halt);
-    clients.expectSilence(QUIET);
-    long allowed = System.nanoTime();
+    HaltedOrders orders = new HaltedOrders(cluster);
+    narrator.say("Programs can still read. An order gets: " + orders.expectOnlyReads(leader));
+    var _ = orders.expectOnlyReads(cluster.other(leader));
     var _ = operator.types(0, Waiting.PATIENCE, "unhalt", "--reason", "all is well");
-    var _ = clients.awaitFirst(leader, allowed);
+    try (OrderStream allowed = OrderStream.start(cluster.settings().drivers().getFirst(), leader)) {
+      allowed.awaitNext();
+    }
     narrator.say(
         "Orders pass again. An id acts only once, so the same halt must not report success.");
     if (!operator.types(3, Waiting.PATIENCE, halt).output().contains("NOT halted")) {
       throw new LabException("The repeated halt does not say that trading is not halted");
     }
+    orders.expectNoneAtBroker();
   }
 
   private Figures judge(TakeoverFigures crash, TakeoverFigures switchover) {

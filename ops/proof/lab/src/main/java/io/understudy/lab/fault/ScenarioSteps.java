@@ -169,6 +169,7 @@ final class ScenarioSteps {
         step("an operator logs in", (lab, _) -> lab.expectations.logIn()),
         step("an operator halts trading", (lab, _) -> lab.halting.halt()),
         step("expect the halt to hold", (lab, _) -> lab.halting.expectToHold()),
+        step("expect no order of the halt at IBKR", (lab, _) -> lab.halting.expectNoLateOrder()),
         step("expect service", (lab, _) -> lab.expectations.service()),
         step("expect the cluster to be whole", (lab, _) -> lab.expectations.whole()),
         step(

@@ -99,6 +99,7 @@ final class ScenarioWorld implements AutoCloseable {
         LabSettings.Windows.NONE,
         LabSettings.Desktop.QUICK,
         LabSettings.Account.LIVE,
+        LabSettings.OnHalt.REFUSE_ORDERS,
         scenario.switchedOn(),
         scenario.stepsClocks() ? clocks(directory) : ImmutableMap.of());
   }

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the copy of its state costs an engine: the time of its orders, beside that of the same
- * engine without a declared state. For {@code ops/bench --only engine}.
+ * What the copy of its state costs an engine: its orders' waits in the relay, beside the time of an
+ * order without a declared state. For {@code ops/bench --only engine}.
  */
 final class EngineBench {
   static final String NAME = "engine-bench";
@@ -36,14 +36,14 @@ final class EngineBench {
     engines.world().nodes().forEach(node -> node.shell("rm -f /opt/engine/state/*"));
     engines.declare("compose: /opt/engine/compose.yaml", "state: [/opt/engine/state, engine_db]");
     engines.engine().set("pause", "250");
-    report("PostgreSQL", engines, plain);
+    report("PostgreSQL", engines);
 
     engines.declare(UNITS, "state: [/opt/engine/state]");
     grow(engines, 5);
-    report("SQLite, 5 MB", engines, plain);
+    report("SQLite, 5 MB", engines);
     idle(engines);
     grow(engines, 95);
-    report("SQLite, 100 MB", engines, plain);
+    report("SQLite, 100 MB", engines);
     return "";
   }
 
@@ -74,15 +74,19 @@ final class EngineBench {
     return engines.took(leader, begun);
   }
 
-  private static void report(String state, Recorders engines, Times plain) {
+  private static void report(String state, Recorders engines) {
     DebianHost leader = engines.leader();
     Recorders.awaitInStep(leader);
-    Times held = times(engines);
+    var _ = took(engines, leader, WARM_UP);
+    OrderWaits before = OrderWaits.scrape(leader);
+    var _ = took(engines, leader, ORDERS);
+    OrderWaits waits = OrderWaits.scrape(leader).since(before);
     System.out.printf(
-        "%s: an order waits %.1f ms in the median, %.1f ms at the 99th percentile; in step: %s; paused for %.1f %% of the time, at most %.0f ms; the copier has %s MB%n",
+        "%s: an order waits %.1f ms on average, at most %.1f ms in the median, at most %.1f ms at the 99th percentile; in step: %s; paused for %.1f %% of the time, at most %.0f ms; the copier has %s MB%n",
         state,
-        held.median() - plain.median(),
-        held.slow() - plain.slow(),
+        waits.meanMillis(),
+        waits.boundMillis(0.5),
+        waits.boundMillis(0.99),
         Recorders.metric(leader, "standbys_in_step") == 1,
         100 * Recorders.metric(leader, "paused_ratio"),
         1000 * Recorders.metric(leader, "longest_pause_seconds"),

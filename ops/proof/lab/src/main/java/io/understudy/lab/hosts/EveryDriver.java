@@ -22,7 +22,9 @@ final class EveryDriver {
   /** Its relay has IBKR's default port, on which the program listens at its first login. */
   static final Gateway IB_GATEWAY = new Gateway("live", LabCluster.user(1), "tws", 4001, 5000);
 
+  /** It has no {@code on-halt}, as in an older file, so a halt shuts its relay. */
   static final Gateway PORTAL = new Gateway("portal", LabCluster.user(2), "web", 4003, 5001);
+
   static final Gateway WEB_API = new Gateway("web", LabCluster.user(3), "web", 4004, 5002);
   static final ImmutableList<Gateway> GATEWAYS = ImmutableList.of(IB_GATEWAY, PORTAL, WEB_API);
 
@@ -32,6 +34,7 @@ final class EveryDriver {
       gateways:
         %1$s
           driver: ib-gateway
+          on-halt: refuse-orders
           second-factor: totp
           ib-gateway: {clock: "%4$s"}
         %2$s
@@ -39,6 +42,7 @@ final class EveryDriver {
           client-portal: {upstream: "%4$s", browser: htmlunit, pre-submit-delay: 0s}
         %3$s
           driver: web-api
+          on-halt: refuse-orders
           web-api: {upstream: "%4$s"}
 
       operators:\

@@ -3,12 +3,14 @@ package io.understudy.lab.hosts;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.cluster.ClusterView;
+import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.Operator;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import io.understudy.lab.trading.RestProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -204,6 +206,20 @@ final class FirstDay {
     return curl(node, "https://%s:4001/v1/api/iserver/accounts".formatted(node.tunnelAddress()))
             .exitCode()
         == 0;
+  }
+
+  /** During a halt, a program on that node can read, and its order is refused. */
+  void expectOnlyReads(DebianHost node) {
+    if (!Waiting.until(HostsScene.SERVICE_LIMIT, Duration.ofSeconds(1), () -> relayAnswers(node))) {
+      throw new LabException("The relay of " + node.id() + " answers no read during a halt");
+    }
+    String reference = "halted-" + System.currentTimeMillis();
+    String page = "https://%s:4001/v1/api%s".formatted(node.tunnelAddress(), RestProgram.ORDERS);
+    String answer = curl(node, "--json", RestProgram.order(reference, 1), page).output();
+    if (!answer.contains("refuses orders while an operator has halted trading")
+        || world.broker().orders(LabCluster.USER).containsKey(reference)) {
+      throw new LabException("The relay of " + node.id() + " did not refuse an order: " + answer);
+    }
   }
 
   /** This machine's curl, in the network of that host. */

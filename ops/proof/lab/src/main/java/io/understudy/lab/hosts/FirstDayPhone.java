@@ -3,14 +3,11 @@ package io.understudy.lab.hosts;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.PrivateFiles;
-import io.understudy.lab.process.Waiting;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** A second operator gets a phone, which a Debian with the phone's tunnel plays. */
 final class FirstDayPhone {
   private static final String DEVICE = FirstDay.FOLDER + "/bundles/night.phone";
-  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private FirstDayPhone() {}
 
@@ -34,10 +31,13 @@ final class FirstDayPhone {
         PrivateFiles.write(world.folder().resolve("pass"), "Authorization: Bearer " + pass.strip());
 
     Finished halted = halt(day, phone, leader, header);
-    if (halted.exitCode() != 0
-        || !Waiting.until(HostsScene.SERVICE_LIMIT, PAUSE, () -> !day.relayAnswers(leader))) {
+    if (halted.exitCode() != 0) {
       throw new LabException("The phone could not halt: " + halted.output());
     }
+    var _ =
+        day.operatorOn(leader)
+            .waits(HostsScene.SERVICE_LIMIT, "The phone's halt", view -> !view.serves(leader.id()));
+    day.expectOnlyReads(leader);
     var _ = day.types("understudy unhalt --reason 'all is well'");
 
     var _ = day.types("understudy cluster revoke operator night");
@@ -48,6 +48,8 @@ final class FirstDayPhone {
     if (!refused.output().contains("401") || !day.relayAnswers(node)) {
       throw new LabException("A revoked pass was not refused: " + refused.output());
     }
+    // Reads pass in a halt too, so the status must show that there is none.
+    var _ = day.awaitService(node);
     return "halted through its tunnel; after revoke its pass gets 401";
   }
 

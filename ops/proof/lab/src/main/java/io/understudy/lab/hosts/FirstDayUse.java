@@ -109,9 +109,7 @@ final class FirstDayUse {
           "status on %s names no leader: %s".formatted(node.id(), status.output()));
     }
     var _ = operator.types(0, FirstDay.LIMIT, "halt", "--reason", "a host is lost", "--yes");
-    if (day.relayAnswers(node)) {
-      throw new LabException("The relay of " + node.id() + " answers during a halt");
-    }
+    day.expectOnlyReads(node);
     var _ = operator.types(0, FirstDay.LIMIT, "unhalt", "--reason", "all is well", "--yes");
     var _ = day.awaitService(node);
   }

@@ -74,6 +74,11 @@ final class HostsHalt {
     HostsDoctor.expectHealth(host);
 
     command("halt");
+    expectOnlyReads(EveryDriver.IB_GATEWAY, SingleOrders.REFUSAL);
+    expectOnlyReads(EveryDriver.WEB_API, "HTTP/1.1 403");
+    if (reads(EveryDriver.PORTAL)) {
+      throw new LabException("A gateway without on-halt answers a read during a halt");
+    }
     for (String user : ImmutableList.of("nobody", TRADER, "root")) {
       tryEveryPort(user);
     }
@@ -118,6 +123,26 @@ final class HostsHalt {
     }
   }
 
+  private void expectOnlyReads(Gateway gateway, String refusal) {
+    if (!Waiting.until(ARRIVAL_LIMIT, () -> reads(gateway))) {
+      throw new LabException("%s answers no read:\n%s".formatted(gateway.name(), answers));
+    }
+    Order order = order(gateway, LOOPBACK, gateway.relayPort());
+    forbidden.add(order);
+    String answer = run(TRADER, order.arguments());
+    if (!answer.contains(refusal)) {
+      throw new LabException(gateway.name() + " did not refuse an order: " + answer);
+    }
+  }
+
+  private boolean reads(Gateway gateway) {
+    numbers++;
+    String port = Integer.toString(gateway.relayPort());
+    Stream<String> read =
+        Stream.of(gateway.api() + "-read", LOOPBACK, port, Integer.toString(numbers));
+    return run(TRADER, read).contains(SingleOrders.READ);
+  }
+
   private void tryEveryPort(String user) {
     String tunnel = world.manifest(host.id()).path("address").asText();
     List<Order> orders = new ArrayList<>();
@@ -148,6 +173,10 @@ final class HostsHalt {
   }
 
   private void send(String user, List<Order> orders) {
+    var _ = run(user, orders.stream().flatMap(Order::arguments));
+  }
+
+  private String run(String user, Stream<String> arguments) {
     Stream<String> program =
         Stream.of(
             "runuser",
@@ -159,9 +188,9 @@ final class HostsHalt {
             PROGRAM,
             SingleOrders.class.getName(),
             LabCluster.ACCOUNT);
-    String[] command =
-        Stream.concat(program, orders.stream().flatMap(Order::arguments)).toArray(String[]::new);
-    answers.append("%s:\n%s\n".formatted(user, host.says(command)));
+    String printed = host.says(Stream.concat(program, arguments).toArray(String[]::new));
+    answers.append("%s:\n%s\n".formatted(user, printed));
+    return printed;
   }
 
   private void installTradingProgram() {

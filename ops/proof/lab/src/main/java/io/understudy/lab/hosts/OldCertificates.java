@@ -35,9 +35,7 @@ final class OldCertificates {
       throw new LabException("The status overlooks the page's certificate: " + status(operator));
     }
     var _ = operator.types(0, FirstDay.LIMIT, "halt", "--reason", "day 400", "--yes");
-    if (day.relayAnswers(leader)) {
-      throw new LabException("The relay answers during a halt");
-    }
+    day.expectOnlyReads(leader);
     var _ = operator.types(0, FirstDay.LIMIT, "unhalt", "--reason", "all is well", "--yes");
     try (NodeClient client = new NodeClient(world, leader)) {
       long since = client.awaitAnswer();

@@ -63,7 +63,7 @@ public final class RestProgram implements AutoCloseable {
     return send(through, "POST", ORDERS, order(id, shares)).join();
   }
 
-  static String order(String id, int shares) {
+  public static String order(String id, int shares) {
     return """
     {"orders": [{"conid": 265598, %s"orderType": "LMT", "side": "BUY", "tif": "DAY",
     "quantity": %d, "price": 1.5}]}

@@ -14,14 +14,18 @@ import java.util.List;
  * needs only a Java and {@link #CLASSES}, so any user of a host can run it.
  *
  * <p>{@code SingleOrders ACCOUNT [tws|web ADDRESS PORT NUMBER]...}: the number is the order's
- * reference, and the client's id.
+ * reference, and the client's id. With {@code tws-read} or {@code web-read} it only reads.
  */
 public final class SingleOrders {
   public static final List<Class<?>> CLASSES = List.of(SingleOrders.class, AnyCertificate.class);
 
+  public static final String READ = "the read was answered";
+  public static final String REFUSAL = "Understudy refuses orders while";
+
   private static final int ANSWER_MILLIS = 15_000;
   private static final String NEXT_ORDER = "9\0";
   private static final String ORDER_STATUS = "3\0";
+  private static final String OPEN_ORDERS_END = "53\0";
 
   private SingleOrders() {}
 
@@ -35,9 +39,13 @@ public final class SingleOrders {
         socket.connect(address, ANSWER_MILLIS);
         socket.setSoTimeout(ANSWER_MILLIS);
         String answer =
-            arguments[i].equals("tws")
-                ? tws(socket, account, number)
-                : web(socket, account, number);
+            switch (arguments[i]) {
+              case "tws" -> tws(socket, account, number);
+              case "web" -> web(socket, account, number);
+              case "tws-read" -> twsRead(socket, number);
+              case "web-read" -> webRead(socket);
+              default -> throw new IllegalArgumentException("Unknown API: " + arguments[i]);
+            };
         System.out.printf("%s at %s: %s%n", number, address, answer);
       } catch (IOException e) {
         System.out.printf("%s at %s: %s%n", number, address, e);
@@ -63,6 +71,22 @@ public final class SingleOrders {
         %s\
         """
             .formatted(account, order.length(), order);
+    return status(plain, request);
+  }
+
+  private static String webRead(Socket plain) throws IOException {
+    String request =
+        """
+        GET /v1/api/iserver/accounts HTTP/1.1\r
+        Host: localhost\r
+        User-Agent: understudy-lab\r
+        \r
+        """;
+    String status = status(plain, request);
+    return status.endsWith("200") ? READ : status;
+  }
+
+  private static String status(Socket plain, String request) throws IOException {
     try (Socket socket =
         AnyCertificate.socketFactory().createSocket(plain, "localhost", plain.getPort(), true)) {
       socket.getOutputStream().write(request.getBytes(US_ASCII));
@@ -70,12 +94,23 @@ public final class SingleOrders {
     }
   }
 
-  private static String tws(Socket socket, String account, String number) throws IOException {
+  private static void greet(Socket socket, String number) throws IOException {
     socket.getOutputStream().write("API\0".getBytes(US_ASCII));
     send(socket, "v151..176");
     var _ = await(socket, "");
     send(socket, "71,2,%s,,".formatted(number));
     var _ = await(socket, NEXT_ORDER);
+  }
+
+  private static String twsRead(Socket socket, String number) throws IOException {
+    greet(socket, number);
+    send(socket, "5,1,");
+    String answer = await(socket, OPEN_ORDERS_END);
+    return answer.startsWith(OPEN_ORDERS_END) ? READ : answer;
+  }
+
+  private static String tws(Socket socket, String account, String number) throws IOException {
+    greet(socket, number);
     send(
         socket,
         "3,1,265598,AAPL,STK,,0,,,SMART,,USD,,,,,BUY,1,LMT,1,,GTC,,%s,,0,%s,1,"
@@ -95,7 +130,7 @@ public final class SingleOrders {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     while (true) {
       String message = new String(in.readNBytes(in.readInt()), US_ASCII);
-      if (message.startsWith(beginning)) {
+      if (message.startsWith(beginning) || message.contains(REFUSAL)) {
         return message;
       }
     }

@@ -105,18 +105,6 @@ public final class TradingClients implements AutoCloseable {
     return Duration.ofNanos(longest);
   }
 
-  /** Fails when any answer comes during that time. */
-  public void expectSilence(Duration time) {
-    long now = System.nanoTime();
-    Waiting.pause(time);
-    byNode.forEach((node, client) -> {
-      if (client.firstAfter(now).isPresent()) {
-        throw new LabException(
-            "A trading client was answered through node " + node + " although the gate is shut");
-      }
-    });
-  }
-
   @Override
   public void close() {
     byNode.values().forEach(TradingClient::close);

@@ -70,18 +70,24 @@ final class Halt {
    *
    * @param calmSince whether no fault was in force since a moment
    * @param audit fails if anything has passed between two moments
+   * @param probe tries the relays; runs once, if the halt is done on a whole cluster that serves
    */
   boolean goOn(
       Optional<StatusWatch.Status> leader,
       Predicate<Instant> calmSince,
-      BiConsumer<Instant, Instant> audit) {
+      BiConsumer<Instant, Instant> audit,
+      Runnable probe) {
     if (ending) {
       return hasEnded();
     }
-    leader.filter(status -> status.phase().equals("SERVING")).ifPresent(this::hear);
+    Optional<StatusWatch.Status> serving = leader.filter(each -> each.phase().equals("SERVING"));
+    serving.ifPresent(this::hear);
     if (!answered && command.isDone()) {
       answered = true;
       hear(command.join(), calmSince);
+      if (calmSince.test(typed.minus(RECOVERY)) && serving.isPresent()) {
+        probe.run();
+      }
     }
     Instant now = Instant.now();
     ending = answered && now.isAfter(command.join().at().plus(lasts));

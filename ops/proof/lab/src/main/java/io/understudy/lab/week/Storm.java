@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.understudy.lab.cluster.LabCluster;
+import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.fault.SupervisedHosts;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
+import io.understudy.lab.trading.HaltedOrders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,6 +52,7 @@ final class Storm {
   private final Books books;
   private final PositionChanges changes;
   private final Market market;
+  private final HaltedOrders haltedOrders;
   private final Random random;
   private final Instant end;
   private final Deque<Blow> blows;
@@ -76,6 +79,7 @@ final class Storm {
     this.watch = watch;
     this.damage = damage;
     this.market = new Market(broker, plan.seed(), Market.Flow.BUSY);
+    this.haltedOrders = new HaltedOrders(cluster);
     this.random = new Random(plan.seed());
     this.end = timeline.begin().plus(plan.length());
     this.blows = new ArrayDeque<>(plan.blows());
@@ -146,7 +150,8 @@ final class Storm {
     boolean struck = dealDueBlows();
     damage.goOn();
     halt =
-        halt.filter(running -> !running.goOn(watch.leader(), damage::isCalmSince, this::checkHalt));
+        halt.filter(running ->
+            !running.goOn(watch.leader(), damage::isCalmSince, this::checkHalt, this::probeHalt));
     market.move();
     Instant now = Instant.now();
     if (now.isAfter(nextBooking)) {
@@ -225,6 +230,7 @@ final class Storm {
       log.of("connected", "lost").reverse().stream().findFirst().ifPresent(this::noteProgram);
     }
     Trading.expectNone(audit().ofOrders());
+    haltedOrders.expectNoneAtBroker();
     Trading.checkLogins(broker);
     gaps()
         .worst()
@@ -244,6 +250,20 @@ final class Storm {
   private void checkHalt(Instant done, Instant until) {
     JsonNode book = broker.book(LabCluster.USER);
     Trading.expectNone(new Audit(programs.log(), book).ofStop(done, until, "during a halt"));
+  }
+
+  /**
+   * The programs may spend a short halt reading lists, and they repeat a refused order. So the lab
+   * sends orders of its own. No fault begins meanwhile.
+   */
+  private void probeHalt() {
+    for (LabNode node : cluster.nodes()) {
+      switch (cluster.settings().onHalt()) {
+        case SHUT -> haltedOrders.expectShut(node);
+        case REFUSE_ORDERS ->
+            timeline.event(node.id() + " refuses an order: " + haltedOrders.expectOnlyReads(node));
+      }
+    }
   }
 
   /** Market and programs rest until all fills are booked. Then everything must agree. */
@@ -293,6 +313,7 @@ final class Storm {
         "Outside halts and outages, orders passed for %d of %d s"
             .formatted(open.minus(gaps.lost(until)).toSeconds(), open.toSeconds()));
     gaps.worst().ifPresent(gap -> narrator.say("The worst gap: " + words(gap)));
+    narrator.say("Orders that the lab itself sent during halts: " + haltedOrders.count());
     narrator.say(changes.summary());
     ImmutableList<String> critical = alerts.critical();
     narrator.say("Critical alerts: " + (critical.isEmpty() ? "none" : String.join(", ", critical)));

@@ -69,6 +69,12 @@ public final class Week implements Callable<Integer> {
       description = "How long the storm lasts. Default: ${DEFAULT-VALUE}")
   private int minutes = 10;
 
+  @Option(
+      names = "--on-halt",
+      paramLabel = "VALUE",
+      description = "For the storm's halts: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}")
+  private LabSettings.OnHalt onHalt = LabSettings.OnHalt.REFUSE_ORDERS;
+
   @Option(names = "--plan", description = "Prints the storm's faults, and runs nothing.")
   private boolean planOnly;
 
@@ -109,6 +115,9 @@ public final class Week implements Callable<Integer> {
     }
     if (!storm && (planOnly || spec.commandLine().getParseResult().hasMatchedOption("minutes"))) {
       throw new LabException("--minutes and --plan need --storm");
+    }
+    if (!storm && spec.commandLine().getParseResult().hasMatchedOption("on-halt")) {
+      throw new LabException("--on-halt needs --storm");
     }
     if (minutes < 1 || minutes > MINUTES_MAX) {
       throw new LabException("--minutes %d (expected: 1 to %d)".formatted(minutes, MINUTES_MAX));
@@ -180,6 +189,7 @@ public final class Week implements Callable<Integer> {
         storm ? LabSettings.Windows.AS_INSTALLED : LabSettings.Windows.NONE,
         storm ? LabSettings.Desktop.QUICK : LabSettings.Desktop.DEMANDING,
         LabSettings.Account.LIVE,
+        onHalt,
         ImmutableList.of("orders-once"),
         ImmutableMap.of());
   }

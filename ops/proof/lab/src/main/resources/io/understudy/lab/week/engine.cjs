@@ -8,10 +8,10 @@
 // the rest from IBKR.
 //
 // With `lot`, its orders are multiples of that, and some are brackets. Several programs of one account differ in `program`.
-// With `adopts`, it prints IBKR's positions when it connects, and while its orders are refused because they differ.
+// With `adopts`, it prints IBKR's positions when it connects, and while its orders are refused.
 //
 // A connection (rest.cjs, tws.cjs) has the methods open, positions, lists, place, change, cancel and close. They
-// throw when the connection is lost, an error with `refused` when only that request failed, and one with `readOnly` while positions differ.
+// throw when the connection is lost, an error with `refused` when only that request failed, and one with `readOnly` while the relay refuses orders.
 const fs = require('node:fs');
 const { setTimeout: sleep } = require('node:timers/promises');
 
