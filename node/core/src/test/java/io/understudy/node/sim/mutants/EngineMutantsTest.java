@@ -59,21 +59,21 @@ final class EngineMutantsTest {
         new Mutant(
             "orders pass unheld before the record says so",
             Promise.NO_WORSE_THAN_REBOOT,
-            65,
+            5,
             STEP,
             "if (namesNobody(engine)) {",
             "if (namesNobody(engine) || engine.leads()) {"),
         new Mutant(
             "a standby is named before it has confirmed the state",
             Promise.NO_WORSE_THAN_REBOOT,
-            5,
+            35,
             STEP,
             "engine.cell.succeeded(holding.hold().orElseThrow())",
             "holding.hold().isPresent()"),
         new Mutant(
             "it starts on folders that have lost their files",
             Promise.NO_WORSE_THAN_REBOOT,
-            5,
+            430,
             CHOICE,
             "if (engine.holds() && engine.copier().emptied().isPresent()) {",
             "if (engine.holds() && engine.copier().pausedPerMille() < 0) {"));

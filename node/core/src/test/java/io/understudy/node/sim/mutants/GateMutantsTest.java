@@ -24,7 +24,7 @@ final class GateMutantsTest {
         new Mutant(
             "a halt leaves the relay as it is",
             Promise.STOP_MEANS_STOP,
-            1,
+            5,
             GATE,
             "&& (cell.gateShut() || cell.gate().readsOnly())",
             ""),
@@ -38,14 +38,14 @@ final class GateMutantsTest {
         new Mutant(
             "orders stay refused after the halt",
             Promise.LIVENESS,
-            1,
+            46,
             GATE,
             "open.readsOnly() && !halted",
             "false"),
         new Mutant(
             "a switchover does not wait for orders",
             Promise.NO_SILENT_LOSS,
-            1,
+            5,
             "core/rules/phases/DrainRules.java",
             "cell.finished(draining.effect())",
             "true"));

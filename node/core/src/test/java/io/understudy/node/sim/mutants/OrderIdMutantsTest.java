@@ -28,7 +28,7 @@ final class OrderIdMutantsTest {
         new Mutant(
             "a node that leads again relies on what it read before",
             Promise.FRESH_ORDER_IDS,
-            1,
+            2,
             IDS,
             "new OrderIds(epoch, false,",
             "new OrderIds(epoch, read,"),
@@ -42,7 +42,7 @@ final class OrderIdMutantsTest {
         new Mutant(
             "a client that is dropped from the record is forgotten",
             Promise.FRESH_ORDER_IDS,
-            1,
+            20,
             "core/account/OrderIdMarks.java",
             "ImmutableSortedMap.copyOf(listed), rest)",
             "ImmutableSortedMap.copyOf(listed), 0)"));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
-import com.google.common.primitives.Longs;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.sim.Search;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -78,7 +78,10 @@ final class Workshop {
     Object mutated = reloaded.getField(search.name()).get(null);
     Method failure = reloaded.getMethod("failure", long.class);
     String instead = "nothing";
-    for (long seed : Longs.concat(new long[] {mutant.seed()}, otherSeeds)) {
+    for (long seed :
+        LongStream.concat(LongStream.of(mutant.seed()), LongStream.of(otherSeeds))
+            .distinct()
+            .toArray()) {
       String seen = ((Optional<?>) failure.invoke(mutated, seed)).map(String::valueOf).orElse("");
       if (seen.startsWith(mutant.promise() + ": ")) {
         assertThat(control.apply(seed))
