@@ -18,6 +18,10 @@ final class OrderIdHunt {
   private static final int STEPS = 400;
 
   private final Random random;
+
+  /** Most runs begin at high ids: a takeover lifts low ones so far that it would hide an error. */
+  private final int base;
+
   private final List<Node> nodes = List.of(new Node(), new Node());
   private final Map<Integer, Integer> passed = new HashMap<>();
   private final Map<Integer, Integer> counters = new HashMap<>();
@@ -42,6 +46,7 @@ final class OrderIdHunt {
 
   private OrderIdHunt(long seed) {
     random = new Random(seed);
+    base = seed % 10 == 1 ? 0 : OrderIds.INHERITED_MIN;
   }
 
   static void play(long seed) {
@@ -86,7 +91,7 @@ final class OrderIdHunt {
     if (!leader.ids.read()) {
       return "";
     }
-    int id = leader.ids.next(client, leader.gatewayIds.getOrDefault(client, 0) + 1);
+    int id = leader.ids.next(client, leader.gatewayIds.getOrDefault(client, base) + 1);
     leader.ids = leader.ids.reserving(client, id);
     counters.put(client, id);
     int highest = passed.getOrDefault(client, 0);
@@ -95,7 +100,7 @@ final class OrderIdHunt {
 
   /** A client counts on, or leaps, as one does that takes its ids from the time. */
   private void order(int client) {
-    int id = counters.getOrDefault(client, 1);
+    int id = counters.getOrDefault(client, base + 1);
     id += random.nextInt(4) == 0 ? random.nextInt(3 * OrderIds.BLOCK) : 0;
     counters.put(client, id + 1);
     leader.ids = leader.ids.using(client, id);
@@ -112,7 +117,7 @@ final class OrderIdHunt {
   private void crowd() {
     Map<Integer, Integer> many = new HashMap<>();
     for (int i = 0; i < OrderIdMarks.CLIENTS_MAX; i++) {
-      many.put(100 + i, 1 + random.nextInt(1_000 * OrderIds.BLOCK));
+      many.put(100 + i, base + 1 + random.nextInt(1_000 * OrderIds.BLOCK));
     }
     record = record.merged(OrderIdMarks.atLeast(many, 0));
   }

@@ -45,8 +45,8 @@ final class LoginMutantsTest {
             ".filter(LoginAttempt::counts).limit(0).count();"),
         new Mutant(
             "logins that lead to no stable service go on",
-            Promise.LOGIN_BUDGET,
-            1,
+            Promise.ALLOWED_PACE,
+            6,
             "core/rules/phases/LoginObstacles.java",
             "LoginPauses.afterLoginsInVain(logins.size())",
             "LoginPauses.afterLoginsInVain(0)"),

@@ -35,7 +35,7 @@ final class OrderIdMutantsTest {
         new Mutant(
             "an answer from a former term counts as a reading",
             Promise.FRESH_ORDER_IDS,
-            1,
+            117,
             IDS,
             "if (!asked.equals(term)) {",
             "if (false) {"),
