@@ -40,7 +40,8 @@ stage() {
   STAGE_TITLES+=("$1")
   printf '\n== %s\n' "$1"
   shift
-  measure_stage "$number" "$@" | tee "$STAGE_FILES/$number.log"
+  # tee outlives an interruption, or a lab would die of the broken pipe before it has removed its hosts.
+  measure_stage "$number" "$@" | (trap '' INT TERM HUP && exec tee "$STAGE_FILES/$number.log")
   check_skips "$number"
 }
 

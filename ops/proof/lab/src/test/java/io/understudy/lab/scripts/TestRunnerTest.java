@@ -75,4 +75,17 @@ final class TestRunnerTest {
                     .formatted(stage)))
         .containsSubsequence("run passed", "but SKIPPED", "status 0", "run FAILED", "status 1");
   }
+
+  @Test
+  void anInterruptedStageCanCleanUp() {
+    String script =
+        """
+        mkfifo begun
+        lab() { bash -c 'trap "echo ending; touch cleaned" EXIT; trap "exit 130" TERM; sh -c "echo >begun; exec sleep 60"; :'; }
+        set -m; (set -euo pipefail; begin_stages run ''; stage lab lab) & set +m
+        read -r <begun; end_groups $!; ls
+        """;
+    assertThat(run(script)).contains("ending", "was interrupted");
+    assertThat(folder.resolve("target/cleaned")).exists();
+  }
 }
