@@ -15,6 +15,7 @@ import io.understudy.node.testing.RealDaemon;
 import io.understudy.node.testing.TestAuthority;
 import io.understudy.node.testing.TestAuthority.PemFiles;
 import io.understudy.node.testing.TlsZooKeeper;
+import io.understudy.node.undertaker.Undertaker;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -134,8 +135,7 @@ class CrashedDaemonTest {
   /** Its exit status. It gets a class path with nothing but the module's own classes. */
   private int bury() throws IOException, InterruptedException {
     Path classes =
-        Path.of(
-            DaemonRecordFile.class.getProtectionDomain().getCodeSource().getLocation().getPath());
+        Path.of(Undertaker.class.getProtectionDomain().getCodeSource().getLocation().getPath());
     Process undertaker =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
