@@ -7,11 +7,10 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.BrowserRehearsal;
 import io.understudy.node.driver.clientportal.RelayRehearsal;
 import io.understudy.node.driver.zookeeper.RehearsalServers;
+import io.understudy.node.program.LoopbackPorts;
 import io.understudy.node.program.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -46,7 +45,8 @@ final class DaemonRehearsal {
   public static void main(String[] arguments) throws Exception {
     int status = 1;
     try {
-      new DaemonRehearsal(Path.of(arguments[0]), freePort(), freePort()).run();
+      new DaemonRehearsal(Path.of(arguments[0]), LoopbackPorts.reserve(), LoopbackPorts.reserve())
+          .run();
       loadRest();
       status = 0;
     } catch (IOException e) {
@@ -163,18 +163,12 @@ final class DaemonRehearsal {
             tls.certificate(),
             tls.key(),
             tls.authority(),
-            freePort(),
+            LoopbackPorts.reserve(),
             http,
-            freePort(),
+            LoopbackPorts.reserve(),
             relay,
             program,
-            freePort(),
+            LoopbackPorts.reserve(),
             PrivateFiles.write(folder.resolve("word"), "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
   }
 }

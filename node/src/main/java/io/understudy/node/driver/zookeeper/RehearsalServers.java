@@ -8,11 +8,10 @@ import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.records.GuardedWrite.RecordName;
+import io.understudy.node.program.LoopbackPorts;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.wire.StoredRecords;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +52,11 @@ public final class RehearsalServers {
         server.1=127.0.0.1:%d:%d
         server.2=127.0.0.1:%d:%d
         """
-            .formatted(freePort(), freePort(), freePort(), freePort());
+            .formatted(
+                LoopbackPorts.reserve(),
+                LoopbackPorts.reserve(),
+                LoopbackPorts.reserve(),
+                LoopbackPorts.reserve());
     return start(folder.resolve("zookeeper-1"), 1, members, identity, tls.authority())
         + ","
         + start(folder.resolve("zookeeper-2"), 2, members, identity, tls.authority());
@@ -125,7 +128,7 @@ public final class RehearsalServers {
 
   private static String start(Path data, int id, String members, Path identity, Path authority)
       throws IOException {
-    int port = freePort();
+    int port = LoopbackPorts.reserve();
     Files.createDirectory(data);
     Files.writeString(data.resolve("myid"), id + "\n");
     // As in a bundle, with more patience.
@@ -167,11 +170,5 @@ public final class RehearsalServers {
             .name("zookeeper-" + id)
             .start(() -> QuorumPeerMain.main(new String[] {config.toString()}));
     return "127.0.0.1:" + port;
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
   }
 }
