@@ -13,6 +13,7 @@ final class EngineFormats {
   private static final String UNIT_FORM = "^\\w[\\w.-]{0,99}(@[\\w.-]{1,99})?\\.(service|timer)$";
   private static final String PATH_FORM = "^(/\\.?\\w[\\w.+-]{0,99}){1,16}/?$";
   private static final String VOLUME_FORM = "^[A-Za-z0-9][\\w.-]{1,99}$";
+  private static final String PATTERN_FORM = "^([\\w.+*?-]{1,100}|(/[\\w.+*?-]{1,100}){1,24})/?$";
   private static final String URL_FORM =
       "^http://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?(/[\\w./~-]*)?$";
 
@@ -55,6 +56,14 @@ final class EngineFormats {
               path -> path),
           PATH_FORM + "|" + VOLUME_FORM);
 
+  static final Type.Single<String> PATTERN =
+      Type.matching(
+          new Format<>(
+              "a name like \"*.log\", or an absolute path like /opt/engine/state/ticks; write ? for other characters than letters, digits and . _ + -",
+              "placeholder",
+              EngineFormats::pattern,
+              pattern -> pattern),
+          PATTERN_FORM);
   static final Type.Single<URI> URL =
       new Type.Single<>(
           Format.HTTP_URI.within(
@@ -79,6 +88,16 @@ final class EngineFormats {
   private static String path(String text) {
     if (!text.matches(PATH_FORM)) {
       throw new IllegalArgumentException(text);
+    }
+    return text.replaceFirst("/$", "");
+  }
+
+  private static String pattern(String text) throws Format.Rejected {
+    if (!text.matches(PATTERN_FORM)) {
+      throw new IllegalArgumentException(text);
+    }
+    if (text.matches("[*/]+")) {
+      throw new Format.Rejected(text + " would exclude all state (name the logs or market data)");
     }
     return text.replaceFirst("/$", "");
   }

@@ -780,6 +780,14 @@ public final class GatewayKeys {
           .shown("/run/understudy-state-live.socket")
           .derivedFrom(ENGINE_STATE);
 
+  public static final Key<ImmutableList<String>> ENGINE_STATE_EXCEPT =
+      key(
+              "engine.state-except",
+              new Type.Items(EngineFormats.PATTERN, 0),
+              "Patterns of files in the state that stay on each node, such as logs.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of())
+          .shown("[/opt/engine/state/ticks, \"trader-*.log\"]");
   public static final Key<Integer> ENGINE_STATE_MAX_MIB =
       key("engine.state-max-mib", Type.integer(1, 65_536), "Larger state is not copied.")
           .inClusterOnly()

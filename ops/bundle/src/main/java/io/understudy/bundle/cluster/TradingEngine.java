@@ -20,6 +20,7 @@ public record TradingEngine(
     ImmutableList<String> units,
     Optional<String> compose,
     ImmutableList<String> state,
+    ImmutableList<String> stateExcept,
     Duration stopTimeout,
     Duration copyTimeout,
     int stateMibMax) {
@@ -33,6 +34,7 @@ public record TradingEngine(
                 units,
                 values.find(GatewayKeys.ENGINE_COMPOSE),
                 values.get(GatewayKeys.ENGINE_STATE),
+                values.get(GatewayKeys.ENGINE_STATE_EXCEPT),
                 values.get(GatewayKeys.ENGINE_STOP_TIMEOUT),
                 values.get(GatewayKeys.ENGINE_COPY_TIMEOUT),
                 values.get(GatewayKeys.ENGINE_STATE_MAX_MIB)));

@@ -419,6 +419,8 @@ gateways:
     #   compose: /opt/engine/compose.yaml
     #   # Folders, or names of Docker volumes, that are copied to the standbys.
     #   state: [/opt/engine/state]
+    #   # Patterns of files in the state that stay on each node, such as logs.
+    #   state-except: [/opt/engine/state/ticks, "trader-*.log"]
     #   # Larger state is not copied. Values: 1 to 65536.
     #   state-max-mib: 1024
     #   # Has no effect: each change is copied. Values: 1s to 10m.
