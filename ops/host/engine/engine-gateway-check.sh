@@ -95,6 +95,8 @@ check_network() {
   open=$(query "$PROJECT" 'services.value.ports[]? | select(.host_ip // "" | test("^(127\\.|::1$)") | not).target' | grep -xE "$API_PORTS|$api_port" | xargs)
   [ -z "$open" ] || finding ToolSetting "$compose publishes the API ($open) on all addresses. The node does not, but a start by hand would." \
     "put 127.0.0.1: before those ports, or remove them"
+  open=$(query "$PROJECT" 'services.value.ports[]?.host_ip // empty' | grep -vE '^(127\.|0\.|::1?$)' | grep -vxFf <(hostname -I | tr ' ' '\n') | sort -u | xargs)
+  [ -z "$open" ] || finding ToolUnchecked "This host lacks the address $open, so $own_service starts without its ports there." "name an address of this host in $compose"
   check_settings
   if ! $PREVIEW && [[ -e $run/wanted && ! -e $run/starting ]]; then check_closed; fi
 }

@@ -2,7 +2,7 @@
 # For engine-agent.sh beside it, as GATEWAY.gateway: runs the user's own IB Gateway. Sourced, not run; it replaces functions of the agent.
 #
 # Each start is a login, so nothing is ever restarted. The daemon also sends:
-#   ready          ok, if a start could succeed
+#   ready          ok if a start could succeed, and then ADDRESS:PORT of each TCP port that it would take
 #   hold MILLIS    ok; the gateway is stopped if no request follows within that time
 #   stop MILLIS    ok once it has ended, or "ok killed" if that took longer
 #
@@ -39,25 +39,30 @@ look() {
 
 # Replacing a list of the user's file needs this version.
 can_override() { is_modern && printf '2.24.4\n%s\n' "$(within 4 "${PROGRAM[@]}" version --short | tr -d v)" | sort --check=quiet --version-sort; }
-obstacle() (
-  local unit image
-  for unit in "${units[@]}"; do
-    [ "$(ask_systemd show -p LoadState --value "$unit")" = loaded ] || echo "systemd cannot load $unit"
-  done
-  has_compose || exit 0
-  [ -f "$compose" ] || { echo "$compose is missing"; exit; }
-  { find_compose && resolve; } >/dev/null 2>&1 || { echo "Compose cannot read $compose"; exit; }
-  can_override || { echo "Docker Compose is older than 2.24.4"; exit; }
-  image=$(images_used | cut -d' ' -f2)
-  [ -n "$image" ] || { echo "$compose has no service $own_service"; exit; }
-  containers 4 image inspect "$image" >/dev/null 2>&1 || echo "Docker does not answer, or lacks the image $image"
-)
-ready() {
-  local why
-  read_declared
-  why=$(obstacle | last_line)
-  if [ -z "$why" ]; then answer ok; else answer "error: $why (run understudy cluster doctor on this node)"; fi
+# The user's ports that stay published. A project that was copied may name an address of another host, with which it would not start.
+kept_ports() {
+  query "$PROJECT" '[services.value.ports[]? | select(.target | IN(3389, 5800, 5900))
+    | select(.host_ip // "::" | test("^(127\\.|0\\.|::1?$)") or IN($own | splits(" ")))]' --arg own "$(hostname -I)"
 }
+unready() { answer "error: $1 (run understudy cluster doctor on this node)"; exit; } # SENTENCE
+ready() (
+  local unit image file
+  read_declared
+  for unit in "${units[@]}"; do
+    [ "$(ask_systemd show -p LoadState --value "$unit")" = loaded ] || unready "systemd cannot load $unit"
+    [[ ! $(ask_systemd show -p ExecStart,RootDirectory,RootImage --value "$unit") =~ ^[[:space:]]*\{\ path=(/[^ ]+)\ \;.*\}$ || -x ${BASH_REMATCH[1]} ]] ||
+      unready "$unit cannot run ${BASH_REMATCH[1]}"
+  done
+  has_compose || { answer "ok $published"; exit; }
+  [ -f "$compose" ] || unready "$compose is missing"
+  { find_compose && resolve; } >/dev/null 2>&1 || unready "Compose cannot read $compose"
+  can_override || unready "Docker Compose is older than 2.24.4"
+  image=$(images_used | cut -d' ' -f2)
+  [ -n "$image" ] || unready "$compose has no service $own_service"
+  containers 4 image inspect "$image" >/dev/null 2>&1 || unready "Docker does not answer, or lacks the image $image"
+  while read -r file; do [ -e "$file" ] || unready "the secret $file is missing"; done < <(query "$PROJECT" '.secrets[services.value.secrets[]?.source].file // empty')
+  answer "ok $published $(kept_ports | jq -j '.[] | select(.protocol != "udp") | "\(.host_ip // "0.0.0.0"):\(.published) "')"
+)
 
 hold() { # MILLIS
   printf -v HOLD '%d.%03d' $(($1 / 1000)) $(($1 % 1000))
@@ -69,10 +74,10 @@ hold() { # MILLIS
 write_override() {
   local text
   text=$(query "$PROJECT" '{services: (.services | map_values({restart: "no", "depends_on!": {}, "links!": [], "networks!": ["understudy"],
-      "ports!": ([.ports[]? | select(.target | IN(3389, 5800, 5900))] + ["\($published):\($api)"]),
+      "ports!": ($kept + ["\($published):\($api)"]),
       environment: {CCP_MAINTENANCE_RECOVERY_DELAY_SECONDS: "0"}}
       + (if .environment.IB_USERNAME then {init: true} else {} end) + if .network_mode then {network_mode: "!reset"} else {} end)),
-    networks: {understudy: {name: $bridge, driver_opts: {($option): $bridge}}}}' --arg published "$published" --arg api "$api_port") &&
+    networks: {understudy: {name: $bridge, driver_opts: {($option): $bridge}}}}' --arg published "$published" --arg api "$api_port" --argjson kept "$(kept_ports)") &&
     keep_override <<<"${text//\"!reset\"/!reset null}"
 }
 starts() { inventory | awk '$2 != "created" { print $7 }'; }

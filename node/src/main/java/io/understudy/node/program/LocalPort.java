@@ -23,6 +23,20 @@ public final class LocalPort {
     }
   }
 
+  /**
+   * Whether a listener is in the way. This does not listen, so it disturbs no program that starts.
+   * An address that the host does not have yet, because its tunnel is down, is not taken.
+   */
+  public static boolean isTaken(InetSocketAddress address) {
+    try (Socket socket = new Socket()) {
+      socket.setReuseAddress(true);
+      socket.bind(address);
+      return false;
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage()).contains("in use");
+    }
+  }
+
   /** Whether any program listens on it. */
   public static boolean isOpen(int port) {
     try (Socket socket = new Socket()) {

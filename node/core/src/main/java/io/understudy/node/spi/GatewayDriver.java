@@ -47,6 +47,22 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
    */
   GatewayStatus probe();
 
+  /**
+   * A stamp of the files and ports that {@link #start} depends on. A standby starts the program
+   * again when it has changed. Cheap; empty if a start runs nothing.
+   */
+  default Optional<String> startInputs() {
+    return Optional.empty();
+  }
+
+  /**
+   * On a standby, each minute: tries what a login needs besides a {@link #start}. It submits
+   * nothing, and repeats a costly step only after a start or a failure.
+   *
+   * @throws DriverException with the cause for which a login would fail
+   */
+  default void trial() throws DriverException {}
+
   /** {@link #reach} is asked at most this often. */
   Duration REACH_EVERY = Duration.ofSeconds(10);
 

@@ -21,10 +21,12 @@ import io.understudy.node.driver.twsapi.TwsClient;
 import io.understudy.node.driver.twsapi.TwsGateway;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
+import io.understudy.node.program.LocalPort;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +53,6 @@ public final class ExternalDriver extends TwsGateway {
 
   private static final Duration CLOSING_MAX = Duration.ofSeconds(20);
 
-  private static final Duration CHECK_EVERY = Duration.ofMinutes(1);
   private static final Duration SETTLING = Duration.ofMinutes(1);
 
   /** For a gateway that has no session to end. */
@@ -94,8 +95,6 @@ public final class ExternalDriver extends TwsGateway {
 
   /** Runs while the tool may still change the gateway's settings. */
   private volatile Countdown settling = Countdown.of(Duration.ZERO);
-
-  private volatile Countdown checked = Countdown.of(Duration.ZERO);
 
   /**
    * @param guard tells the agent, too, how long the gateway may run
@@ -150,8 +149,7 @@ public final class ExternalDriver extends TwsGateway {
       AbortSignal.Work work = aborts.begin();
       end();
       var _ = agent.stop(SHORT_STOP);
-      agent.check();
-      checked = Countdown.of(CHECK_EVERY);
+      var _ = agent.check();
       if (!work.isAborted()) {
         run.set(Run.READY);
       }
@@ -174,7 +172,7 @@ public final class ExternalDriver extends TwsGateway {
     if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
       return loggingIn();
     }
-    if (seen.activity() == Activity.STOPPED && before == Run.READY && couldStillStart()) {
+    if (seen.activity() == Activity.STOPPED && before == Run.READY) {
       return GatewayStatus.of(
           ProcessState.LISTENING,
           SessionState.LOGGED_OUT,
@@ -196,16 +194,15 @@ public final class ExternalDriver extends TwsGateway {
     };
   }
 
-  /** The image may be pruned, since nothing uses it. The next start then says why it fails. */
-  private boolean couldStillStart() {
-    try {
-      if (checked.isOver()) {
-        agent.check();
-        checked = Countdown.of(CHECK_EVERY);
+  /** The image may be pruned and the ports taken, since nothing uses them. */
+  @Override
+  public void trial() throws DriverException {
+    for (InetSocketAddress port : agent.check()) {
+      if (LocalPort.isTaken(port) && agent.look().activity() == Activity.STOPPED) {
+        throw DriverException.transientError(
+            "the gateway's port %s:%d is in use by another program: end that program"
+                .formatted(port.getHostString(), port.getPort()));
       }
-      return true;
-    } catch (DriverException _) {
-      return false;
     }
   }
 

@@ -1,12 +1,16 @@
 package io.understudy.node.driver.external;
 
+import com.google.common.net.InetAddresses;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.driver.engine.AgentLine;
 import io.understudy.node.spi.DriverException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Root's agent for one gateway, {@code engine-gateway.sh} of the bundle. It stops the gateway when
@@ -23,6 +27,7 @@ final class GatewayAgent implements AutoCloseable {
   private static final Duration KILL_TIME = Duration.ofMillis(500);
 
   private static final String ERROR = "error: ";
+  private static final Pattern PORT = Pattern.compile("(\\S+):(\\d{1,5})(?!\\S)");
 
   /** What runs, whoever started it. */
   enum Activity {
@@ -51,9 +56,18 @@ final class GatewayAgent implements AutoCloseable {
     fence = new AgentLine(socket);
   }
 
-  /** Fails if a start could not succeed, as when the image is missing. */
-  void check() throws DriverException {
-    var _ = ask(watch, "ready", CHECK_TIMEOUT);
+  /**
+   * Fails if a start could not succeed, as when the image is missing.
+   *
+   * @return the ports that a start would take; none from an older agent
+   */
+  List<InetSocketAddress> check() throws DriverException {
+    return PORT.matcher(ask(watch, "ready", CHECK_TIMEOUT))
+        .results()
+        .filter(port ->
+            InetAddresses.isInetAddress(port.group(1)) && Integer.parseInt(port.group(2)) <= 0xffff)
+        .map(port -> new InetSocketAddress(port.group(1), Integer.parseInt(port.group(2))))
+        .toList();
   }
 
   void start(Epoch epoch) throws DriverException {
