@@ -20,6 +20,8 @@ CACHES=$ROOT/target/lab/caches${LAB_SLOT:+-$LAB_SLOT}
 ROOT_PACKAGES=systemd,systemd-sysv,dbus,udev,iproute2,procps,iputils-ping,openssh-server,ca-certificates,kmod,nftables,wireguard-tools,wireguard-go
 # Debian starts services of their own with these, which the lab does not need.
 ROOT_PACKAGES+=,prometheus,prometheus-alertmanager,prometheus-node-exporter
+# As on Ubuntu, for the story of an update.
+UPDATE_PACKAGES=needrestart
 # For IB Gateway. They are large, so only a lab that may run the story halt-holds has them.
 WINDOW_PACKAGES=xvfb,x11-utils,x11vnc
 # For an engine and its state, likewise only for the stories of an engine.
@@ -81,6 +83,7 @@ make_hosts_caches() {
 # another root.
 root_archive() { echo "$ROOT/target/lab/$SUITE-$(cksum <<<"$ROOT_PACKAGES$MIRRORED" | cut -d' ' -f1).tar"; }
 
+with_updates() { ROOT_PACKAGES+=,$UPDATE_PACKAGES; }
 with_windows() { ROOT_PACKAGES+=,$WINDOW_PACKAGES; }
 with_programs() { ROOT_PACKAGES+=,$WINDOW_PACKAGES,unzip; }
 with_engine() { ROOT_PACKAGES+=,$ENGINE_PACKAGES; }

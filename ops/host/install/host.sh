@@ -45,17 +45,17 @@ change() {
 }
 
 # quietly COMMAND...: shows output only when it fails, except for messages of our own packages.
+# It repeats a command that found a lock of apt or dpkg taken: neither dpkg nor `apt-get update` can wait for one.
 quietly() {
-  local log
-  log=$(mktemp)
-  if "$@" </dev/null >"$log" 2>&1; then
-    grep -E '^understudy(-node)?: ' "$log" || true
-    rm -f "$log"
-    return 0
-  fi
-  tail -n 15 "$log" >&2
-  rm -f "$log"
-  return 1
+  local said waits=0
+  # Through a file, because a pipe stays open in what the command leaves running.
+  until said=$(log=$(mktemp); trap 'cat "$log"; rm -f "$log"' EXIT; "$@" </dev/null >"$log" 2>&1 || exit); do
+    [[ $said =~ 'Could not get lock'|'locked by another process' ]] || { tail -n 15 <<<"$said" >&2; return 1; }
+    ((waits++)) || echo "working: waiting for dpkg's lock, which another program holds; a new host often updates itself first"
+    ((waits < 600)) || fail "another program has held dpkg's lock for 20 minutes; lslocks shows which. Run it again when that has ended"
+    sleep 2
+  done
+  grep -E '^understudy(-node)?: ' <<<"$said" || true
 }
 
 usage() { sed -n '2,/^set -E/{/^#/s/^# \{0,1\}//p}' "$0"; }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs this bundle on its host, which runs Debian 12 or 13, or Ubuntu 24.04 (untested, and without Chromium). Run it as root.
+# Installs this bundle on its host, which runs Debian or Ubuntu. Run it as root.
 # It can be run repeatedly and changes only what differs. All checks come before the first change.
 #
 #   ./install.sh [OPTION...]
@@ -51,7 +51,7 @@ set -Eeuo pipefail
 
 OWN_FIREWALL=/etc/understudy/own-firewall.sh
 GATE=/etc/understudy/gate.nft
-PLACES='^(/etc/(understudy|understudy-zookeeper|wireguard|systemd/system)|/var/lib/understudy-zookeeper)/.'
+PLACES='^(/etc/(understudy|understudy-zookeeper|wireguard|systemd/system|needrestart/conf\.d)|/var/lib/understudy-zookeeper)/.'
 
 START=true PACKAGES=true ADOPT=false FORCE=false FORCE_SSH=false FORCE_SUBNET=false RESTART=false RESTART_ZOOKEEPER=false SEAL=false
 DEBS='' SECRETS='' FIREWALL=''
@@ -96,18 +96,15 @@ read_value() { # OPTION VALUE
 # ---- What the bundle contains, and whether it fits this host. Nothing is changed here.
 
 check_system() {
-  local ID='' VERSION_ID=''
+  local ID=unknown VERSION_ID=''
   check_root
   # shellcheck source=/dev/null
   [ ! -r /etc/os-release ] || . /etc/os-release
-  case "$ID $VERSION_ID" in
-    'debian 12' | 'debian 13') ;;
-    'ubuntu 24.04')
-      ! grep -qs '"debian-package" : "chromium' "$BUNDLE/files$INSTALLED" ||
-        fail "this node needs Chromium, which Ubuntu has only as a snap that cannot run in a service; use Debian 12 or 13, or a driver without Chromium"
-      echo "note: Understudy is untested on Ubuntu 24.04" ;;
-    *) fail "this system is ${ID:-unknown} ${VERSION_ID:-}; Understudy's hosts are Debian 12 or 13, or Ubuntu 24.04" ;;
-  esac
+  command -v apt-get >/dev/null || fail "this system, $ID $VERSION_ID, has no apt-get; use Debian or Ubuntu, or see docs/install/containers.md"
+  ! installed systemd || dpkg --compare-versions "$(version_of systemd)" ge 247 || fail "systemd is older than 247, and cannot pass secrets to a service; upgrade this system"
+  [ "$ID" != ubuntu ] || installed chromium || ! grep -qs '"debian-package" : "chromium' "$BUNDLE/files$INSTALLED" ||
+    fail "this node needs Chromium, which Ubuntu has only as a snap that cannot run in a service; use Debian, or a driver without Chromium"
+  [[ "$ID $VERSION_ID" == 'debian 1'[23] ]] || echo "note: Understudy is untested on ${ID^} $VERSION_ID"
   $CHECK || ! $START || [ -d /run/systemd/system ] || fail "systemd does not run here; boot the host, or only install files with --no-start"
 }
 
@@ -224,12 +221,8 @@ own_packages() {
   if grep -rqs /opt/understudy/node/ "$BUNDLE/files$UNITS"; then echo understudy-node; fi
   echo understudy
 }
-# deb_of PACKAGE: prints its file, nothing when there is none.
-deb_of() {
-  local files=("$DEBS/$1"_*.deb)
-  [ ${#files[@]} -eq 1 ] || fail "$DEBS has several versions of $1; keep only one"
-  [ ! -e "${files[0]}" ] || echo "${files[0]}"
-}
+# deb_of PACKAGE: prints its file for this host's architecture, nothing when there is none.
+deb_of() { find -L "$DEBS/" -maxdepth 1 \( -name "$1_*_all.deb" -o -name "$1_*_$(dpkg --print-architecture).deb" \); }
 version_of() { dpkg-query -W -f '${Version}' "$1"; }
 # same_package PACKAGE DEB: also compares its files, because two builds of a snapshot have the same version.
 same_package() {
@@ -258,10 +251,17 @@ check_daemon_reads_bundle() {
   [[ $provides == *understudy-bundles-2* ]] ||
     fail "the packages are older than the command line that has rendered this bundle; name those of its version with --debs"
 }
+# Without a runtime of their version, dpkg would leave the other packages unconfigured, and apt broken.
+check_offer() { # PACKAGE DEB...
+  [[ $(deb_of "$1") != *$'\n'* ]] || fail "$DEBS has several versions of $1; keep only one"
+  [[ ! -e $2 || -n $(deb_of "$1") ]] || { installed "$1" && dpkg --compare-versions "$(version_of "$1")" ge "$(dpkg-deb -f "$2" Version)"; } ||
+    fail "this host is $(dpkg --print-architecture), and was offered only ${2##*/}; put $1 for its architecture beside that file"
+}
 check_packages() {
   local package missing
   find_debs
   for package in $(own_packages); do
+    [ -z "$DEBS" ] || ! $PACKAGES || check_offer "$package" "$DEBS/$package"_*.deb
     if $CHECK || installed "$package"; then continue; fi
     $PACKAGES || fail "the package $package is not installed; install it, or run without --no-packages"
     [[ -n $DEBS && -n $(deb_of "$package") ]] || fail "the package $package is not installed and not in ${DEBS:-a folder debs}; name the folder with Understudy's packages with --debs"
@@ -429,9 +429,8 @@ active() { systemctl is-active --quiet "$1"; }
 # newer_than UNIT PROPERTY FILE...: whether a file has changed since that moment of the unit.
 newer_than() {
   local since file
-  since=$(systemctl show -p "$2" --timestamp=unix --value "$1")
-  since=${since#@}
-  [[ $since =~ ^[0-9]+$ ]] || return 1
+  since=$(TZ=UTC systemctl show -p "$2" --value "$1")
+  [[ $since == *[0-9]* ]] && since=$(date -d "$since" +%s) || return 1
   shift 2
   for file; do
     if [ -e "$file" ] && [ "$(stat -c %Y "$file")" -gt "$since" ]; then return 0; fi

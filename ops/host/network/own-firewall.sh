@@ -87,8 +87,8 @@ keep() { on_changes restore_gate; }
 
 close() { ! nft "list set $SET" >/dev/null 2>&1 || nft "flush set $SET"; }
 
-# Reads a table, and prints its rules that may let something in.
-admitting() { sed 's/ comment ".*"$//' | grep -E '\b(accept|jump|goto|vmap)\b' | grep -v 'policy accept' || true; }
+# Reads a table, and prints its rules that may let something in. Docker's only forward.
+admitting() { sed -E '/^\tchain .*(docker|forward)|hook (forward|output)/I,/^\t}/d; s/ comment ".*"$//' | grep -E '\b(accept|jump|goto|vmap)\b' | grep -v 'policy accept' || true; }
 
 # admits_port PORT: reads such rules. A named set may hold any port.
 admits_port() {

@@ -91,11 +91,15 @@ public final class Target {
     }
   }
 
-  /** Two builds of a snapshot have one version. Without dpkg-deb here, only the host can tell. */
+  /**
+   * A host needs no runtime of another architecture. Two builds of a snapshot have one version.
+   * Without dpkg-deb here, only the host can tell.
+   */
   private boolean has(Path deb) {
     String script =
         """
         file=%s; name=${file%%%%_*}
+        [[ $file == *_all.deb || $file == *_"$(dpkg --print-architecture)".deb ]] || exit 0
         [ "$(dpkg-query -W -f '${db:Status-Status} ${Package}_${Version}_${Architecture}.deb' "$name")" = "installed $file" ] &&
           cmp -s - "/var/lib/dpkg/info/$name.md5sums"
         """

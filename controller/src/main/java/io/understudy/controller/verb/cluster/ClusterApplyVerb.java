@@ -47,8 +47,6 @@ import picocli.CommandLine.Mixin;
     })
 final class ClusterApplyVerb implements Callable<Integer> {
   private static final int SECRET_MAX = 1 << 16;
-  private static final ImmutableList<String> PACKAGES =
-      ImmutableList.of("understudy", "understudy-node", "understudy-runtime");
 
   private final Understudy root;
 
@@ -259,15 +257,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
         files(
             debs == null ? file.resolveSibling("debs") : debs,
             "understudy(-node|-runtime)?_.*\\.deb");
-    if (debs != null
-        && !PACKAGES.equals(
-            packages.stream()
-                .map(deb -> String.valueOf(deb.getFileName()).replaceFirst("_.*", ""))
-                .sorted()
-                .toList())) {
-      throw Failure.usage(
-          "--debs: %s needs exactly one .deb file each of %s."
-              .formatted(debs, String.join(", ", PACKAGES)));
+    if (debs != null && !SetupSupplies.isComplete(packages)) {
+      throw Failure.usage("--debs: %s needs %s.".formatted(debs, SetupSupplies.NEEDED));
     }
     return new Sources(
         bundles,

@@ -1,6 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.base.Splitter;
+import com.google.common.primitives.Longs;
 import io.understudy.bundle.cluster.Subnet;
 import io.understudy.controller.client.Failure;
 import io.understudy.settings.gateway.Driver;
@@ -113,9 +114,9 @@ record SetupMachine(
       throw Failure.usage("Setup installs services, so it needs root: `sudo understudy setup`.");
     }
     String system = system();
-    if (!List.of("debian 12", "debian 13", "ubuntu 24.04").contains(system)) {
+    if (!system.matches("(debian|ubuntu) .*") && !has("usr/bin/apt-get")) {
       throw Failure.usage(
-          "This system is %s; a host needs Debian 12 or 13, or Ubuntu 24.04. Elsewhere, see docs/install/containers.md."
+          "This system, %s, has no apt-get. Use Debian or Ubuntu, or see docs/install/containers.md."
               .formatted(system));
     }
     if (!arm() && !architecture.equals("amd64")) {
@@ -129,19 +130,24 @@ record SetupMachine(
 
   /** Refuses a machine that cannot run this driver. */
   void requireFitFor(Driver driver) throws IOException {
-    if (driver == Driver.CLIENT_PORTAL && system().startsWith("ubuntu")) {
+    if (driver == Driver.CLIENT_PORTAL
+        && system().startsWith("ubuntu")
+        && !has("usr/bin/chromium")) {
       throw Failure.usage(
           "The driver client-portal needs Chromium, and Ubuntu's does not run in a service. Use"
               + " Debian, or --driver ib-gateway or web-api.");
     }
-    int gigabytes = driver.speaksTws() ? 4 : 2;
-    String total = field("proc/meminfo", "MemTotal: *([0-9]{1,15}) kB");
-    // The kernel keeps a part of the nominal size for itself.
-    if (!total.isEmpty() && Long.parseLong(total) < gigabytes * KIB_PER_GB * 3 / 4) {
-      throw Failure.usage(
-          "This machine has %d MiB of memory; a node with this driver needs %d GB."
-              .formatted(Long.parseLong(total) / 1024, gigabytes));
-    }
+  }
+
+  /** A note if the machine has less memory than is advised for this driver. */
+  Optional<String> adviceFor(Driver driver) throws IOException {
+    int gigabytes = driver == Driver.IB_GATEWAY ? 4 : 2;
+    return Optional.ofNullable(Longs.tryParse(field("proc/meminfo", "MemTotal: *([0-9]+) kB")))
+        // The kernel keeps a part of the nominal size for itself.
+        .filter(kib -> kib < gigabytes * KIB_PER_GB * 3 / 4)
+        .map(kib ->
+            "note: this machine has %d MiB of memory; %d GB are advised for this driver"
+                .formatted(kib / 1024, gigabytes));
   }
 
   /** Before the installation, which stops the user's containers. */

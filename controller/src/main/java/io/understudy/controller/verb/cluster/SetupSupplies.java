@@ -18,7 +18,9 @@ import java.util.zip.ZipFile;
 /** Brings the packages and IBKR's program into the cluster's folder, where later hosts get them. */
 record SetupSupplies(SetupMachine machine, ClusterFolder folder) {
   private static final List<String> PACKAGES =
-      List.of("understudy-runtime", "understudy-node", "understudy");
+      List.of("understudy", "understudy-node", "understudy-runtime");
+  static final String NEEDED =
+      "one .deb file each of understudy and understudy-node, and one of understudy-runtime for each architecture";
   private static final String IBKR = "https://download2.interactivebrokers.com/";
   private static final long DOWNLOAD_BYTES_MAX = 1L << 30;
 
@@ -33,22 +35,23 @@ record SetupSupplies(SetupMachine machine, ClusterFolder folder) {
                     Path.of("").toAbsolutePath(),
                     folder.debs()));
     for (Path place : places) {
-      List<Path> found = new ArrayList<>();
-      for (String name : PACKAGES) {
-        List<Path> versions = list(place, name + "_*.deb");
-        if (versions.size() == 1) {
-          found.addAll(versions);
-        }
-      }
-      if (found.size() == PACKAGES.size()) {
+      List<Path> found = list(place, "{" + String.join(",", PACKAGES) + "}_*.deb");
+      if (isComplete(found)) {
         return found;
       }
     }
     throw Failure.usage(
-        "Setup needs exactly one .deb file each of %s, and searched %s. Name their folder with --debs."
-            .formatted(
-                String.join(", ", PACKAGES),
-                String.join(", ", places.stream().map(Path::toString).toList())));
+        "Setup needs %s, and searched %s. Name their folder with --debs."
+            .formatted(NEEDED, String.join(", ", places.stream().map(Path::toString).toList())));
+  }
+
+  /** Whether these files hold each package, and none twice for one architecture. */
+  static boolean isComplete(List<Path> packages) {
+    List<String> names = packages.stream().map(deb -> String.valueOf(deb.getFileName())).toList();
+    return names.stream().map(name -> name.replaceFirst("_.*", "")).distinct().count()
+            == PACKAGES.size()
+        && names.stream().map(name -> name.replaceFirst("_[^_]*", "")).distinct().count()
+            == names.size();
   }
 
   void keepPackages(List<Path> packages) throws IOException {
@@ -129,9 +132,17 @@ record SetupSupplies(SetupMachine machine, ClusterFolder folder) {
 
   private void download(String address, Path file) throws IOException, InterruptedException {
     if (!machine.has("usr/bin/curl") || !machine.has("etc/ssl/certs/ca-certificates.crt")) {
-      String failure = "curl could not be installed; check the network and /etc/apt.";
-      machine.run(failure, List.of("apt-get", "-q", "update"));
-      machine.run(failure, List.of("apt-get", "-qy", "install", "curl", "ca-certificates"));
+      // It fails while the host updates the lists itself, and cannot wait for that.
+      var _ = machine.programs().run(List.of("apt-get", "-q", "update"));
+      machine.run(
+          "curl could not be installed; check the network and /etc/apt.",
+          List.of(
+              "apt-get",
+              "-qy",
+              "-oDPkg::Lock::Timeout=1200",
+              "install",
+              "curl",
+              "ca-certificates"));
     }
     try (AtomicFile download = begin(file)) {
       machine.run(

@@ -359,6 +359,7 @@ public final class SetupVerb implements Callable<Integer> {
                       : " Nothing is installed yet, so you can also remove its folder."));
     }
     machine.requireFitFor(gateway.driver());
+    machine.adviceFor(gateway.driver()).ifPresent(root.environment().page()::text);
     return cluster;
   }
 

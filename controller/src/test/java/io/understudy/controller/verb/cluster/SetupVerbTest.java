@@ -7,6 +7,7 @@ import io.understudy.bundle.doctor.check.Finding;
 import io.understudy.bundle.doctor.check.Severity;
 import io.understudy.bundle.doctor.check.Symptom;
 import io.understudy.controller.Harness;
+import io.understudy.settings.gateway.Driver;
 import io.understudy.simulator.InstallWebApiKeys;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
@@ -172,6 +173,20 @@ class SetupVerbTest {
   }
 
   @Test
+  void littleMemoryAnUntestedReleaseAndASecondRuntimeAreNoObstacles() throws Exception {
+    assertThat(machine().adviceFor(Driver.EXTERNAL)).isEmpty();
+    write("etc/os-release", "ID=ubuntu\nVERSION_ID=\"26.04\"\n");
+    write("var/cache/understudy/debs/understudy-runtime_1_arm64.deb", "");
+    write("installer.sh", "#!/bin/sh");
+
+    assertThat(setup("--yes", "--driver=ib-gateway", "--program=" + top + "/installer.sh"))
+        .isZero();
+
+    assertThat(harness.printed()).contains("1914 MiB of memory; 4 GB are advised");
+    assertThat(folder.resolve("debs/understudy-runtime_1_arm64.deb")).exists();
+  }
+
+  @Test
   void rootMayBeTheUser() throws Exception {
     harness.variables.remove("SUDO_USER");
     write("etc/passwd", "root:x:0:0::" + top.resolve("home") + ":/bin/bash\n");
@@ -228,7 +243,7 @@ class SetupVerbTest {
 
   @Test
   void whatCannotWorkIsRefusedBeforeAnyChange() throws IOException {
-    assertThatThrownBy(() -> setup("--yes", "--driver=ib-gateway")).hasMessageContaining("4 GB");
+
     assertThatThrownBy(() -> setup("--debs=" + top)).hasMessageContaining("understudy-node");
     write("etc/os-release", "ID=ubuntu\nVERSION_ID=\"24.04\"\n");
     assertThatThrownBy(() -> setup("--yes")).hasMessageContaining("Chromium");

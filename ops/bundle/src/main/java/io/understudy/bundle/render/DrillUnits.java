@@ -124,7 +124,7 @@ final class DrillUnits {
     Type=oneshot
     DynamicUser=yes
     StateDirectory=understudy-drills
-    Environment=UNDERSTUDY_CONFIG=%%d/config.yaml
+    Environment=UNDERSTUDY_CONFIG=/run/credentials/%%n/config.yaml
     """
             .formatted(operator.name())
         + ImmutableList.of(

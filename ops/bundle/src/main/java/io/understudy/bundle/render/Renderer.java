@@ -40,6 +40,7 @@ public final class Renderer {
     files.addAll(Firewall.of(place));
     files.addAll(FirewallUnit.of(place));
     files.addAll(OwnFirewall.of(place));
+    files.add(NeedrestartConf.of(place));
     if (role.votes()) {
       files.addAll(ZooKeeperConf.of(place));
       files.add(ZooKeeperUnit.of(place));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.testing.LongTier;
+import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,14 +188,16 @@ class ContainerAccessTest {
   }
 
   @Test
-  @LongTier
+  @SystemTier
   void aFirewallOfTheHostsOwnThatBlocksTheBridgeIsNamed() {
     assertThat(
             run(
                 Clusters.ALPHA,
                 """
                 nft 'add table inet own; add chain inet own in { type filter hook input priority 0; policy drop; }
-                  add rule inet own in udp dport 51820 accept; add rule inet own in iifname "wg0" accept'
+                  add rule inet own in udp dport 51820 accept; add rule inet own in iifname "wg0" accept
+                  add chain inet own DOCKER-FORWARD; add rule inet own DOCKER-FORWARD iifname "br-engine" accept
+                  add chain inet own on { type filter hook forward priority 0; }; add rule inet own on iifname "br-engine" accept'
                 check() { /etc/understudy/own-firewall.sh check /etc/understudy/firewall.nft; }
                 check
                 nft add rule inet own in "$(check | cut -f2)"

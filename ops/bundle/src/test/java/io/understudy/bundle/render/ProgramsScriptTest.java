@@ -157,8 +157,14 @@ final class ProgramsScriptTest {
   }
 
   @Test
-  void ubuntuIsAdmittedWithoutChromium() throws IOException {
-    String check = define("check_system") + "check_root() { :; }; START=false; check_system";
+  void aSystemIsRefusedOnlyForWhatItLacks() throws IOException {
+    String check =
+        define("check_system")
+            + """
+            check_root() { :; }; apt-get() { :; }; installed() { [ $1 = systemd ]; }; version_of() { echo ${SYSTEMD:-249.11-0ubuntu3}; }
+            START=false; check_system
+            """;
+    Tool.assumeInstalled("dpkg", "dpkg");
     Files.writeString(folder.resolve("os-release"), "ID=ubuntu\nVERSION_ID=\"24.04\"\n");
 
     describe(Clusters.IB_GATEWAY);
@@ -169,7 +175,36 @@ final class ProgramsScriptTest {
     assertThat(run(check).output()).contains("this node needs Chromium");
 
     Files.writeString(folder.resolve("os-release"), "ID=ubuntu\nVERSION_ID=\"22.04\"\n");
-    assertThat(run(check).output()).contains("this system is ubuntu 22.04");
+    describe(Clusters.IB_GATEWAY);
+    assertThat(run(check))
+        .isEqualTo(new Tool.Ended(0, "note: Understudy is untested on Ubuntu 22.04\n"));
+    assertThat(run("SYSTEMD=245.4\n" + check).output()).contains("systemd is older than 247");
+  }
+
+  @Test
+  void aHostTakesTheRuntimeOfItsArchitectureOrIsRefused() throws IOException {
+    Tool.assumeInstalled("dpkg", "dpkg");
+    String host =
+        define("deb_of")
+            + define("check_offer")
+            + """
+            dpkg() { if [ $1 = --print-architecture ]; then echo arm64; else command dpkg "$@"; fi; }
+            dpkg-deb() { echo 2; }; installed() { [ -n "$HAS" ]; }; version_of() { echo $HAS; }
+            DEBS=%s; check_offer understudy-runtime $DEBS/understudy-runtime_*.deb; deb_of understudy-runtime
+            """
+                .formatted(folder);
+    Files.createFile(folder.resolve("understudy-runtime_2_amd64.deb"));
+
+    for (String lacking : List.of("HAS=", "HAS=1")) {
+      assertThat(run(lacking + host).status()).isOne();
+      assertThat(run(lacking + host).output())
+          .contains("is arm64, and was offered only understudy-runtime_2_amd64.deb");
+    }
+    assertThat(run("HAS=2" + host)).isEqualTo(new Tool.Ended(0, ""));
+    Path own = Files.createFile(folder.resolve("understudy-runtime_2_arm64.deb"));
+    assertThat(run("HAS=" + host)).isEqualTo(new Tool.Ended(0, own + "\n"));
+    Files.createFile(folder.resolve("understudy-runtime_3_arm64.deb"));
+    assertThat(run("HAS=" + host).output()).contains("several versions");
   }
 
   @Test

@@ -124,6 +124,7 @@ class RendererTest {
   void theWitnessVotesAndHoldsNothingOfTheNodes() {
     assertThat(targets(Clusters.GAMMA))
         .containsExactly(
+            NeedrestartConf.TARGET,
             "/etc/systemd/system/nftables.service.d/understudy.conf",
             "/etc/systemd/system/understudy-firewall.service",
             "/etc/systemd/system/understudy-own-firewall.service",
@@ -144,6 +145,7 @@ class RendererTest {
   void aTradingHostHasATunnelAFirewallAndWhatVerifiesTheRelays() {
     assertThat(targets(Clusters.ENGINE))
         .containsExactly(
+            NeedrestartConf.TARGET,
             "/etc/systemd/system/nftables.service.d/understudy.conf",
             "/etc/systemd/system/understudy-firewall.service",
             "/etc/systemd/system/understudy-own-firewall.service",
