@@ -155,6 +155,7 @@ public final class Copier {
                       MessageDigest.isEqual(
                           line.getBytes(ISO_8859_1), shown.getBytes(ISO_8859_1)))) {
             keeper(engine).feed(node.id(), link);
+            return;
           }
         }
       }

@@ -35,9 +35,6 @@ final class Copy {
   private static final int COMMIT = 'c';
   private static final long JOURNAL_MAX = 8 * Settings.MIB;
 
-  /** What an entry may take on disk besides its content. */
-  private static final int ENTRY_BYTES = 4096;
-
   private final Settings settings;
   private final Tree tree;
   private final Path journal;
@@ -74,6 +71,15 @@ final class Copy {
     try (FileChannel file = FileChannel.open(journal, CREATE, READ, WRITE)) {
       apply(file, batches);
       forgetJournal(file);
+    }
+    return tree;
+  }
+
+  /** The same, but fails if files were removed or changed behind the copier's back. */
+  Tree complete() throws IOException {
+    Tree.Survey found = settle().survey(note.every("folder"));
+    if (found.bytes() != note.number("bytes") || found.entries() != note.number("entries")) {
+      throw new IOException("the copy in " + tree.base() + " is no longer complete");
     }
     return tree;
   }
@@ -141,13 +147,13 @@ final class Copy {
 
     @Override
     public void remove(String path) throws IOException {
-      grow(ENTRY_BYTES);
+      grow(Entry.OVERHEAD);
       encoder.remove(path);
     }
 
     @Override
     public void put(Entry entry) throws IOException {
-      grow(ENTRY_BYTES);
+      grow(Entry.OVERHEAD);
       encoder.put(entry);
     }
 
@@ -162,9 +168,13 @@ final class Copy {
         settings.requireRoom(settings.store(), growth);
       }
       growth += bytes;
-      if (growth > 3 * (settings.bytesMax() + (long) Tree.ENTRIES_MAX * ENTRY_BYTES)) {
+      if (growth > 3 * (settings.bytesMax() + (long) Tree.ENTRIES_MAX * Entry.OVERHEAD)) {
         throw new IOException("the state changes faster than it arrives; keep less in it");
       }
+    }
+
+    long growth() {
+      return growth;
     }
 
     /** Puts the batch on disk. */

@@ -21,6 +21,9 @@ record Entry(
     int user,
     int group,
     String target) {
+  /** What an entry may take on disk besides its content. */
+  static final int OVERHEAD = 4096;
+
   enum Kind {
     FILE,
     FOLDER,

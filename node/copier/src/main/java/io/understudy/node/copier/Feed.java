@@ -21,6 +21,7 @@ final class Feed implements Manifest.Progress {
   private static final Duration GATHERING = Duration.ofMillis(20);
 
   private static final Duration RESCAN = Duration.ofMinutes(1);
+  private static final Duration BEHIND_MAX = Duration.ofMinutes(1);
   private static final Duration AGAIN = Duration.ofMillis(2);
 
   /** For a file that is half written, or a folder that is empty for a moment. */
@@ -28,11 +29,11 @@ final class Feed implements Manifest.Progress {
 
   private static final int SENT_AT_ONCE = 1 << 18;
   private static final int PAUSED_BYTES_MAX = 8 << 20;
-  private static final int OVERRUNS_MAX = 10;
 
   private final Settings settings;
   private final LiveFolders live;
   private final Pauses pauses;
+  private final HeavyFiles heavy;
   private final Link link;
   private final List<String> roots;
   private final Manifest manifest;
@@ -56,30 +57,39 @@ final class Feed implements Manifest.Progress {
   private boolean written;
   private long confirmedChanges;
   private Optional<Stamp> readFor = Optional.empty();
-  private int overruns;
+  private boolean compared;
+  private volatile long currentAt = System.nanoTime();
   private volatile Optional<Stamp> served = Optional.empty();
-  private volatile long answeredAt = System.nanoTime();
+
   private volatile boolean behind;
   private volatile Optional<IOException> failure = Optional.empty();
 
-  Feed(Settings settings, LiveFolders live, Pauses pauses, Link link, List<String> roots)
+  Feed(
+      Settings settings,
+      LiveFolders live,
+      Pauses pauses,
+      HeavyFiles heavy,
+      Link link,
+      List<String> roots)
       throws IOException {
     this.settings = settings;
     this.live = live;
     this.pauses = pauses;
+    this.heavy = heavy;
     this.link = link;
     this.roots = roots;
     manifest = new Manifest(roots, settings.bytesMax());
     manifest.readFrom(link.in);
     changes = new Changes.Encoder(new DataOutputStream(outbox), settings.owners());
-    watch = new Watch(roots, manifest);
+    watch = new Watch(settings.live(), roots, manifest);
   }
 
-  /** Whether the other node has a copy, and answers. */
+  /** Whether the other node has a recent copy, and answers. */
   boolean linked() {
     return served.isPresent()
         && failure.isEmpty()
-        && !isOver(answeredAt, Link.PING.multipliedBy(2));
+        && !isOver(currentAt, BEHIND_MAX)
+        && link.answeredWithin(Link.PING.multipliedBy(2));
   }
 
   /** Copies what changes while no order waits. Ends only with a failure. */
@@ -95,7 +105,7 @@ final class Feed implements Manifest.Progress {
             manifest.checkSome();
           }
           behind = !attempt(false, rescan);
-          ping();
+          link.pingIfDue();
         } finally {
           lock.unlock();
         }
@@ -145,7 +155,11 @@ final class Feed implements Manifest.Progress {
       throw failure.orElseThrow();
     }
     try {
-      return copyInstant(awaited, thorough);
+      boolean current = copyInstant(awaited, thorough);
+      if (current) {
+        currentAt = System.nanoTime();
+      }
+      return current;
     } catch (IOException e) {
       failure = Optional.of(e);
       link.tell(e);
@@ -158,6 +172,7 @@ final class Feed implements Manifest.Progress {
    */
   private boolean copyInstant(boolean awaited, boolean thorough) throws IOException {
     Stamp offer = live.requireOffer();
+    heavy.refuseIfSuspended(offer);
     boolean anew = !served.equals(Optional.of(offer));
     // The last copy trusts no time.
     if (offer.last() && !readFor.equals(Optional.of(offer))) {
@@ -175,23 +190,26 @@ final class Feed implements Manifest.Progress {
     if (written || thorough) {
       look();
     }
-    manifest.compare(Tree.LIVE, changes, this);
+    manifest.compare(settings.live(), changes, this);
     if (!written && manifest.changes() == confirmedChanges) {
       return true;
     }
     written = true;
     send();
-    if (!pauses.allowed(awaited) || !pauses.during(this::compareInPause) || !filled()) {
-      if (overruns > OVERRUNS_MAX) {
-        throw new IOException(
-            "the files that the engine keeps changing cannot be read in a pause of %d ms; keep less in its folders"
-                .formatted(Pauses.LENGTH_MAX.toMillis()));
-      }
+    if (!pauses.allowed(awaited) || !pause() || !filled()) {
       return false;
     }
     commit(anew && offer.last() ? offer : live.nextStamp());
     served = Optional.of(offer);
     return true;
+  }
+
+  private boolean pause() throws IOException {
+    long start = System.nanoTime();
+    compared = false;
+    boolean done = pauses.during(this::compareInPause);
+    heavy.recordPause(start, !compared);
+    return done;
   }
 
   private boolean compareInPause(BooleanSupplier limit) throws IOException {
@@ -206,8 +224,8 @@ final class Feed implements Manifest.Progress {
       } else {
         markSilent();
       }
-      boolean done = manifest.compare(Tree.LIVE, changes, this);
-      overruns = done ? 0 : overruns + 1;
+      compared = manifest.compare(settings.live(), changes, this);
+
       // Files that are new are known only now.
       List<String> half =
           manifest.pathsOf(files.rewritten()).stream().filter(watch.unclosed::contains).toList();
@@ -221,7 +239,7 @@ final class Feed implements Manifest.Progress {
       lasting.removeIf(path -> !manifest.has(path));
       watch.unclosed.clear();
       // A program that is not a part of the engine may have written.
-      return done && !watch.drain(lasting::remove);
+      return compared && !watch.drain(lasting::remove);
     } finally {
       inTime = Optional.empty();
     }
@@ -257,16 +275,13 @@ final class Feed implements Manifest.Progress {
             .filter(root -> manifest.has(root) || settings.stamps().contains(root))
             .toList();
     Note note =
-        stamp
-            .on(Note.EMPTY)
-            .with("bytes", manifest.bytes())
-            .with("entries", manifest.entries())
+        manifest
+            .describe(stamp.on(Note.EMPTY))
+            .with("lost", live.lost())
             .with("folder", copied)
             .with("origin", live.origin());
     send();
-    link.out.writeByte(Link.COMMIT);
-    link.out.writeUTF(note.text());
-    awaitAnswer();
+    link.commit(note);
     confirmedChanges = manifest.changes();
     written = false;
     halfSince = Optional.empty();
@@ -280,7 +295,7 @@ final class Feed implements Manifest.Progress {
     if (outbox.size() > SENT_AT_ONCE) {
       send();
     }
-    ping();
+    link.pingIfDue();
     return true;
   }
 
@@ -289,22 +304,14 @@ final class Feed implements Manifest.Progress {
     watch.add(folder);
   }
 
+  @Override
+  public void afterReading(Entry file, long startNanos) {
+    heavy.recordRead(file, startNanos);
+  }
+
   private void send() throws IOException {
     outbox.writeTo(link.out);
     outbox.reset();
-  }
-
-  private void ping() throws IOException {
-    if (isOver(answeredAt, Link.PING)) {
-      link.out.writeByte(Link.WELL);
-      awaitAnswer();
-    }
-  }
-
-  private void awaitAnswer() throws IOException {
-    link.out.flush();
-    link.expectWell(link.in.readUnsignedByte());
-    answeredAt = System.nanoTime();
   }
 
   private static boolean isOver(long since, Duration time) {

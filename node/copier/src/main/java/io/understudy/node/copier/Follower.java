@@ -21,6 +21,9 @@ final class Follower {
 
   final Settings.Node node;
 
+  /** It takes the other node's copy once, in place of following its live folders. */
+  final boolean fetches;
+
   /** Completes with the first whole copy. */
   final CompletableFuture<Void> copied = new CompletableFuture<>();
 
@@ -30,7 +33,8 @@ final class Follower {
   private final Thread thread = Thread.ofPlatform().name("follower").unstarted(this::run);
   private volatile long linkedUntil = System.nanoTime();
 
-  Follower(Settings settings, Copy copy, Settings.Node node) {
+  Follower(Settings settings, Copy copy, Settings.Node node, boolean fetches) {
+    this.fetches = fetches;
     this.settings = settings;
     this.copy = copy;
     this.node = node;
@@ -60,7 +64,8 @@ final class Follower {
       for (String folder : settings.folders()) {
         Settings.requireUsable(folder);
       }
-      settings.requireRoom(settings.store(), 0);
+      TakeoverRoom room = new TakeoverRoom(settings);
+      room.require(Note.EMPTY, 0);
       socket.bind(new InetSocketAddress(settings.address(), 0));
       socket.connect(
           new InetSocketAddress(node.address(), settings.port()), (int) CONNECTING.toMillis());
@@ -71,7 +76,7 @@ final class Follower {
         RsyncCopies.fetch(settings, copy, node, () -> !socket.isClosed());
         confirmed(FETCHED);
       } else {
-        follow(link);
+        follow(link, room);
       }
     } catch (IOException e) {
       linkedUntil = System.nanoTime();
@@ -79,25 +84,28 @@ final class Follower {
     }
   }
 
-  private void follow(Link link) throws IOException {
+  private void follow(Link link, TakeoverRoom room) throws IOException {
     List<String> roots = settings.roots();
     link.out.writeUTF(settings.gateway());
     link.out.writeUTF(node.user() + ":" + Files.readString(node.password()).strip());
-    link.out.writeUTF(Note.EMPTY.with("folder", roots).text());
+    link.out.writeUTF(
+        Note.EMPTY.with("folder", roots).with("wants", fetches ? "copy" : "live").text());
     link.out.flush();
     try {
       link.expectWell(link.in.readUnsignedByte());
-      Manifest.of(copy.settle(), roots, () -> !socket.isClosed()).write(link.out);
+      Tree tree = copy.settle();
+      Manifest.of(tree, roots, () -> !socket.isClosed()).write(link.out, settings.owners());
       link.out.flush();
-      take(link, roots);
+      take(link, roots, tree, room);
     } catch (LiveFolders.Emptied e) {
       // The engine may fill that folder again, and its next copy would replace this one.
-      SetAside.keep(settings, copy);
+      SetAside.keep(settings, copy.settle(), copy.note());
       throw e;
     }
   }
 
-  private void take(Link link, List<String> roots) throws IOException {
+  private void take(Link link, List<String> roots, Tree tree, TakeoverRoom room)
+      throws IOException {
     Changes.Decoder decoder =
         new Changes.Decoder(
             link.in,
@@ -108,9 +116,15 @@ final class Follower {
       while (true) {
         int tag = decoder.passTo(intake);
         if (tag == Link.COMMIT) {
-          intake.commit(Note.of(link.in.readUTF()));
+          Note next = Note.of(link.in.readUTF());
+          if (mayLackWrites(next)) {
+            SetAside.keep(settings, tree, copy.note());
+          }
+          room.require(next, intake.growth());
+          intake.commit(next);
         } else {
           link.expectWell(tag);
+          room.require(copied.isDone() ? copy.note() : Note.EMPTY, 0);
         }
         link.out.writeByte(Link.WELL);
         link.out.flush();
@@ -125,6 +139,12 @@ final class Follower {
         }
       }
     }
+  }
+
+  /** Whether that state went through a reboot after this node had made its copy. */
+  private boolean mayLackWrites(Note next) {
+    return next.number("lost") != copy.note().number("lost")
+        && Stamp.in(copy.note()).filter(own -> own.epoch() == next.number("lost")).isPresent();
   }
 
   private void confirmed(Duration time) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * status                       changes nothing; an older daemon sends "observe"
  * snapshot EPOCH TIME [final]  offers the live folders from now on; TIME in milliseconds since 1970
  * pull NODE                    follows that node from now on; answers once there is a whole copy
+ * fetch NODE                   makes this node's copy the same as that node's copy
  * place EPOCH SEQUENCE TIME    puts the copy in the place of the live folders
  * accept                       folders that have lost their files are meant to be empty
  * flush NODE...                answers when these nodes have all that was written before
@@ -27,20 +28,26 @@ import java.util.stream.Stream;
  *
  * <p>An answer ends with "end" or "error: SENTENCE". Except after "flush", the lines before say
  * what is on disk: "seen", "live STAMP", "empty", "copy STAMP". After "status", there are also
- * "offers", "rebooted", "emptied FOLDER", "linked NODE..." and "paused MILLISECONDS THOUSANDTHS".
+ * "offers", "rebooted", "emptied FOLDER", "slow SENTENCE", "suspended", "linked NODE..." and
+ * "paused MILLISECONDS THOUSANDTHS".
  */
 final class Keeper {
   private static final Duration FLUSH_MAX = Duration.ofSeconds(2);
   private static final String REQUESTS =
-      "status|observe|accept|snapshot N N( final)?|place N N N|pull [a-z0-9-]+|flush( [a-z0-9-]+)+"
+      "status|observe|accept|snapshot N N( final)?|place N N N|(pull|fetch) [a-z0-9-]+|flush( [a-z0-9-]+)+"
           .replace("N", Stamp.NUMBER);
 
   final Settings settings;
   private final Copy copy;
   private final LiveFolders live;
   private final Pauses pauses;
+  private final HeavyFiles heavy;
   private final Map<String, Feed> feeds = new ConcurrentHashMap<>();
   private volatile Optional<Follower> follower = Optional.empty();
+  private Optional<Lending> lending = Optional.empty();
+
+  /** The last pull has failed only because the other node cannot pause its engine for so long. */
+  private volatile boolean suspended;
 
   Keeper(Settings settings) throws IOException {
     this.settings = settings;
@@ -60,6 +67,7 @@ final class Keeper {
       throw e;
     }
     pauses = new Pauses(settings.group());
+    heavy = new HeavyFiles(settings.exclusions(), System::nanoTime);
   }
 
   String answer(String request) throws InterruptedException {
@@ -87,7 +95,7 @@ final class Keeper {
       case "snapshot" ->
           offer(Long.parseLong(words.get(1)), Long.parseLong(words.get(2)), words.size() > 3);
       case "place" -> place(Long.parseLong(words.get(1)), Long.parseLong(words.get(2)));
-      case "pull" -> pull(words.get(1));
+      case "pull", "fetch" -> pull(words.get(1), words.getFirst().equals("fetch"));
       case "accept" -> live.acceptEmpty();
       case "flush" -> flush(words.subList(1, words.size()));
       default -> {}
@@ -96,7 +104,7 @@ final class Keeper {
 
   private synchronized void offer(long epoch, long time, boolean last)
       throws IOException, InterruptedException {
-    stopFollowing();
+    freeCopy();
     live.offer(epoch, time, last);
     for (Feed feed : feeds.values()) {
       Copier.start(() -> {
@@ -107,21 +115,23 @@ final class Keeper {
 
   private synchronized void place(long epoch, long sequence)
       throws IOException, InterruptedException {
-    stopFollowing();
+    freeCopy();
     stopOffering();
     new Placing(settings, live, copy).place(epoch, sequence);
   }
 
-  private void pull(String node) throws IOException, InterruptedException {
+  private void pull(String node, boolean fetches) throws IOException, InterruptedException {
     Note before = copy.note();
     try {
-      Follower following = follow(node);
+      Follower following = follow(node, fetches);
       following.copied.get();
+      suspended = false;
       // The daemon has heard of a newer copy, and asks again at once if that has not come.
       for (int waits = 0; waits < 10 && copy.note().equals(before) && following.linked(); waits++) {
         Thread.sleep(10);
       }
     } catch (ExecutionException e) {
+      suspended = String.valueOf(e.getMessage()).contains(HeavyFiles.OVERRUN);
       throw new IOException(
           "from node %s: %s"
               .formatted(
@@ -130,7 +140,8 @@ final class Keeper {
     }
   }
 
-  private synchronized Follower follow(String id) throws IOException, InterruptedException {
+  private synchronized Follower follow(String id, boolean fetches)
+      throws IOException, InterruptedException {
     Settings.Node node =
         settings.nodes().stream()
             .filter(each -> each.id().equals(id))
@@ -139,18 +150,23 @@ final class Keeper {
                 new IOException(
                     id + " is not another node in this host's bundle; install the newest bundle"));
     if (follower
-        .filter(present -> present.node.equals(node) && present.runs())
+        .filter(
+            present -> present.node.equals(node) && present.fetches == fetches && present.runs())
         .filter(present -> present.linked() || !present.copied.isDone())
         .isEmpty()) {
-      stopFollowing();
+      freeCopy();
       stopOffering();
-      follower = Optional.of(new Follower(settings, copy, node));
+      follower = Optional.of(new Follower(settings, copy, node, fetches));
       follower.orElseThrow().start();
     }
     return follower.orElseThrow();
   }
 
-  private void stopFollowing() throws IOException, InterruptedException {
+  private void freeCopy() throws IOException, InterruptedException {
+    if (lending.isPresent()) {
+      lending.orElseThrow().stop();
+      lending = Optional.empty();
+    }
     if (follower.isPresent()) {
       follower.orElseThrow().stop();
       follower = Optional.empty();
@@ -163,30 +179,44 @@ final class Keeper {
   }
 
   private void flush(List<String> nodes) throws IOException, InterruptedException {
-    for (String node : nodes) {
-      Feed feed = feeds.get(node);
-      if (feed == null || !feed.flush(FLUSH_MAX)) {
-        throw new IOException("node " + node + (feed == null ? " does not copy" : " is behind"));
+    long start = System.nanoTime();
+    try {
+      for (String node : nodes) {
+        Feed feed = feeds.get(node);
+        if (feed == null || !feed.flush(FLUSH_MAX)) {
+          throw new IOException("node " + node + (feed == null ? " does not copy" : " is behind"));
+        }
       }
+    } finally {
+      heavy.recordWait(start);
     }
+  }
+
+  private synchronized Lending beginLending(Link link) throws IOException, InterruptedException {
+    freeCopy();
+    lending = Optional.of(new Lending(link));
+    return lending.orElseThrow();
   }
 
   /** Serves a node that has shown its password, until the connection ends. */
   void feed(String node, Link link) throws IOException, InterruptedException {
-    List<String> wanted = Note.of(link.in.readUTF()).every("folder");
+    Note request = Note.of(link.in.readUTF());
+    List<String> wanted = request.every("folder");
     if (!wanted.containsAll(settings.folders())) {
       throw new IOException(
           "it has other folders; install the bundles of one cluster.yaml on both nodes");
     }
-    var _ = live.requireOffer();
-    Settings.requireSize(live.check().bytes(), settings.bytesMax());
-    var _ = pauses.prepare();
-    link.out.writeByte(Link.WELL);
-    link.out.flush();
-    // The other node reads its whole copy now, and later applies large batches.
-    link.waitAtMost(Duration.ofMinutes(10));
     List<String> roots = settings.roots().stream().filter(wanted::contains).toList();
-    Feed feed = new Feed(settings, live, pauses, link, roots);
+    if (request.one("wants").equals("copy")) {
+      beginLending(link).run(settings, copy, roots);
+      return;
+    }
+    Stamp offer = live.requireOffer();
+    var _ = live.check();
+    heavy.refuseIfSuspended(offer);
+    var _ = pauses.prepare();
+    link.admit();
+    Feed feed = new Feed(settings, live, pauses, heavy, link, roots);
     Optional.ofNullable(feeds.put(node, feed)).ifPresent(old -> old.end("it has connected again"));
     try {
       feed.run();
@@ -200,7 +230,7 @@ final class Keeper {
     StringBuilder lines = new StringBuilder("seen\n");
     Stamp.in(placing ? Note.EMPTY : live.note())
         .ifPresent(stamp -> lines.append("live ").append(stamp.words()).append('\n'));
-    List<String> filled = LiveFolders.filled(settings.folders(), Tree.LIVE::holdsFile);
+    List<String> filled = LiveFolders.filled(settings.folders(), settings.live()::holdsFile);
     lines.append(placing || filled.isEmpty() ? "empty\n" : "");
     Stamp.in(copy.note())
         .ifPresent(stamp -> lines.append("copy ").append(stamp.words()).append('\n'));
@@ -210,7 +240,11 @@ final class Keeper {
         live.emptied(filled::contains)
             .ifPresent(folder -> lines.append("emptied ").append(folder).append('\n'));
       }
-      lines.append("linked");
+      heavy
+          .slow()
+          .filter(_ -> live.offered())
+          .ifPresent(slow -> lines.append("slow ").append(Link.printable(slow)).append('\n'));
+      lines.append(suspended ? "suspended\n" : "").append("linked");
       Stream.concat(
               feeds.entrySet().stream()
                   .filter(feed -> feed.getValue().linked())

@@ -32,6 +32,7 @@ final class Link implements AutoCloseable {
   final DataInputStream in;
   final DataOutputStream out;
   private final Socket socket;
+  private volatile long answeredAt = System.nanoTime();
 
   Link(Socket socket) throws IOException {
     this.socket = socket;
@@ -42,6 +43,36 @@ final class Link implements AutoCloseable {
 
   void waitAtMost(Duration silence) throws IOException {
     socket.setSoTimeout((int) silence.toMillis());
+  }
+
+  /** The other node then reads its whole copy, and later applies large batches. */
+  void admit() throws IOException {
+    out.writeByte(WELL);
+    out.flush();
+    waitAtMost(Duration.ofMinutes(10));
+  }
+
+  void commit(Note note) throws IOException {
+    out.writeByte(COMMIT);
+    out.writeUTF(note.text());
+    awaitAnswer();
+  }
+
+  void pingIfDue() throws IOException {
+    if (!answeredWithin(PING)) {
+      out.writeByte(WELL);
+      awaitAnswer();
+    }
+  }
+
+  boolean answeredWithin(Duration time) {
+    return System.nanoTime() - answeredAt < time.toNanos();
+  }
+
+  private void awaitAnswer() throws IOException {
+    out.flush();
+    expectWell(in.readUnsignedByte());
+    answeredAt = System.nanoTime();
   }
 
   /** Otherwise it throws the other side's failure. */
@@ -73,7 +104,11 @@ final class Link implements AutoCloseable {
             : failure instanceof FileSystemException || failure.getMessage() == null
                 ? failure.toString().replaceFirst("^[a-z.]*", "")
                 : failure.getMessage();
-    text = text.replaceAll("[^ -~]", "?");
+    return printable(text);
+  }
+
+  static String printable(String any) {
+    String text = any.replaceAll("[^ -~]", "?");
     return text.substring(0, Math.min(text.length(), 500));
   }
 

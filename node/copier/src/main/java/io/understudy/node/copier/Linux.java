@@ -31,6 +31,7 @@ final class Linux {
   private static final int EINTR = 4;
   private static final int EAGAIN = 11;
   private static final int ENOTDIR = 20;
+  private static final int ENOTEMPTY = 39;
   private static final int ELOOP = 40;
   private static final int OPENAT2 = 437;
   private static final int AT_FDCWD = -100;
@@ -59,6 +60,10 @@ final class Linux {
     /** Whether the path does not exist, or only by way of a link. */
     boolean missing() {
       return errno == ENOENT || errno == ENOTDIR || errno == ELOOP;
+    }
+
+    boolean notEmpty() {
+      return errno == ENOTEMPTY;
     }
 
     boolean wouldWait() {

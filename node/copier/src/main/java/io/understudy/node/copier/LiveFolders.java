@@ -41,6 +41,14 @@ final class LiveFolders {
     this.settings = settings;
     file = settings.store().resolve("live");
     note = Stamp.noteIn(file);
+    // A folder has not lost the files that were excluded since.
+    if (!note.equals(Note.EMPTY) && !note.every("except").equals(settings.exclusions().patterns)) {
+      List<String> filled =
+          filled(
+              note.every("filled"),
+              folder -> settings.live().holdsFile(folder) || !new Tree("").holdsFile(folder));
+      keep(note.with("filled", filled).with("except", settings.exclusions().patterns));
+    }
   }
 
   Note note() {
@@ -62,6 +70,13 @@ final class LiveFolders {
     return !note.one("boot").isEmpty() && !note.one("boot").equals(boot);
   }
 
+  /**
+   * The last epoch of which a reboot may have cost these folders writes; empty if there is none.
+   */
+  String lost() {
+    return rebooted() ? Long.toString(Stamp.in(note).orElseThrow().epoch()) : note.one("lost");
+  }
+
   boolean offered() {
     return offer.isPresent();
   }
@@ -78,17 +93,22 @@ final class LiveFolders {
     for (String folder : settings.folders()) {
       Settings.requireUsable(folder);
     }
-    Optional<String> emptied = emptied(Tree.LIVE::holdsFile);
+    Optional<String> emptied = emptied(settings.live()::holdsFile);
     if (emptied.isPresent()) {
       throw new Emptied(emptied.orElseThrow());
     }
-    return Tree.LIVE.survey(settings.folders());
+    Tree.Survey survey = settings.live().survey(settings.folders());
+    settings.live().requireSize(survey, settings.bytesMax());
+    return survey;
   }
 
   /** The folders get a new stamp, under which other nodes can copy them. */
   synchronized void offer(long epoch, long time, boolean last) throws IOException {
     Tree.Survey survey = check();
-    Settings.requireSize(survey.bytes(), settings.bytesMax());
+    // From then on, a reboot counts as harmless.
+    for (String folder : last ? settings.folders() : List.<String>of()) {
+      settings.live().sync(Settings.existing(folder).toString());
+    }
     Stamp before =
         Stamp.in(note).filter(own -> own.epoch() == epoch).orElse(new Stamp(0, 0, 0, false));
     long after = newest.epoch() == epoch ? newest.time() : 0;
@@ -100,6 +120,7 @@ final class LiveFolders {
             last);
     keep(
         described(next.on(Note.EMPTY).with("origin", origin()), survey, last)
+            .with("lost", lost())
             .with("boot", last ? "" : boot));
     newest = next;
     offer = Optional.of(next);
@@ -119,14 +140,17 @@ final class LiveFolders {
   synchronized void placed(Note copy) throws IOException {
     keep(
         described(
-            copy.with("origin", copy.one("name")), Tree.LIVE.survey(settings.folders()), true));
+            copy.with("origin", copy.one("name")),
+            settings.live().survey(settings.folders()),
+            true));
   }
 
   private Note described(Note stamped, Tree.Survey survey, boolean resting) throws IOException {
     return stamped
         .with("bytes", survey.bytes())
         .with("entries", survey.entries())
-        .with("filled", filled(settings.folders(), Tree.LIVE::holdsFile))
+        .with("except", settings.exclusions().patterns)
+        .with("filled", filled(settings.folders(), settings.live()::holdsFile))
         .with("resting", resting ? BigDecimal.valueOf(survey.changed(), 9).toPlainString() : "");
   }
 
@@ -135,7 +159,7 @@ final class LiveFolders {
    */
   boolean reachedAnotherNode(Note copy) throws IOException {
     String resting = note.one("resting");
-    long changed = Tree.LIVE.survey(settings.folders()).changed();
+    long changed = settings.live().survey(settings.folders()).changed();
     return resting.matches("[0-9]+(\\.[0-9]+)?")
         && List.of(copy.one("origin"), origin()).contains(note.one("name"))
         && BigDecimal.valueOf(changed, 9).compareTo(new BigDecimal(resting)) <= 0;
@@ -156,7 +180,7 @@ final class LiveFolders {
   /** An operator says that the empty folders are meant to be so. */
   synchronized void acceptEmpty() throws IOException {
     if (!note.equals(Note.EMPTY)) {
-      keep(note.with("filled", filled(settings.folders(), Tree.LIVE::holdsFile)));
+      keep(note.with("filled", filled(settings.folders(), settings.live()::holdsFile)));
     }
   }
 

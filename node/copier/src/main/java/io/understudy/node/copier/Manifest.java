@@ -42,6 +42,9 @@ final class Manifest {
     boolean mayGoOn() throws IOException;
 
     default void beforeListing(String folder) throws IOException {}
+
+    /** Also if it was not read to its end. */
+    default void afterReading(Entry file, long startNanos) {}
   }
 
   private static final class Known {
@@ -65,6 +68,7 @@ final class Manifest {
   /** Folders on two disks may have the same number. */
   private final Map<Long, Set<String>> byInode = new HashMap<>();
 
+  private final Map<String, Long> roomByRoot = new HashMap<>();
   private final Set<String> hardLinked = new HashSet<>();
 
   /** Sorted, so that a folder comes before what is in it. */
@@ -160,12 +164,28 @@ final class Manifest {
     return known.containsKey(path);
   }
 
-  long bytes() {
-    return bytes;
-  }
-
   int entries() {
     return known.size();
+  }
+
+  /** Adds the sums, and what each root may take on disk. */
+  Note describe(Note note) {
+    return note.with("bytes", bytes)
+        .with("entries", entries())
+        .with(
+            "room",
+            roomByRoot.entrySet().stream()
+                .map(root -> root.getKey() + " " + root.getValue())
+                .toList());
+  }
+
+  private void count(String path, long moreBytes, int moreEntries) {
+    bytes += moreBytes;
+    for (String root : roots) {
+      if (path.equals(root) || path.startsWith(root + "/")) {
+        roomByRoot.merge(root, moreBytes + (long) moreEntries * Entry.OVERHEAD, Long::sum);
+      }
+    }
   }
 
   /** Grows with each change that a comparison yields. */
@@ -217,7 +237,7 @@ final class Manifest {
       file = null;
     }
     if (!roots.contains(path)) {
-      Tree.refuseMountPoint(stat);
+      tree.refuseMountPoint(stat);
     }
     if (file == null || !file.entry.equals(stat.entry())) {
       file = put(tree, file, stat.entry(), out);
@@ -231,7 +251,10 @@ final class Manifest {
       file.inode = stat.inode();
       byInode.computeIfAbsent(file.inode, _ -> new TreeSet<>()).add(path);
       var _ = stat.links() > 1 ? hardLinked.add(path) : hardLinked.remove(path);
-      if (!compareBlocks(tree, file, out, progress)) {
+      long start = System.nanoTime();
+      boolean whole = compareBlocks(tree, file, out, progress);
+      progress.afterReading(file.entry, start);
+      if (!whole) {
         return false;
       }
       file.compared = stat;
@@ -244,7 +267,11 @@ final class Manifest {
     long grown = entry.size() - (before == null ? 0 : before.entry.size());
     // What has been removed may still count here.
     if (grown > 0 && bytes + grown > bytesMax) {
-      Settings.requireSize(Math.max(entry.size(), tree.survey(roots).bytes()), bytesMax);
+      tree.requireSize(
+          entry.size() > bytesMax
+              ? new Tree.Survey(bytes + grown, 0, 0, entry.path())
+              : tree.survey(roots),
+          bytesMax);
     }
     Known file = before == null ? new Known(entry) : before;
     file.entry = entry;
@@ -254,7 +281,7 @@ final class Manifest {
     }
     known.put(entry.path(), file);
     Tree.requireFew(known.size() / 2);
-    bytes += grown;
+    count(entry.path(), grown, before == null ? 1 : 0);
     changes++;
     out.put(entry);
     return file;
@@ -320,7 +347,7 @@ final class Manifest {
   private void forget(String path) {
     for (Map<String, Known> part : List.of(below(path), known.subMap(path, true, path, true))) {
       part.forEach((name, file) -> {
-        bytes -= file.entry.size();
+        count(name, -file.entry.size(), -1);
         forgetInode(file);
         hardLinked.remove(name);
       });
@@ -330,10 +357,11 @@ final class Manifest {
 
   // ---- between nodes
 
-  void write(DataOutput out) throws IOException {
+  /** Owners that go by name are left out: the same number may be another user there. */
+  void write(DataOutput out, Owners owners) throws IOException {
     out.writeInt(known.size());
     for (Known file : known.values()) {
-      file.entry.write(out);
+      (owners == Owners.NAMES ? file.entry.ownedBy(-1, -1) : file.entry).write(out);
       for (long sum : file.sums) {
         out.writeLong(sum);
       }
@@ -357,7 +385,7 @@ final class Manifest {
         file.sums[i] = in.readLong();
       }
       if (Settings.isWithin(roots, path) && known.put(path, file) == null) {
-        bytes += file.entry.size();
+        count(path, file.entry.size(), 1);
       }
     }
   }

@@ -45,6 +45,11 @@ record Note(List<String> lines) {
     return every(key).stream().findFirst().orElse("");
   }
 
+  /** 0 if there is no such number. */
+  long number(String key) {
+    return one(key).matches("[0-9]{1,18}") ? Long.parseLong(one(key)) : 0;
+  }
+
   Note with(String key, Collection<String> values) {
     return new Note(
         Stream.concat(

@@ -39,8 +39,9 @@ record Placing(Settings settings, LiveFolders live, Copy copy) {
       }
       Optional<Note> begun = Note.read(live.placing());
       if (begun.isPresent()
+          || live.rebooted()
           || !live.note().one("name").equals(note.one("name"))
-          || live.emptied(Tree.LIVE::holdsFile).isPresent()) {
+          || live.emptied(settings.live()::holdsFile).isPresent()) {
         replace(note, begun.orElse(Note.EMPTY).every("folder"));
       }
     }
@@ -62,26 +63,22 @@ record Placing(Settings settings, LiveFolders live, Copy copy) {
    * @param begun the folders that an interrupted call has set aside
    */
   private void replace(Note note, List<String> begun) throws IOException {
-    Tree source = copy.settle();
-    Tree.Survey found = source.survey(note.every("folder"));
-    if (!(found.bytes() + " " + found.entries())
-        .equals(note.one("bytes") + " " + note.one("entries"))) {
-      throw new IOException("the copy in " + source.base() + " is no longer complete");
-    }
+    Tree source = new Tree(copy.complete().base(), settings.exclusions());
     List<String> roots = settings.roots().stream().filter(note.every("folder")::contains).toList();
     List<String> folders = settings.folders().stream().filter(roots::contains).toList();
     List<String> untouched = folders.stream().filter(folder -> !begun.contains(folder)).toList();
     for (String folder : folders) {
       Settings.requireUsable(folder);
     }
-    boolean aside = Tree.LIVE.any(untouched, stat -> !untouched.contains(stat.entry().path()));
+    boolean aside =
+        settings.live().any(untouched, stat -> !untouched.contains(stat.entry().path()));
     if (aside) {
-      SetAside.prepare(settings, Tree.LIVE, untouched);
+      SetAside.prepare(settings, settings.live(), untouched);
     }
     for (String folder : folders) {
       long growth =
-          source.survey(List.of(folder)).bytes() - Tree.LIVE.survey(List.of(folder)).bytes();
-      requireRoom(folder, Math.max(0, growth));
+          source.survey(List.of(folder)).bytes() - settings.live().survey(List.of(folder)).bytes();
+      settings.requireRoom(Settings.existing(folder), Math.max(0, growth));
     }
     // A replacement that is refused sets nothing aside, or its repetitions would push older state
     // out.
@@ -91,23 +88,18 @@ record Placing(Settings settings, LiveFolders live, Copy copy) {
     Note.EMPTY
         .with("folder", Stream.concat(begun.stream(), untouched.stream()).toList())
         .write(live.placing());
-    Manifest manifest = Manifest.of(Tree.LIVE, roots, () -> true);
-    try (TreeWriter writer = new TreeWriter(Tree.LIVE)) {
+    Manifest manifest = Manifest.of(settings.live(), roots, () -> true);
+    try (TreeWriter writer = new TreeWriter(settings.live())) {
       manifest.removeWhatLacksIn(source, writer);
       manifest.compare(source, writer, () -> true);
     }
     for (String root : roots) {
       if (manifest.has(root)) {
-        Tree.LIVE.sync(root);
+        settings.live().sync(root);
       }
     }
     live.placed(note);
     Files.delete(live.placing());
     Note.sync(settings.store());
-  }
-
-  private void requireRoom(String folder, long bytes) throws IOException {
-    Path path = Path.of(folder);
-    settings.requireRoom(Files.exists(path) ? path : Path.of(Entry.parent(folder)), bytes);
   }
 }

@@ -45,8 +45,9 @@ final class RsyncCopies {
     Files.deleteIfExists(folder.resolve("newest"));
     rsync(settings, node, wanted, "newest", "newest", "--max-size=1m");
     Note note = Stamp.noteIn(folder.resolve("newest"));
-    long bytes = note.one("bytes").matches(Stamp.NUMBER) ? Long.parseLong(note.one("bytes")) : 0;
-    Settings.requireSize(bytes, settings.bytesMax());
+    long bytes = note.number("bytes");
+    Settings.requireSize(
+        bytes, settings.bytesMax(), "move logs and market data out of its folders");
     settings.requireRoom(settings.store(), bytes);
     rsync(settings, node, wanted, note.one("name") + "/", "copy/", "--checksum");
     take(settings, copy, new Tree(folder.resolve("copy").toString()), note);
@@ -102,13 +103,10 @@ final class RsyncCopies {
     try (Copy.Intake intake = copy.new Intake()) {
       manifest.compare(former, owned(intake, settings.owners(), note), () -> true);
       intake.commit(
-          Stamp.in(note)
-              .orElseThrow()
-              .on(Note.EMPTY)
+          manifest
+              .describe(Stamp.in(note).orElseThrow().on(Note.EMPTY))
               .with("folder", folders)
-              .with("origin", note.one("origin"))
-              .with("bytes", manifest.bytes())
-              .with("entries", manifest.entries()));
+              .with("origin", note.one("origin")));
       intake.apply();
     }
   }
@@ -132,7 +130,7 @@ final class RsyncCopies {
         next.write(offset, block);
       }
 
-      private int id(String key, String lookup, int there) {
+      private int id(String key, String lookup, int there) throws IOException {
         return owners.id(lookup, new Note(note.every(key)).one(Integer.toString(there)), there);
       }
     };

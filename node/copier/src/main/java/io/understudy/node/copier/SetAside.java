@@ -35,11 +35,11 @@ final class SetAside {
   }
 
   /** Keeps this node's copy, unless it is kept already. */
-  static void keep(Settings settings, Copy copy) throws IOException {
+  static void keep(Settings settings, Tree copy, Note note) throws IOException {
     Path kept = settings.store().resolve("kept");
-    Note note = copy.note();
+
     if (!note.equals(Note.EMPTY) && !Note.read(kept).orElse(Note.EMPTY).equals(note)) {
-      prepare(settings, copy.settle(), note.every("folder"));
+      prepare(settings, copy, note.every("folder"));
       publish(settings, note, false);
       note.write(kept);
     }

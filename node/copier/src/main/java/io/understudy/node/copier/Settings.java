@@ -27,6 +27,7 @@ record Settings(
     long bytesMax,
     Owners owners,
     List<String> folders,
+    Exclusions exclusions,
     List<String> stamps,
     String address,
     int port,
@@ -60,6 +61,7 @@ record Settings(
         Long.parseLong(note.one("mib-max")) * MIB,
         note.one("owners").equals("names") ? Owners.NAMES : Owners.IDS,
         note.every("folder"),
+        new Exclusions(note.every("folder"), note.every("except")),
         note.every("stamp"),
         note.one("address"),
         Integer.parseInt(note.one("port")),
@@ -68,6 +70,11 @@ record Settings(
             .map(line -> line.split(" ", -1))
             .map(words -> new Node(words[0], words[1], words[2], Path.of(words[3])))
             .toList());
+  }
+
+  /** The engine's folders, without what is excluded. */
+  Tree live() {
+    return new Tree("", exclusions);
   }
 
   List<String> roots() {
@@ -79,11 +86,11 @@ record Settings(
         && !UNCLEAN.matcher(path).find();
   }
 
-  static void requireSize(long bytes, long bytesMax) throws IOException {
+  static void requireSize(long bytes, long bytesMax, String remedy) throws IOException {
     if (bytes > bytesMax) {
       throw new IOException(
-          "the engine's state has %d MiB, and the limit is %d MiB; move logs and market data out of its folders, or raise engine.state-max-mib"
-              .formatted(Math.ceilDiv(bytes, MIB), bytesMax / MIB));
+          "the engine's state has %d MiB, and the limit is %d MiB; %s, or raise engine.state-max-mib"
+              .formatted(Math.ceilDiv(bytes, MIB), bytesMax / MIB, remedy));
     }
   }
 
@@ -103,9 +110,7 @@ record Settings(
 
   /** Fails unless the folder is what its path says, or could be made there. */
   static void requireUsable(String folder) throws IOException {
-    Path path = Path.of(folder);
-    Path there =
-        Files.exists(path) || Files.isSymbolicLink(path) ? path : path.resolve("..").normalize();
+    Path there = existing(folder);
     if (!Files.isDirectory(there)) {
       throw new IOException(there + " is not a folder; create it, or correct engine.state");
     }
@@ -114,5 +119,11 @@ record Settings(
           "%s leads through a symbolic link; if %s is the engine's folder, name that in engine.state"
               .formatted(there, there.toRealPath()));
     }
+  }
+
+  /** The folder, or the one in which it would be made. */
+  static Path existing(String folder) {
+    Path path = Path.of(folder);
+    return Files.exists(path) || Files.isSymbolicLink(path) ? path : Path.of(Entry.parent(folder));
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.copier;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
@@ -24,8 +25,7 @@ import java.util.function.Predicate;
  *
  * @param base what stands before each path; empty for the live folders
  */
-record Tree(String base) {
-  static final Tree LIVE = new Tree("");
+record Tree(String base, Exclusions exclusions) {
   static final int ENTRIES_MAX = 100_000;
   static final int NO_FOLLOW = 0x100;
   static final long NANOS = 1_000_000_000;
@@ -33,12 +33,18 @@ record Tree(String base) {
   private static final int EMPTY_PATH = 0x1000;
   private static final int BASIC_STATS = 0x7ff;
   private static final long MOUNT_ROOT = 0x2000;
+  private static final int TYPE_UNKNOWN = 0;
+  private static final int TYPE_FOLDER = 4;
 
   /** {@code changed}: when anything about it last changed, in nanoseconds since 1970. */
   record Stat(Entry entry, long inode, long changed, int links, boolean mountPoint) {}
 
-  /** The sums over some folders. */
-  record Survey(long bytes, long entries, long changed) {}
+  /** The sums over some folders, and the path of their largest file. */
+  record Survey(long bytes, long entries, long changed, String largest) {}
+
+  Tree(String base) {
+    this(base, Exclusions.NONE);
+  }
 
   Descriptor parentOf(String path) throws IOException {
     return Linux.open(Entry.parent(base + path), Linux.PATH_ONLY);
@@ -46,7 +52,8 @@ record Tree(String base) {
 
   Optional<Stat> stat(String path) throws IOException {
     try (Descriptor parent = parentOf(path)) {
-      return stat(parent, Entry.name(path), path);
+      return stat(parent, Entry.name(path), path)
+          .filter(stat -> !exclusions.hides(path, stat.entry().kind() == Kind.FOLDER));
     } catch (Linux.Failure e) {
       return orMissing(e, Optional.empty());
     }
@@ -94,6 +101,9 @@ record Tree(String base) {
 
   /** The paths in a folder; none if it is gone. */
   List<String> list(String folder) throws IOException {
+    if (exclusions.matches(folder)) {
+      return List.of();
+    }
     List<String> paths = new ArrayList<>();
     try (Descriptor open = Linux.open(base + folder, Linux.READ);
         Arena arena = Arena.ofConfined()) {
@@ -101,7 +111,12 @@ record Tree(String base) {
       for (int length; (length = open.call("getdents64", buffer, buffer.byteSize())) > 0; ) {
         for (int at = 0; at < length; at += buffer.get(JAVA_SHORT, at + 16L)) {
           String name = Linux.text(buffer.asSlice(at + 19L));
-          if (!name.equals(".") && !name.equals("..") && !name.equals("lost+found")) {
+          int type = buffer.get(JAVA_BYTE, at + 18L);
+          if (!name.equals(".")
+              && !name.equals("..")
+              && !name.equals("lost+found")
+              && !exclusions.hides(
+                  folder + "/" + name, type == TYPE_FOLDER || type == TYPE_UNKNOWN)) {
             paths.add(folder + "/" + name);
           }
         }
@@ -116,13 +131,13 @@ record Tree(String base) {
   static void requireFew(long entries) throws IOException {
     if (entries > ENTRIES_MAX) {
       throw new IOException(
-          "the engine's state has more than %d files; keep only its state in its folders"
+          "the engine's state has more than %d files; name logs and market data in engine.state-except"
               .formatted(ENTRIES_MAX));
     }
   }
 
-  static void refuseMountPoint(Stat stat) throws IOException {
-    if (stat.mountPoint()) {
+  void refuseMountPoint(Stat stat) throws IOException {
+    if (stat.mountPoint() && !exclusions.matches(stat.entry().path())) {
       throw new IOException(
           stat.entry().path()
               + " is a mount point within a folder of the state; mount it elsewhere, and name both in engine.state");
@@ -156,17 +171,30 @@ record Tree(String base) {
   }
 
   Survey survey(Collection<String> roots) throws IOException {
-    long[] sums = new long[3];
+    long[] sums = new long[4];
+    String[] largest = {""};
     var _ =
         any(
             roots,
             stat -> {
               sums[0] += stat.entry().size();
               sums[1]++;
+              if (stat.entry().size() > sums[3]) {
+                sums[3] = stat.entry().size();
+                largest[0] = stat.entry().path();
+              }
               sums[2] = Math.max(sums[2], stat.changed());
               return false;
             });
-    return new Survey(sums[0], sums[1], sums[2]);
+    return new Survey(sums[0], sums[1], sums[2], largest[0]);
+  }
+
+  void requireSize(Survey survey, long bytesMax) throws IOException {
+    Settings.requireSize(
+        survey.bytes(),
+        bytesMax,
+        "its largest file is %s: %s"
+            .formatted(survey.largest(), exclusions.advice(survey.largest())));
   }
 
   /** Puts all that was written to the file system of this path on its disk. */

@@ -39,8 +39,11 @@ final class TreeWriter implements Changes, Closeable {
     touched.add(Entry.parent(path));
     Optional<Tree.Stat> found = tree.stat(path);
     boolean folder = found.filter(stat -> stat.entry().kind() == Kind.FOLDER).isPresent();
+    if (tree.exclusions().matches(path)) {
+      return;
+    }
     if (folder) {
-      Tree.refuseMountPoint(found.orElseThrow());
+      tree.refuseMountPoint(found.orElseThrow());
       for (String inner : tree.list(path)) {
         remove(inner);
       }
@@ -49,7 +52,10 @@ final class TreeWriter implements Changes, Closeable {
     try (Descriptor parent = tree.parentOf(path)) {
       parent.call("unlinkat", Entry.name(path), folder ? REMOVE_FOLDER : 0);
     } catch (Linux.Failure e) {
-      var _ = Tree.orMissing(e, path);
+      // A folder stays for the excluded files in it.
+      if (!e.notEmpty() || tree.exclusions().patterns.isEmpty()) {
+        var _ = Tree.orMissing(e, path);
+      }
     }
   }
 
@@ -60,6 +66,10 @@ final class TreeWriter implements Changes, Closeable {
     String name = Entry.name(path);
     touched.add(entry.kind() == Kind.LINK ? Entry.parent(path) : path);
     boolean there = tree.stat(path).filter(stat -> stat.entry().isLike(entry)).isPresent();
+    // What a node has in the place of an excluded folder, such as a link, is its own.
+    if (!there && tree.exclusions().matches(path) && new Tree(tree.base()).stat(path).isPresent()) {
+      return;
+    }
     if (!there) {
       makeFolder(Entry.parent(path));
       remove(path);
@@ -103,7 +113,7 @@ final class TreeWriter implements Changes, Closeable {
       return;
     }
     makeFolder(Entry.parent(path));
-    if (!tree.equals(Tree.LIVE)) {
+    if (!tree.base().isEmpty()) {
       remove(path);
     }
     try (Descriptor parent = tree.parentOf(path)) {

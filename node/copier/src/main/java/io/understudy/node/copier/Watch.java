@@ -28,10 +28,12 @@ final class Watch implements AutoCloseable {
 
   private static final int OVERFLOW = 0x4000;
   private static final int REMOVED = 0x8000;
+  private static final int OF_FOLDER = 0x40000000;
   private static final int EVENT_BYTES = 16;
   private static final int READS_MAX = 64;
 
   private final Descriptor events;
+  private final Tree live;
   private final List<String> roots;
   private final Manifest manifest;
   private final Map<Integer, String> folders = new HashMap<>();
@@ -41,7 +43,8 @@ final class Watch implements AutoCloseable {
   /** Written, and not closed since. */
   final Set<String> unclosed = new HashSet<>();
 
-  Watch(List<String> roots, Manifest manifest) throws IOException {
+  Watch(Tree live, List<String> roots, Manifest manifest) throws IOException {
+    this.live = live;
     this.roots = roots;
     this.manifest = manifest;
     events =
@@ -51,6 +54,9 @@ final class Watch implements AutoCloseable {
   }
 
   void add(String folder) throws IOException {
+    if (live.exclusions().matches(folder)) {
+      return;
+    }
     try (Descriptor open = Linux.open(folder, Linux.PATH_ONLY)) {
       folders.put(
           events.call("inotify_add_watch", "/proc/self/fd/" + open.number(), WRITTEN | CLOSED),
@@ -80,7 +86,7 @@ final class Watch implements AutoCloseable {
     boolean written = false;
     // No event says that a root was made, or that a disk was mounted there.
     for (String root : roots) {
-      Optional<Tree.Stat> stat = Tree.LIVE.stat(root);
+      Optional<Tree.Stat> stat = live.stat(root);
       Optional<Long> inode = stat.map(Tree.Stat::inode);
       if (!inode.equals(rootInodes.put(root, inode))) {
         written = true;
@@ -103,6 +109,10 @@ final class Watch implements AutoCloseable {
       for (long at = 0; at < length; at += EVENT_BYTES + buffer.get(JAVA_INT, at + 12)) {
         written |= take(buffer.asSlice(at), closed);
       }
+      // The queue was empty. An excluded file may fill it again without end.
+      if (length < buffer.byteSize() / 2) {
+        return written;
+      }
     }
     return true;
   }
@@ -119,7 +129,10 @@ final class Watch implements AutoCloseable {
     }
     boolean named = event.get(JAVA_INT, 12) > 0;
     String path = folder + (named ? "/" + Linux.text(event.asSlice(EVENT_BYTES)) : "");
-    if (folder == null || !Settings.isWithin(roots, path) || path.endsWith("/lost+found")) {
+    if (folder == null
+        || !Settings.isWithin(roots, path)
+        || path.endsWith("/lost+found")
+        || live.exclusions().hides(path, (mask & OF_FOLDER) != 0)) {
       return false;
     }
     manifest.read(path);

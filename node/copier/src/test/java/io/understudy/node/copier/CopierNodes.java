@@ -36,7 +36,7 @@ final class CopierNodes {
       describe alpha 1 beta 2 && describe beta 2 alpha 1
       start() {
         rm -f $1/socket
-        on $1 sh -c 'echo $$ >/mnt/pid; exec "$0" /mnt/settings' $PROGRAM 2>>journal &
+        on $1 sh -c 'echo $$ >/mnt/pid; [ ! -e /mnt/passwd ] || mount --bind /mnt/passwd /etc/passwd; exec "$0" /mnt/settings' $PROGRAM 2>>journal &
         disown
         until_true test -S $1/socket
       }

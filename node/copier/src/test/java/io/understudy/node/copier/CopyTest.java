@@ -49,6 +49,7 @@ final class CopyTest {
             Settings.MIB,
             Owners.IDS,
             ROOTS,
+            Exclusions.NONE,
             List.of(),
             "",
             0,
