@@ -8,6 +8,7 @@
 #       images                        ok, and SERVICE=DIGEST of each image, as of the last minute
 #       start EPOCH clean|unclean     ok, once the start has begun
 #       skipped                       ok, and the jobs that were due between its last end and this start, and will not run
+#       jobs_ran SECONDS              its timers have run until then on some node; ok, and the newest such time unless its state has that
 #       finish                        stops its timers; busy while a job runs, and then ok
 #       stop                          ok, once the end was observed
 #   engine-agent.sh GATEWAY release   after that connection, however it ended: stops the engine if the connection had started it
@@ -50,7 +51,7 @@ STEADY_SECONDS=60
 # After a run of this length, its pauses begin again.
 RAN_SECONDS=20
 STARTER='' HOLD=''
-own_service='' gateway_service='' gateway_units=() state=()
+own_service='' gateway_service='' gateway_units=() state=() peers=()
 run='' placing='' slice='' compose='' relay_host='' relay_port='' stop_seconds=0 units=()
 
 # shellcheck source=/dev/null
@@ -268,7 +269,7 @@ serve() {
     if [[ $line =~ ^start\ ([1-9][0-9]{0,18})\ (clean|unclean)$ ]]; then
       start "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
       ! is_own_gateway || hold 2000 >/dev/null
-    elif is_own_gateway && [[ $line =~ ^(ready|(hold|stop)\ (0|[1-9][0-9]{0,8}))$ ]]; then
+    elif [[ $line =~ ^jobs_ran\ (0|[1-9][0-9]{0,10})$ ]] || { is_own_gateway && [[ $line =~ ^(ready|(hold|stop)\ (0|[1-9][0-9]{0,8}))$ ]]; }; then
       "${line% *}" "${line#* }"
     elif [[ $line =~ ^(look|images|skipped|finish|stop)$ ]]; then
       "$line"

@@ -62,10 +62,19 @@ forget_timers() {
 }
 
 # The stamps move with the state. systemd keeps only those of timers with Persistent=true; the others are kept here, to know what is skipped.
-STAMP=/var/lib/systemd/timers/stamp-
-# Prints NAME|LAST-RUN|CALENDAR|... of each timer that does not make up for a job, if the engine has state.
+# Without state they lie in $run, and the daemon carries their time to the next node.
+find_stamps() { if [ -n "$slice" ]; then STAMP=/var/lib/systemd/timers/stamp-; else STAMP=$run/stamp-; fi; }
+advance_stamp() { (($2 <= $(stat -c %Y "$STAMP$1" 2>/dev/null || echo 0))) || { mkdir -p "${STAMP%/*}" && touch -d "@$2" "$STAMP$1"; }; } # TIMER SECONDS
+
+jobs_ran() { # SECONDS
+  local timer
+  read_started && find_stamps
+  [[ -n $slice || $1 == 0 ]] || for timer in $(list_timers); do advance_stamp "$timer" "$1"; done
+  answer "ok $([ -n "$slice" ] || stat -c %Y "$STAMP"* 2>/dev/null | sort -n | tail -n 1)"
+}
+# Prints NAME|LAST-RUN|CALENDAR|... of each timer that does not make up for a job.
 forgetful_timers() {
-  if [ -z "$slice" ] || ! has_timers; then return 0; fi
+  has_timers || return 0
   # shellcheck disable=SC2046 # One word for each.
   TZ=UTC ask_systemd show -p Id,Persistent,LastTriggerUSec,TimersCalendar $(list_timers) | awk -v RS= -F'\n' '{
     id = last = calendars = ""; persistent = 0
@@ -81,19 +90,20 @@ forgetful_timers() {
 }
 note_runs() {
   local timer last
-  forgetful_timers | while IFS='|' read -r timer last _; do
-    [ -n "$last" ] && last=$(date -d "$last" +%s) && ((last > $(stat -c %Y "$STAMP$timer" || echo 0))) && touch -d "@$last" "$STAMP$timer"
+  find_stamps && forgetful_timers | while IFS='|' read -r timer last _; do
+    [ -n "$last" ] && last=$(date -d "$last" +%s) && advance_stamp "$timer" "$last"
   done
   return 0
 } 2>/dev/null
 note_skipped() {
-  local timer fields calendar due
-  forgetful_timers | while IFS='|' read -r -a fields; do
+  local timer fields calendar due lack=Persistent=true
+  [[ -n $slice || ${#peers[@]} -eq 0 ]] || lack+=" or engine.state"
+  find_stamps && forgetful_timers | while IFS='|' read -r -a fields; do
     timer=${fields[0]}
     [ ! -e "$STAMP$timer" ] || for calendar in "${fields[@]:2}"; do
       due=$(systemd-analyze calendar --base-time="@$(stat -c %Y "$STAMP$timer")" "$calendar" | sed -nE 's/^ *(Next elapse|\(in UTC\)): (.* UTC)$/\2/p')
       if [ -n "$due" ] && (($(date -d "$due" +%s) <= EPOCHSECONDS)); then
-        echo "skipped the job of $timer, which was due on $due and lacks Persistent=true"
+        echo "skipped the job of $timer, which was due on $due and lacks $lack"
         break
       fi
     done

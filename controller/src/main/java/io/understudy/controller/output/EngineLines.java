@@ -70,7 +70,10 @@ final class EngineLines {
                   folders.getPausedPerMille() / 10,
                   folders.getPausedPerMille() % 10,
                   folders.getLongestPauseMillis());
-      return "the original" + (folders.getLongestPauseMillis() == 0 ? "" : paused) + failure;
+      return "the original"
+          + (folders.getLongestPauseMillis() == 0 ? "" : paused)
+          + failure
+          + (folders.getSlowFile().isEmpty() ? "" : "; " + folders.getSlowFile());
     }
     if (folders.getLinkedCount() > 0) {
       return (folders.getInStepList().contains(node) ? "a copy, in step" : "a copy that follows")

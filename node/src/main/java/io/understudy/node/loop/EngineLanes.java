@@ -67,6 +67,12 @@ final class EngineLanes implements AutoCloseable {
               pull,
               "copy the engine's state",
               () -> folders().pull(pull.from(), () -> !state.hasWaiting()));
+      case Effect.FetchCopy fetch ->
+          finish(
+              state,
+              fetch,
+              "fetch the copy of the engine's state",
+              () -> folders().fetch(fetch.from(), () -> !state.hasWaiting()));
       case Effect.PlaceState place ->
           finish(
               state,
@@ -107,14 +113,15 @@ final class EngineLanes implements AutoCloseable {
         folders,
         failure,
         cell.relay().servingOpening(),
-        drivers.engine().skippedJobs());
+        drivers.engine().skippedJobs(),
+        drivers.engine().jobsRanUntil());
   }
 
   private void start(Effect.StartEngine start) throws DriverException {
     if (!guard.permits(cell.id(), start.epoch())) {
       throw DriverException.transientError("this node no longer leads");
     }
-    drivers.engine().start(start.epoch(), start.clean());
+    drivers.engine().start(start.epoch(), start.clean(), start.jobsRanUntil());
     log.info("Started the engine gateway={} clean={}", cell.id(), start.clean());
   }
 

@@ -12,6 +12,10 @@ final class EngineAttention {
   private EngineAttention() {}
 
   static Stream<Attention> of(GatewayView view) {
+    return Stream.concat(ofEachNode(view), undeclared(view).stream());
+  }
+
+  private static Stream<Attention> ofEachNode(GatewayView view) {
     return view.located()
         .flatMap(located ->
             EngineView.of(located.cell()).stream()
@@ -60,6 +64,24 @@ final class EngineAttention {
                     "a service of the engine on %s is failing: %s"
                         .formatted(located.node(), failing))
                 .named("EngineServiceFailing"));
+  }
+
+  private static Optional<Attention> undeclared(GatewayView view) {
+    return view.located()
+        .filter(_ -> view.located().count() > 1)
+        .flatMap(located ->
+            located
+                .cell()
+                .engine()
+                .flatMap(engine -> engine.status().undeclared())
+                .map(places ->
+                    Attention.ofGateway(
+                        Level.WARNING,
+                        located.cell().gateway().value(),
+                        "a takeover would leave behind what the engine writes to %s; name what must move in engine.state, or write `state: []`"
+                            .formatted(places)))
+                .stream())
+        .findFirst();
   }
 
   private static Optional<Attention> lag(LocatedCell located, EngineView view) {

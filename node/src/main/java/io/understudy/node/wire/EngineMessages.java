@@ -33,6 +33,7 @@ final class EngineMessages {
             .setDetail(record.status().detail())
             .setFailingService(record.status().failingService().orElse(""))
             .setImages(record.status().images().orElse(""))
+            .setUndeclared(record.status().undeclared().orElse(""))
             .setFailedHere(record.failedHere())
             .setRestarts(record.restarts());
     record.startedAt().map(WireTimes::timestamp).ifPresent(message::setStartedAt);
@@ -58,6 +59,8 @@ final class EngineMessages {
     message
         .setOffers(copier.offers())
         .setEmptied(copier.emptied().orElse(""))
+        .setSlowFile(copier.slowFile().orElse(""))
+        .setSuspended(copier.suspended())
         .setRebooted(copier.rebooted())
         .setLongestPauseMillis(copier.longestPauseMillis())
         .setPausedPerMille(copier.pausedPerMille());
@@ -91,7 +94,8 @@ final class EngineMessages {
             constant(message.getHealth(), EngineStatus.Health.UNKNOWN),
             message.getDetail(),
             Optional.of(message.getFailingService()),
-            Optional.of(message.getImages())),
+            Optional.of(message.getImages()),
+            Optional.of(message.getUndeclared())),
         message.hasStartedAt()
             ? Optional.of(WireTimes.instant(message.getStartedAt()))
             : Optional.empty(),
@@ -116,7 +120,9 @@ final class EngineMessages {
                 Optional.of(message.getEmptied()).filter(folder -> !folder.isEmpty()),
                 message.getRebooted(),
                 message.getLongestPauseMillis(),
-                message.getPausedPerMille()));
+                message.getPausedPerMille(),
+                Optional.of(message.getSlowFile()).filter(file -> !file.isEmpty()),
+                message.getSuspended()));
     return new EngineRecord.State(
         Optional.of(held).filter(_ -> message.getObserved()),
         message.getHolder(),
@@ -137,7 +143,9 @@ final class EngineMessages {
             .setNode(holder.node().value())
             .setEpoch(holder.epoch().number())
             .setStamped(holder.stamped())
-            .setEndedCleanly(holder.endedCleanly());
+            .setEndedCleanly(holder.endedCleanly())
+            .setUndeclared(holder.undeclared());
+    holder.jobsRanUntil().map(WireTimes::timestamp).ifPresent(message::setJobsRanUntil);
     holder.last().map(EngineMessages::message).ifPresent(message::setLast);
     holder.inStep().forEach(node -> message.addInStep(node.value()));
     return message.build();
@@ -155,7 +163,11 @@ final class EngineMessages {
             message.getStamped(),
             message.getEndedCleanly(),
             stamp(message.getLast()),
-            nodes(message.getInStepList())));
+            nodes(message.getInStepList()),
+            message.getUndeclared(),
+            Optional.of(message.getJobsRanUntil())
+                .filter(_ -> message.hasJobsRanUntil())
+                .map(WireTimes::instant)));
   }
 
   private static Optional<StateStamp> stamp(EngineSnapshot message) {

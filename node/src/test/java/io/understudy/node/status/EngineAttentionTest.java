@@ -93,4 +93,17 @@ class EngineAttentionTest {
     cluster.engine(B, SampleEngine.copied(Condition.IDLE, cluster.now(), ""));
     assertThat(verdict().getDegraded()).as("the copy is only late").isFalse();
   }
+
+  @Test
+  void stateThatWouldStayBehindIsOneWarning() {
+    cluster.engine(A, SampleEngine.writingTo("/opt/engine/data"));
+    cluster.engine(B, SampleEngine.writingTo("/opt/engine/data"));
+
+    assertThat(verdict().getDegraded()).isFalse();
+    assertThat(verdict().getAdviceList())
+        .extracting(Advice::getSentence)
+        .singleElement()
+        .asString()
+        .contains("leave behind", "/opt/engine/data", "state: []");
+  }
 }

@@ -2,6 +2,7 @@ package io.understudy.node.spi;
 
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.model.Epoch;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -19,8 +20,9 @@ public interface EngineDriver extends AutoCloseable {
    * ended.
    *
    * @param clean the last instance was stopped as planned, and the state is as it left it
+   * @param jobsRanUntil the newest {@link #jobsRanUntil} of any node
    */
-  void start(Epoch epoch, boolean clean) throws DriverException;
+  void start(Epoch epoch, boolean clean, Optional<Instant> jobsRanUntil) throws DriverException;
 
   /**
    * Stops all of the engine's processes, by force if necessary, including those that this process
@@ -35,6 +37,11 @@ public interface EngineDriver extends AutoCloseable {
 
   /** Once after a start, by the thread that observes: the jobs that were due while it was away. */
   Optional<String> skippedJobs();
+
+  /**
+   * As of the last {@link #observe}: until when its timers have run. Empty if its state says so.
+   */
+  Optional<Instant> jobsRanUntil();
 
   /**
    * Called about once a second, and at once after a start or stop; returns within a second or two.

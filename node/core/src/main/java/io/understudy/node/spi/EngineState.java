@@ -37,6 +37,9 @@ public interface EngineState extends OrderHold, AutoCloseable {
    */
   void pull(NodeId from, BooleanSupplier mayGoOn) throws DriverException;
 
+  /** Like {@link #pull}, but takes that node's copy, once and with its stamp. */
+  void fetch(NodeId from, BooleanSupplier mayGoOn) throws DriverException;
+
   /**
    * Sets the live folders aside, and puts the copy in their place, with its stamp. Called only
    * while the engine is stopped.

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The lanes of one engine in one run of a daemon. */
@@ -53,6 +54,7 @@ final class EngineEdges {
       case Effect.TakeSnapshot take -> afterPull(done -> snapshot(take, done));
       case Effect.PlaceState place -> afterPull(done -> place(place, done));
       case Effect.PullState pull -> state.run(done -> pull(pull, done));
+      case Effect.FetchCopy fetch -> state.run(done -> fetch(fetch, done));
       case Effect.AcceptEmptyState _ -> host().emptied = false;
       case Effect.HoldOrders hold -> holdFor(hold);
     }
@@ -94,9 +96,7 @@ final class EngineEdges {
                 host.offers,
                 engines.linked(host),
                 Optional.of("state").filter(_ -> host.emptied),
-                host.rebooted,
-                0,
-                0));
+                host.rebooted));
     boolean stateful = cluster.cell(cell.gateway).engine().orElseThrow().state().isPresent();
     finish(
         chance.delay(Duration.ofMillis(20), Duration.ofSeconds(2)),
@@ -106,6 +106,7 @@ final class EngineEdges {
             Optional.of(folders).filter(_ -> stateful && !blind),
             stateful && blind ? "simulated failure" : "",
             daemon.edges().forwards(cell) ? 1 : 0,
+            Optional.empty(),
             Optional.empty()),
         () -> {});
   }
@@ -159,10 +160,21 @@ final class EngineEdges {
     boolean reaches = cluster.reaches(daemon.machine(), from) && !engines.fails();
     host().offers = false;
     host().follows = Optional.of(engines.host(from)).filter(_ -> reaches);
+    transfer(pull.id(), reaches, () -> engines.copy(host(), engines.host(from)), done);
+  }
+
+  private void fetch(Effect.FetchCopy fetch, Runnable done) {
+    Machine from = cluster.machine(fetch.from());
+    boolean reaches = cluster.reaches(daemon.machine(), from) && !engines.fails();
+    host().follows = Optional.empty();
+    transfer(fetch.id(), reaches, () -> reaches && engines.lend(engines.host(from), host()), done);
+  }
+
+  private void transfer(EffectId id, boolean reaches, BooleanSupplier arrives, Runnable done) {
     boolean[] over = {false};
     state.onCut(() -> {
       over[0] = true;
-      finish(chance.millis(10, 300), pull.id(), false, done);
+      finish(chance.millis(10, 300), id, false, done);
     });
     daemon.later(
         reaches
@@ -170,7 +182,7 @@ final class EngineEdges {
             : chance.millis(10, 30_000),
         () -> {
           if (!over[0]) {
-            daemon.finish(pull.id(), engines.copy(host(), engines.host(from)));
+            daemon.finish(id, arrives.getAsBoolean());
             done.run();
           }
         });
@@ -192,6 +204,7 @@ final class EngineEdges {
     boolean works = copy.isPresent() && !engines.fails();
     if (copy.isPresent()) {
       host.live = works ? copy.orElseThrow().content() : new Engines.Content(-1, -1);
+      host.synced = host.live;
       host.liveStamp = copy.map(Snapshot::stamp).filter(_ -> works);
       host.emptied = false;
       host.rebooted = false;

@@ -87,7 +87,7 @@ final class EngineFaults {
     }
     Command.Meta meta =
         new Command.Meta(gateway, "move-" + number, Epoch.NONE, "simulated", "ops", false);
-    int kind = chance.below(9);
+    int kind = chance.below(10);
     if (chance.of(kind < 3 ? 0.15 : 0.5)) {
       cluster.engines(gateway).orElseThrow().outlastNextStop();
     }
@@ -111,6 +111,13 @@ final class EngineFaults {
       // An operator soon logs in again, and the same node leads.
       case 7 ->
           leader.daemon().ifPresent(daemon -> operators.ask(daemon, new Command.Logout(meta)));
+      // All lose their power, and the leader is back first.
+      case 8 ->
+          cluster
+              .hosts()
+              .forEach(machine ->
+                  nemesis.host(
+                      machine, chance, machine.equals(leader) ? 0 : chance.millis(15_000, 40_000)));
       default -> nemesis.strike(leader, chance);
     }
   }

@@ -43,6 +43,10 @@ final class Engines {
     Content live = Content.EMPTY;
     Optional<StateStamp> liveStamp = Optional.empty();
     Content stamped = Content.EMPTY;
+
+    /** What a loss of power leaves of the live folders. */
+    Content synced = Content.EMPTY;
+
     Instant stampedAt = Instant.EPOCH;
     boolean offers;
     boolean emptied;
@@ -193,11 +197,29 @@ final class Engines {
       host.offers = false;
       hosts.put(machine.id(), new Host(machine));
     }
-    // Now and then the whole host was down, or its copier.
+    // Now and then its copier was down too.
     if (chance.of(0.3)) {
       host(machine).offers = false;
       host(machine).follows = Optional.empty();
-      host(machine).rebooted |= !runs(host(machine)) && chance.of(0.5);
+    }
+  }
+
+  /** The engine ends at once, and the writes that were not on disk yet are gone. */
+  void losePower(Machine machine) {
+    Host host = host(machine);
+    boolean ran = runs(host) && host.instance.equals(newest);
+    host.instance = Optional.empty();
+    host.follows = Optional.empty();
+    host.rebooted |= host.offers && !host.liveStamp.orElseThrow().last();
+    host.offers = false;
+    if (!ran || !host.rebooted || host.synced.write() <= 0) {
+      return;
+    }
+    world.note(() -> machine.id() + " falls back from " + host.live + " to " + host.synced);
+    host.live = host.synced;
+    // Without a standby in step, nothing better is promised than on one machine.
+    if (cluster.ensemble().engine(gateway).filter(holder -> !holder.inStep().isEmpty()).isEmpty()) {
+      orders = Math.min(orders, host.live.orders());
     }
   }
 
@@ -288,8 +310,15 @@ final class Engines {
     return true;
   }
 
+  boolean lend(Host standby, Host holder) {
+    standby.follows = Optional.empty();
+    holder.copy = standby.copy.or(() -> holder.copy);
+    return standby.copy.isPresent();
+  }
+
   StateStamp stamp(Host host, Effect.TakeSnapshot take) {
     host.stamped = host.live;
+    host.synced = host.live;
     return new StateStamp(take.epoch(), ++sequence, stampTime(host), take.last());
   }
 

@@ -363,6 +363,7 @@ final class Nemesis {
         .ifPresent(daemon -> {
           world.note(() -> machine.id() + " host lost");
           daemon.die();
+          cluster.engines().forEach(engines -> engines.losePower(machine));
           machine.programs().values().forEach(GatewayProgram::end);
           startLater(machine, chance);
         });
@@ -371,6 +372,7 @@ final class Nemesis {
   /** The same, for at least so many nanoseconds. */
   void host(Machine machine, Chance chance, long away) {
     machine.daemon().ifPresent(Daemon::die);
+    cluster.engines().forEach(engines -> engines.losePower(machine));
     machine.programs().values().forEach(GatewayProgram::end);
     world.after(away, () -> startLater(machine, chance));
   }

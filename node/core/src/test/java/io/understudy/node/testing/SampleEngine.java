@@ -39,11 +39,44 @@ public final class SampleEngine {
     return of(condition, "it has a copy", Health.UNKNOWN, Optional.of(state), Optional.empty());
   }
 
+  public static EngineRecord offering(Optional<StateStamp> offer) {
+    EngineRecord.State state =
+        new EngineRecord.State(
+            Optional.of(new StateStatus(offer, false, Optional.empty())),
+            true,
+            offer,
+            "",
+            Optional.empty(),
+            ImmutableSet.of(),
+            Optional.empty());
+    return of(Condition.RUNNING, "it runs", Health.UNCHECKED, Optional.of(state), Optional.empty());
+  }
+
   /** It runs, while a service beside it is restarted. */
   public static EngineRecord withFailingService(String how) {
     EngineStatus status =
         new EngineStatus(
-            Activity.RUNNING, Health.HEALTHY, how, Optional.of(how), Optional.of("a=1f"));
+            Activity.RUNNING,
+            Health.HEALTHY,
+            how,
+            Optional.of(how),
+            Optional.of("a=1f"),
+            Optional.empty());
+    return runningWith(status);
+  }
+
+  public static EngineRecord writingTo(String undeclared) {
+    return runningWith(
+        new EngineStatus(
+            Activity.RUNNING,
+            Health.HEALTHY,
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(undeclared)));
+  }
+
+  private static EngineRecord runningWith(EngineStatus status) {
     return new EngineRecord(
         Condition.RUNNING,
         "it runs",

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -57,6 +58,9 @@ public final class AgentEngine implements EngineDriver {
   private volatile boolean started;
   private String images = "";
   private long imagesNanos;
+  private String undeclared = "";
+  private boolean undeclaredIsDue = true;
+  private Optional<Instant> jobsRanUntil = Optional.empty();
 
   private record Seen(EngineStatus status, long changes, long nanos) {}
 
@@ -90,7 +94,14 @@ public final class AgentEngine implements EngineDriver {
   }
 
   @Override
-  public void start(Epoch epoch, boolean clean) throws DriverException {
+  public void start(Epoch epoch, boolean clean, Optional<Instant> jobsRan) throws DriverException {
+    if (jobsRan.isPresent()) {
+      try {
+        var _ = control.ask("jobs_ran " + jobsRan.get().getEpochSecond(), TIMEOUT);
+      } catch (IOException e) {
+        throw DriverException.transientError(unanswered(e), e);
+      }
+    }
     command("start " + epoch.number() + (clean ? " clean" : " unclean"), TIMEOUT);
     started = true;
   }
@@ -122,6 +133,11 @@ public final class AgentEngine implements EngineDriver {
     } catch (IOException _) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public Optional<Instant> jobsRanUntil() {
+    return jobsRanUntil;
   }
 
   private void command(String request, Duration timeout) throws DriverException {
@@ -162,8 +178,9 @@ public final class AgentEngine implements EngineDriver {
   private EngineStatus probe() {
     String answer;
     try {
-      askForImages();
+      askAboutProject();
       answer = watch.ask("look", TIMEOUT);
+      askForJobs();
     } catch (IOException e) {
       return unknown(unanswered(e));
     }
@@ -175,15 +192,37 @@ public final class AgentEngine implements EngineDriver {
     boolean crashing = failing.isPresent() && health.isEmpty() && !used;
     EngineStatus status = status(crashing ? "starting" : words[0], failing.orElse(detail), answer);
     return new EngineStatus(
-        status.activity(), status.health(), status.detail(), failing, Optional.of(images));
+        status.activity(),
+        status.health(),
+        status.detail(),
+        failing,
+        Optional.of(images),
+        Optional.of(undeclared));
   }
 
   /** An older agent refuses the request. */
-  private void askForImages() throws IOException {
+  private void askAboutProject() throws IOException {
     if (ticker.read() - imagesNanos >= IMAGES_EVERY.toNanos()) {
       imagesNanos = ticker.read();
       String answer = watch.ask("images", TIMEOUT);
       images = answer.startsWith("ok ") ? answer.substring("ok ".length()) : "";
+      undeclaredIsDue = true;
+    }
+    if (undeclaredIsDue) {
+      String answer = watch.ask("undeclared", TIMEOUT);
+      undeclaredIsDue = answer.equals("unknown");
+      undeclared = answer.startsWith("ok") ? answer.substring("ok".length()).strip() : undeclared;
+    }
+  }
+
+  /** Likewise. After a start, it asks again only if the engine has timers and no state. */
+  private void askForJobs() throws IOException {
+    if (started || jobsRanUntil.isPresent()) {
+      String answer = watch.ask("jobs_ran 0", TIMEOUT);
+      jobsRanUntil =
+          Optional.of(answer)
+              .filter(ok -> ok.matches("ok [1-9][0-9]{0,10}"))
+              .map(ok -> Instant.ofEpochSecond(Long.parseLong(ok.substring("ok ".length()))));
     }
   }
 

@@ -79,6 +79,11 @@ public final class CopierState implements EngineState {
   }
 
   @Override
+  public void fetch(NodeId from, BooleanSupplier mayGoOn) throws DriverException {
+    var _ = change("fetch " + from, PULL_TIMEOUT, mayGoOn);
+  }
+
+  @Override
   public void putInPlace(StateStamp copy) throws DriverException {
     String request =
         "place "
@@ -116,8 +121,7 @@ public final class CopierState implements EngineState {
           .filter(last ->
               answer.error().isPresent() && nanoTime.getAsLong() - last.nanos() < FETCHED.toNanos())
           .map(last ->
-              new StateStatus.Copier(
-                  false, ImmutableSet.of(last.from()), Optional.empty(), false, 0, 0))
+              new StateStatus.Copier(false, ImmutableSet.of(last.from()), Optional.empty(), false))
           .map(following -> new StateStatus(seen.live(), seen.liveEmpty(), seen.copy(), following))
           .orElse(seen);
     } catch (IOException e) {

@@ -66,7 +66,9 @@ record StateAnswer(Optional<StateStatus> status, Optional<String> error) {
             Optional.ofNullable(said.get("emptied")),
             said.containsKey("rebooted"),
             Integer.parseInt(paused.group(1)),
-            Integer.parseInt(paused.group(2))));
+            Integer.parseInt(paused.group(2)),
+            Optional.ofNullable(said.get("slow")),
+            said.containsKey("suspended")));
   }
 
   private static Optional<StateStamp> stamp(@Nullable String text) throws IOException {

@@ -108,11 +108,12 @@ final class AgentEngineTest {
     try (AgentEngine engine = engine(Optional.empty())) {
       assertThat(engine.observe().activity()).isEqualTo(Activity.STOPPED);
       assertThat(engine.observe().activity()).isEqualTo(Activity.STOPPED);
-      engine.start(new Epoch(7), false);
+      engine.start(new Epoch(7), false, Optional.empty());
 
       assertThat(engine.observe())
           .isEqualTo(new EngineStatus(Activity.RUNNING, Health.UNCHECKED, ""));
-      assertThat(requests).containsExactly("look", "start 7 unclean", "look");
+      assertThat(requests)
+          .containsExactly("undeclared", "look", "start 7 unclean", "look", "jobs_ran 0");
     }
     Waits.await().until(() -> probe.equals("stopped"));
   }
@@ -155,7 +156,7 @@ final class AgentEngineTest {
   @Test
   void anAgentThatHasEndedIsReplacedAndItsRefusalIsPassedOn() throws Exception {
     try (AgentEngine engine = engine(Optional.empty())) {
-      engine.start(new Epoch(1), true);
+      engine.start(new Epoch(1), true, Optional.empty());
       starters.getFirst().close();
       stop = "error: it has not ended\n";
 
@@ -173,7 +174,7 @@ final class AgentEngineTest {
             Optional.empty(),
             this::traffic,
             ticker)) {
-      engine.start(new Epoch(1), true);
+      engine.start(new Epoch(1), true, Optional.empty());
 
       assertThatThrownBy(engine::stop).hasMessageContaining("no answer came in time");
       Waits.await().until(() -> probe.equals("stopped"));

@@ -92,12 +92,19 @@ class CopierStateTest {
     Future<StateStatus> seen = begin(state::observe);
     answer(
         expect("status"),
-        "seen|live 7 3 1000 final|offers|emptied /a/b|linked alpha|paused 12 3|end");
+        "seen|live 7 3 1000 final|offers|emptied /a/b|linked alpha|slow /a/b/c makes orders wait\nsuspended\npaused 12 3|end");
 
     assertThat(seen.get().copier())
         .isEqualTo(
             new StateStatus.Copier(
-                true, ImmutableSet.of(ALPHA), Optional.of("/a/b"), false, 12, 3));
+                true,
+                ImmutableSet.of(ALPHA),
+                Optional.of("/a/b"),
+                false,
+                12,
+                3,
+                Optional.of("/a/b/c makes orders wait"),
+                true));
   }
 
   @Test

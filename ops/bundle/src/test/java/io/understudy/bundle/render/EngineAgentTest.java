@@ -97,6 +97,26 @@ class EngineAgentTest {
   }
 
   @Test
+  void aSkippedJobIsReportedWithoutState() throws Exception {
+    assertThat(
+            run(
+                UNITS,
+                """
+                timer() { printf '%s\\n' Id=job.timer Persistent=no "LastTriggerUSec=$1" 'TimersCalendar={ OnCalendar=2020-01-01 12:00:00 UTC ; next_elapse=n/a }' >bin/job.timer.runs; }
+                takeover() { rm -rf $RUN; { ask a jobs_ran $(date -ud "2020-01-01 $1" +%s); start a 1 clean; } >/dev/null; ask a skipped; }
+                timer '' && takeover 12:00 && takeover 11:59
+                timer 'Fri 2100-01-01 00:00:00 UTC' && ask a look && ask a jobs_ran 0
+                """))
+        .isEqualTo(
+            """
+            ok
+            ok skipped the job of job.timer, which was due on Wed 2020-01-01 12:00:00 UTC and lacks Persistent=true or engine.state
+            running
+            ok 4102444800
+            """);
+  }
+
+  @Test
   void anOwnGatewayIsNeverRestartedAndStopsWhenTheDaemonFallsSilent() throws IOException {
     assertThat(
             run(

@@ -15,6 +15,7 @@ for unit; do
     'show -p FragmentPath' | 'show -p UnitFileState' | 'show -p Restart' | 'show -p TimersMonotonic' | 'show -p StateDirectory' | 'show -p ReadWritePaths'*) ;;
     'show -p LoadState') if [ "$state" = missing ]; then echo not-found; else echo loaded; fi ;;
     'show -p TimersCalendar'*) cat "$unit.shown" 2>/dev/null ;;
+    'show -p Id,Persistent'*) cat "$unit.runs" 2>/dev/null ;;
     'show -p NeedDaemonReload') echo no ;;
     show*) printf '%s\n' "Type=$type" Result=exit-code "Id=$unit" LoadState=loaded "ActiveState=$state" SubState=any Job= '' ;;
     cat*) cat "../etc/systemd/system/$unit.d"/* ;;

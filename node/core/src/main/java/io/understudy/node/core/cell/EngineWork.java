@@ -223,26 +223,36 @@ public record EngineWork(
    * @param namedAt the version of the record that the last write of names was to replace
    * @param nextAt when orders may wait again
    * @param lag why they no longer do
+   * @param unlinkedSince present while one of those nodes does not follow the state
    */
   @Immutable
+  @RecordBuilder
   public record Holding(
       ImmutableSet<NodeId> held,
       Optional<EffectId> hold,
       Optional<Integer> namedAt,
       MonotonicTime nextAt,
       int lapses,
-      Optional<String> lag) {
+      Optional<String> lag,
+      Optional<MonotonicTime> unlinkedSince)
+      implements EngineWorkHoldingBuilder.With {
     static Holding from(MonotonicTime now) {
       return new Holding(
-          ImmutableSet.of(), Optional.empty(), Optional.empty(), now, 0, Optional.empty());
+          ImmutableSet.of(),
+          Optional.empty(),
+          Optional.empty(),
+          now,
+          0,
+          Optional.empty(),
+          Optional.empty());
     }
 
     public Holding holding(ImmutableSet<NodeId> nodes, Optional<EffectId> effect) {
-      return new Holding(nodes, effect, namedAt, nextAt, lapses, lag);
+      return with().held(nodes).hold(effect).build();
     }
 
     public Holding naming(int version) {
-      return new Holding(held, hold, Optional.of(version), nextAt, lapses, Optional.empty());
+      return with().namedAt(Optional.of(version)).lag(Optional.empty()).build();
     }
   }
 

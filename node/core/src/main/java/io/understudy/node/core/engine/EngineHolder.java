@@ -2,8 +2,10 @@ package io.understudy.node.core.engine;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -14,28 +16,33 @@ import java.util.Optional;
  * @param endedCleanly it was stopped as planned, and the holder has given up that epoch
  * @param last the snapshot taken after its end, once the holder has given up that epoch
  * @param inStep no order of that epoch passes before these nodes have the state written before it
+ * @param undeclared it may have written what does not move, because engine.state is absent
+ * @param jobsRanUntil without state: its timers have started the jobs that were due until then
  */
 @Immutable
+@RecordBuilder
 public record EngineHolder(
     NodeId node,
     Epoch epoch,
     boolean stamped,
     boolean endedCleanly,
     Optional<StateStamp> last,
-    ImmutableSet<NodeId> inStep) {
+    ImmutableSet<NodeId> inStep,
+    boolean undeclared,
+    Optional<Instant> jobsRanUntil)
+    implements EngineHolderBuilder.With {
   public static EngineHolder running(
       NodeId node, Epoch epoch, boolean stamped, ImmutableSet<NodeId> inStep) {
-    return new EngineHolder(node, epoch, stamped, false, Optional.empty(), inStep);
+    return new EngineHolder(
+        node, epoch, stamped, false, Optional.empty(), inStep, false, Optional.empty());
   }
 
   public EngineHolder ended(boolean cleanly, Optional<StateStamp> snapshot) {
-    return new EngineHolder(
-        node,
-        epoch,
-        stamped || snapshot.isPresent(),
-        endedCleanly || cleanly,
-        last.or(() -> snapshot),
-        inStep);
+    return with()
+        .stamped(stamped || snapshot.isPresent())
+        .endedCleanly(endedCleanly || cleanly)
+        .last(last.or(() -> snapshot))
+        .build();
   }
 
   /** Whether the record proves that the snapshot has all that the engine wrote. */

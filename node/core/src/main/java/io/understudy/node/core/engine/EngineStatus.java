@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param detail which part is not as it should be, or why nothing is known; may be empty
  * @param failingService how a service has ended that is being restarted, or was within the last
  *     minute; empty if there is none
+ * @param undeclared where it can write although engine.state is absent
  * @param images SERVICE=DIGEST of each image on this node; empty if that is not known
  */
 @Immutable
@@ -18,17 +19,19 @@ public record EngineStatus(
     Health health,
     String detail,
     Optional<String> failingService,
-    Optional<String> images) {
+    Optional<String> images,
+    Optional<String> undeclared) {
   public static final EngineStatus UNSEEN = new EngineStatus(Activity.UNKNOWN, Health.UNKNOWN, "");
 
   public EngineStatus {
     detail = Sentence.cut(detail);
     failingService = failingService.filter(text -> !text.isEmpty()).map(Sentence::cut);
+    undeclared = undeclared.filter(text -> !text.isEmpty()).map(Sentence::cut);
     images = images.filter(text -> !text.isEmpty()).map(Sentence::cut);
   }
 
   public EngineStatus(Activity activity, Health health, String detail) {
-    this(activity, health, detail, Optional.empty(), Optional.empty());
+    this(activity, health, detail, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Whether a service fails, and nothing shows that the others trade. */

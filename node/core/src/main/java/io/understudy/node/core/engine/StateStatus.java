@@ -32,6 +32,8 @@ public record StateStatus(
    * @param linked the nodes that do so, or the one that this node follows
    * @param emptied a live folder that had files, and has none
    * @param rebooted the host went down under the engine, so writes may be missing
+   * @param slowFile names a file that makes orders wait, and how to exclude it
+   * @param suspended the last pull has failed only because the holder's engine runs
    * @param longestPauseMillis like the next, for the last one to two minutes
    */
   @Immutable
@@ -41,9 +43,16 @@ public record StateStatus(
       Optional<String> emptied,
       boolean rebooted,
       int longestPauseMillis,
-      int pausedPerMille) {
-    public static final Copier IDLE =
-        new Copier(false, ImmutableSet.of(), Optional.empty(), false, 0, 0);
+      int pausedPerMille,
+      Optional<String> slowFile,
+      boolean suspended) {
+    public static final Copier IDLE = new Copier(false, ImmutableSet.of(), Optional.empty(), false);
+
+    /** One that has had no trouble, and has made no pause. */
+    public Copier(
+        boolean offers, ImmutableSet<NodeId> linked, Optional<String> emptied, boolean rebooted) {
+      this(offers, linked, emptied, rebooted, 0, 0, Optional.empty(), false);
+    }
   }
 
   /** The stamp of the live folders, unless they have lost what it stands for. */

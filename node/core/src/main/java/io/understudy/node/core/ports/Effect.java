@@ -18,6 +18,7 @@ import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.NodeRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -202,7 +203,8 @@ public sealed interface Effect {
 
   /** Start the engine, if this node still leads. Ends with {@link Observation.EffectFinished}. */
   @Immutable
-  record StartEngine(EffectId id, GatewayId gateway, Epoch epoch, boolean clean)
+  record StartEngine(
+      EffectId id, GatewayId gateway, Epoch epoch, boolean clean, Optional<Instant> jobsRanUntil)
       implements ForEngine {}
 
   /**
@@ -225,6 +227,10 @@ public sealed interface Effect {
   /** Follow the state of that node. Ends with {@link Observation.EffectFinished}. */
   @Immutable
   record PullState(EffectId id, GatewayId gateway, NodeId from) implements ForEngine {}
+
+  /** Take the copy that that node has. Ends with {@link Observation.EffectFinished}. */
+  @Immutable
+  record FetchCopy(EffectId id, GatewayId gateway, NodeId from) implements ForEngine {}
 
   /** Put the copy in the place of the folders. Ends with {@link Observation.EffectFinished}. */
   @Immutable

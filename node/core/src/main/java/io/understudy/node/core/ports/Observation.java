@@ -23,6 +23,7 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.RelayRecord;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -160,6 +161,7 @@ public sealed interface Observation {
    * @param folders empty if none are declared, or if {@code failure} says why
    * @param opening the number of the relay's opening; 0 while it is shut
    * @param skipped the jobs that were due while the engine ran nowhere; said once after a start
+   * @param jobsRanUntil when a timer last started a job here, if the engine has no state
    */
   @Immutable
   record EngineProbed(
@@ -168,12 +170,13 @@ public sealed interface Observation {
       Optional<StateStatus> folders,
       String failure,
       long opening,
-      Optional<String> skipped)
+      Optional<String> skipped,
+      Optional<Instant> jobsRanUntil)
       implements Observation {
     /** Whether another probe has found the same. */
     public boolean sameAs(EngineProbed other) {
       return other.equals(
-          new EngineProbed(other.effect, status, folders, failure, opening, skipped));
+          new EngineProbed(other.effect, status, folders, failure, opening, skipped, jobsRanUntil));
     }
   }
 

@@ -243,6 +243,7 @@ final class EngineRulesTest {
         Health.UNCHECKED,
         "side has ended",
         Optional.of("side has ended"),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -500,7 +501,7 @@ final class EngineRulesTest {
             Optional.of(live),
             emptied.isPresent(),
             Optional.empty(),
-            new StateStatus.Copier(true, ImmutableSet.copyOf(linked), emptied, false, 0, 0)));
+            new StateStatus.Copier(true, ImmutableSet.copyOf(linked), emptied, false)));
     a.waits(MOMENT);
   }
 
@@ -536,6 +537,47 @@ final class EngineRulesTest {
     assertThat(engine(a).state().orElseThrow().lag()).contains("node b is late");
     a.waits(Duration.ofSeconds(2));
     assertThat(a.asked(Effect.HoldOrders.class).nodes()).containsExactly(B);
+  }
+
+  @Test
+  void aStandbyThatHasNotCopiedForMinutesIsNotInStepAlthoughNoOrderCame() throws Exception {
+    OneNode a = followedByB(AfterCrash.IF_CURRENT);
+    a.ends(Effect.HoldOrders.class);
+    copierIs(a, new StateStamp(new Epoch(1), 1, a.now().wall(), false), Optional.empty());
+    a.waits(Duration.ofSeconds(100));
+    assertThat(inStep(a)).containsExactly(B);
+
+    a.waits(Duration.ofSeconds(25));
+    assertThat(inStep(a)).isEmpty();
+    assertThat(engine(a).state().orElseThrow().lag())
+        .contains("node b has not copied the state for 2 minutes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStandbyIsReadyIfOnlyTheRunningEnginePreventsItsCopy(boolean suspended) throws Exception {
+    OneNode a = withState(B);
+    Optional<StateStamp> offer = Optional.of(new StateStamp(Epoch.NONE, 7, a.now().wall(), false));
+    standsBehindB(a, SampleEngine.offering(offer));
+    a.foldersAre(
+        new StateStatus(
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            new StateStatus.Copier(
+                false,
+                ImmutableSet.of(),
+                Optional.empty(),
+                false,
+                0,
+                0,
+                Optional.empty(),
+                suspended)));
+    a.fails(Effect.PullState.class);
+    a.waits(MOMENT);
+
+    assertThat(a.record().ready()).isEqualTo(suspended);
+    assertThat(engine(a).state().orElseThrow().failure()).contains("could not copy");
   }
 
   @Test

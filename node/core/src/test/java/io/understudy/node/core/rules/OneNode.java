@@ -733,7 +733,13 @@ final class OneNode implements CoordinationDriver.Listener {
       case Effect.ProbeEngine probe ->
           mailbox.add(
               new Observation.EngineProbed(
-                  probe.id(), engine, Optional.of(folders), "", 1, Optional.empty()));
+                  probe.id(),
+                  engine,
+                  Optional.of(folders),
+                  "",
+                  1,
+                  Optional.empty(),
+                  Optional.empty()));
       case Effect.OpenRelay open when !relayOpensSlowly -> finish(open, () -> {});
       case Effect.ShutRelay shut when !relaySlow -> finish(shut, () -> {});
       case Effect.OpenRelay _,

@@ -71,6 +71,20 @@ final class EngineMutantsTest {
             "engine.cell.succeeded(holding.hold().orElseThrow())",
             "holding.hold().isPresent()"),
         new Mutant(
+            "a leader that has rebooted starts it on its own disk",
+            Promise.NO_WORSE_THAN_REBOOT,
+            5,
+            CHOICE,
+            "standbys.isEmpty() || !engine.holds()",
+            "standbys.isEmpty() || engine.holds()"),
+        new Mutant(
+            "a holder that has rebooted offers its own disk",
+            Promise.NO_WORSE_THAN_REBOOT,
+            5,
+            "core/rules/engine/EnginePass.java",
+            "holds() && betterCopies().isEmpty()",
+            "holds()"),
+        new Mutant(
             "it starts on folders that have lost their files",
             Promise.NO_WORSE_THAN_REBOOT,
             430,

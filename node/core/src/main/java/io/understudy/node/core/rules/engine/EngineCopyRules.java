@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /**
  * State flows only from the holder on record, whether or not it still leads. It offers its folders
- * when its engine starts and again after its end, and every other node follows them.
+ * when its engine starts and again after its end, and every other node follows them. It flows back
+ * only to a holder that leads after a reboot.
  */
 final class EngineCopyRules {
   private static final Duration AGAIN = Duration.ofSeconds(5);
@@ -136,6 +137,23 @@ final class EngineCopyRules {
       snapshot(engine);
     } else if (!engine.holds()) {
       pull(engine);
+    } else if (engine.wanted()) {
+      engine.lender().ifPresent(standby -> fetch(engine, standby));
+    }
+  }
+
+  private static void fetch(EnginePass engine, NodeId from) {
+    CellPass cell = engine.cell;
+    Copying copying = engine.copying();
+    Optional<StateStamp> there = engine.copyAt(from);
+    if (copying.pull().isEmpty()
+        && engine.freshProbe().isPresent()
+        && !there.equals(engine.folders().flatMap(StateStatus::copy))
+        && cell.due(copying.nextAt())) {
+      EffectId effect = cell.effect(id -> new Effect.FetchCopy(id, cell.gateway(), from));
+      engine.keep(
+          copying.pulling(
+              Optional.of(new EngineWork.Pull(effect, there.orElseThrow())), copying.nextAt()));
     }
   }
 

@@ -216,8 +216,7 @@ public final class EngineHandoverRules {
         .filter(engine -> engine.holds() && stopped(engine))
         .map(engine ->
             engine
-                .holder()
-                .orElseThrow()
+                .completed(engine.holder().orElseThrow())
                 .ended(engine.run().clean(), engine.offer().filter(StateStamp::last)))
         .filter(ended -> !records.engine().value().equals(Optional.of(ended)))
         .map(ended -> new GuardedWrite.EngineUpdate(ended, records.engine().version()));

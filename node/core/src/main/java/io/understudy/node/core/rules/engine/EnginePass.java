@@ -1,5 +1,7 @@
 package io.understudy.node.core.rules.engine;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.EngineWork;
 import io.understudy.node.core.engine.EngineHolder;
@@ -19,6 +21,8 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** One pass over the engine of a cell: what its rules share. */
@@ -192,8 +196,39 @@ public final class EnginePass {
 
   /** A standby that was in step has a better state than a disk that has lost its power. */
   boolean offersState() {
-    return holds()
-        && (admitted() || !copier().rebooted() || holder().orElseThrow().inStep().isEmpty());
+    return holds() && betterCopies().isEmpty();
+  }
+
+  /** For the holder: the nodes that were in step when its host went down. */
+  ImmutableList<NodeId> betterCopies() {
+    return ownRecord().filter(_ -> !admitted() && copier().rebooted()).stream()
+        .flatMap(own -> own.inStep().stream())
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** One of those that reports such a copy. */
+  Optional<NodeId> lender() {
+    return betterCopies().stream().filter(node -> copyAt(node).isPresent()).findFirst();
+  }
+
+  /** Another node's copy of the holder's epoch. */
+  Optional<StateStamp> copyAt(NodeId node) {
+    return stateAt(node)
+        .flatMap(EngineRecord.State::held)
+        .flatMap(StateStatus::copy)
+        .filter(copy -> copy.epoch().equals(holder().orElseThrow().epoch()));
+  }
+
+  /** That record, with what the next holder must know of an engine without state. */
+  EngineHolder completed(EngineHolder own) {
+    Optional<Instant> jobsRan =
+        Streams.concat(
+                holder().flatMap(EngineHolder::jobsRanUntil).stream(),
+                shown().flatMap(Observation.EngineProbed::jobsRanUntil).stream())
+            .max(Comparator.naturalOrder());
+    return settings.state().isPresent()
+        ? own
+        : own.with().undeclared(status().undeclared().isPresent()).jobsRanUntil(jobsRan).build();
   }
 
   /** The copy here has the state of every order that has passed the holder's relay. */

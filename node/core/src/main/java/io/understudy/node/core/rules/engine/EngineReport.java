@@ -138,6 +138,10 @@ public final class EngineReport {
     }
     // A copy that is in step needs no holder, which may well have died.
     boolean ofPull = engine.copying().failed(EngineWork.Step.PULL).isPresent();
+    // A switchover ends the engine before its last copy, and is aborted if that fails too.
+    if (ofPull && engine.copier().suspended() && engine.holderState().isPresent()) {
+      return Optional.empty();
+    }
     if (!stateFailure(engine).isEmpty()
         && !(ofPull && engine.inStep() && engine.holderState().isEmpty())) {
       return Optional.of(stateFailure(engine));

@@ -133,7 +133,14 @@ public final class EngineRules {
       return;
     }
     Epoch epoch = cell.epoch();
-    EffectId start = cell.effect(id -> new Effect.StartEngine(id, cell.gateway(), epoch, clean));
+    EffectId start =
+        cell.effect(id ->
+            new Effect.StartEngine(
+                id,
+                cell.gateway(),
+                epoch,
+                clean,
+                engine.holder().flatMap(EngineHolder::jobsRanUntil)));
     engine.keep(
         engine.run().started(new EngineWork.Instance(epoch, cell.now.wall(), 0, false), start));
     EngineCopyRules.started(engine);
@@ -153,7 +160,8 @@ public final class EngineRules {
         engine.folders().flatMap(StateStatus::live).isPresent()
             || (engine.admitted() && engine.holder().orElseThrow().stamped());
     ImmutableSet<NodeId> inStep = EngineStepRules.names(engine);
-    EngineHolder own = EngineHolder.running(cell.node.self(), cell.epoch(), stamped, inStep);
+    EngineHolder own =
+        engine.completed(EngineHolder.running(cell.node.self(), cell.epoch(), stamped, inStep));
     Optional<GatewayRecords> fresh = cell.freshRecords().filter(cell::claimIsOurs);
     if (fresh.isEmpty()
         || engine.term().write().isPresent()

@@ -30,6 +30,9 @@ final class EngineStepRules {
   /** For a standby to begin following after the engine's start. */
   private static final Duration GRACE = Duration.ofSeconds(30);
 
+  /** Longer than the reboot of a standby. An engine also writes what no order follows. */
+  private static final Duration UNLINKED_MAX = Duration.ofMinutes(2);
+
   private EngineStepRules() {}
 
   static void apply(EnginePass engine) {
@@ -43,7 +46,8 @@ final class EngineStepRules {
         .hold()
         .filter(cell::finished)
         .filter(hold -> !cell.succeeded(hold))
-        .ifPresent(hold -> lapse(engine, hold));
+        .ifPresent(hold -> lapse(engine, cell.failure(hold)));
+    watchLinks(engine);
     Holding holding = engine.term().holding();
     if (isLate(holding)) {
       if (namesNobody(engine)) {
@@ -75,7 +79,25 @@ final class EngineStepRules {
     return !holding.held().isEmpty() && holding.hold().isEmpty();
   }
 
-  private static void lapse(EnginePass engine, EffectId hold) {
+  private static void watchLinks(EnginePass engine) {
+    Holding holding = engine.term().holding();
+    Optional<NodeId> unlinked =
+        Sets.difference(holding.held(), engine.copier().linked()).stream()
+            .filter(_ -> holding.hold().isPresent())
+            .findFirst();
+    Optional<MonotonicTime> since = unlinked.map(_ -> holding.unlinkedSince().orElse(engine.now()));
+    engine.keep(engine.term().with(holding.withUnlinkedSince(since)));
+    // A standby that has the last copy of a stopped engine need not follow.
+    if (engine.run().instance().isPresent()
+        && since.filter(at -> engine.cell.due(at.plus(UNLINKED_MAX))).isPresent()) {
+      lapse(
+          engine,
+          "node %s has not copied the state for %d minutes"
+              .formatted(unlinked.orElseThrow(), UNLINKED_MAX.toMinutes()));
+    }
+  }
+
+  private static void lapse(EnginePass engine, String why) {
     Holding before = engine.term().holding();
     int lapses = engine.now().isAfter(before.nextAt().plus(FORGET_AFTER)) ? 0 : before.lapses();
     MonotonicTime again = engine.now().plus(PAUSE.multipliedBy(1L << lapses));
@@ -89,7 +111,8 @@ final class EngineStepRules {
                     before.namedAt(),
                     again,
                     Math.min(lapses + 1, DOUBLINGS_MAX),
-                    Optional.of(engine.cell.failure(hold)))));
+                    Optional.of(why),
+                    Optional.empty())));
   }
 
   /** No write of names has left one on record, and none can still arrive. */

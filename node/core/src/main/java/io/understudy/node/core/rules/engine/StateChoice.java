@@ -47,6 +47,10 @@ sealed interface StateChoice {
   }
 
   private static StateChoice byState(EnginePass engine) {
+    Optional<StateChoice> better = afterReboot(engine);
+    if (better.isPresent()) {
+      return better.orElseThrow();
+    }
     if (engine.holds() && engine.copier().emptied().isPresent()) {
       return new Refuse(engine.copier().emptied().orElseThrow() + " had files and is empty");
     }
@@ -54,7 +58,7 @@ sealed interface StateChoice {
       return new Start(engine.run().clean());
     }
     if (engine.settings.state().isEmpty()) {
-      return asItEnded(engine);
+      return leftStateBehind(engine) ? new Start(false) : asItEnded(engine);
     }
     if (engine.freshProbe().isEmpty() || engine.copying().doing(EngineWork.Step.SWITCH)) {
       return new Wait("checking its state");
@@ -69,6 +73,49 @@ sealed interface StateChoice {
     return engine.holder().isEmpty() && folders.stamps().findAny().isEmpty()
         ? first(engine, folders)
         : fromCopy(engine, folders);
+  }
+
+  /** Empty if the holder's own folders are the best state, or an operator has chosen them. */
+  private static Optional<StateChoice> afterReboot(EnginePass engine) {
+    ImmutableList<NodeId> standbys =
+        engine.betterCopies().stream()
+            .filter(node -> peers(engine).contains(node))
+            .collect(ImmutableList.toImmutableList());
+    if (standbys.isEmpty() || !engine.holds()) {
+      return Optional.empty();
+    }
+    if (engine.freshProbe().isEmpty() || engine.copying().doing(EngineWork.Step.SWITCH)) {
+      return Optional.of(new Wait("checking its state"));
+    }
+    Optional<StateStamp> there = engine.lender().flatMap(engine::copyAt);
+    if (there.isPresent() && there.equals(engine.folders().flatMap(StateStatus::copy))) {
+      return Optional.of(new Place(there.orElseThrow()));
+    }
+    // Until then, a record may be one from before a common power cut.
+    boolean late = engine.cell.due(engine.term().since().plus(engine.settings.handoverMax()));
+    boolean gone =
+        late
+            && there.isEmpty()
+            && standbys.stream().allMatch(node -> foldersAt(engine, node).isPresent());
+    if (gone || is(AfterCrash.ALWAYS, engine) || engine.startRequest().isPresent()) {
+      return Optional.empty();
+    }
+    NodeId standby = engine.lender().orElse(standbys.getFirst());
+    return Optional.of(
+        late
+            ? new Refuse(
+                "it could repeat orders: this host may have lost writes when it went down, and cannot fetch the better copy from node %s yet"
+                    .formatted(standby))
+            : new Wait("this host went down, so it fetches the state from node " + standby));
+  }
+
+  /** A released holder does not record that, but this node has the same engine. */
+  private static boolean leftStateBehind(EnginePass engine) {
+    return engine.ownRecord().isEmpty()
+        && engine
+            .holder()
+            .filter(former -> former.undeclared() || engine.status().undeclared().isPresent())
+            .isPresent();
   }
 
   private static StateChoice asItEnded(EnginePass engine) {
