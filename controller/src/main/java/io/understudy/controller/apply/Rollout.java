@@ -108,6 +108,7 @@ public final class Rollout {
   public ImmutableList<String> plan() {
     Cluster status = statusIfAny();
     surveys.forEach((host, survey) -> refuseObstacles(host, survey, status));
+    replaced.ifPresent(this::refuseWithoutQuorum);
     ImmutableList.Builder<String> plan = ImmutableList.builder();
     for (String host : order(surveys, status)) {
       Survey survey = survey(host);
@@ -176,6 +177,20 @@ public final class Rollout {
             "%s: start the engine on its state on %s, after a switchover if another node leads"
                 .formatted(id, host))
         .findFirst();
+  }
+
+  /** An operator who leaves a voter out is told that orders can stop. */
+  private void refuseWithoutQuorum(String lost) {
+    Map<String, Server> servers = servers();
+    List<String> absent =
+        servers.keySet().stream()
+            .filter(host -> !host.equals(lost) && servers.get(host) != Server.SERVES)
+            .toList();
+    if (!absent.isEmpty() && targets.keySet().containsAll(servers.keySet())) {
+      throw Failure.usage(
+          "The ZooKeeper server of %s does not serve, so no order could pass while %s is replaced: run `sudo understudy cluster doctor` there, or leave out a broken host with --skip. No host was changed."
+              .formatted(String.join(" and ", absent), lost));
+    }
   }
 
   private void refuseObstacles(String host, Survey survey, Cluster status) {

@@ -166,6 +166,15 @@ final class RolloutTest implements Control {
   }
 
   @Test
+  void noHostIsReplacedWhileAnotherVoterDoesNotServe() throws Exception {
+    replaced = Optional.of("b");
+    Files.createFile(top.resolve("a/due/understudy-zookeeper"));
+
+    assertThatThrownBy(this::apply).hasMessageContaining("server of c does not serve");
+    assertThat(steps()).isEmpty();
+  }
+
+  @Test
   void aForeignFolderIsRefusedBeforeAnyChange() throws Exception {
     Files.createFile(top.resolve("c/foreign"));
 

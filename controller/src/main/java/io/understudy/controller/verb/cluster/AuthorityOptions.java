@@ -19,6 +19,13 @@ final class AuthorityOptions {
   @Option(names = "--dry-run", description = "Say what would be done; change nothing.")
   private boolean dryRun;
 
+  static AuthorityOptions dryRunOn(ClusterFolder folder) {
+    AuthorityOptions options = new AuthorityOptions();
+    options.cluster.use(folder);
+    options.dryRun = true;
+    return options;
+  }
+
   ClusterOptions cluster() {
     return cluster;
   }

@@ -78,8 +78,15 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    refuseWrongOptions(options.cluster().read());
     try (access) {
+      return run();
+    }
+  }
+
+  /** Leaves the connections open. */
+  int run() throws InterruptedException {
+    refuseWrongOptions(options.cluster().read());
+    try {
       apply(access.scratch());
     } catch (BundleException e) {
       throw Failure.usage(String.valueOf(e.getMessage()));
@@ -206,11 +213,16 @@ final class ClusterApplyVerb implements Callable<Integer> {
         plan.isEmpty()
             ? "Nothing to do: " + match
             : "Plan, in this order:\n  " + String.join("\n  ", plan);
+    // `cluster replace` has the plan of a dry run confirmed, before it changes any key.
+    if (options.dryRun() && replaced.isPresent()) {
+      root.environment().notes().text(text);
+      return;
+    }
     if (options.dryRun()) {
       report(text + "\nDry run, nothing was changed.", plan, false);
       return;
     }
-    if (!plan.isEmpty()) {
+    if (!plan.isEmpty() && replaced.isEmpty()) {
       root.environment().notes().text(text);
       options.confirm(root.environment());
     }

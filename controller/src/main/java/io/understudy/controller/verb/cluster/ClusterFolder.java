@@ -1,11 +1,15 @@
 package io.understudy.controller.verb.cluster;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
 
@@ -19,6 +23,29 @@ public record ClusterFolder(Path path) {
 
   public static ClusterFolder in(Path home) {
     return new ClusterFolder(home.resolve("understudy-cluster"));
+  }
+
+  /**
+   * A copy of that file and authority, on which a change can be tried. It shares their supplies.
+   */
+  static ClusterFolder draft(Path path, Path file, Path authority) throws IOException {
+    ClusterFolder draft = new ClusterFolder(Files.createDirectory(path, PRIVATE));
+    Files.copy(file, draft.file());
+    Path keys = authority.toRealPath();
+    try (Stream<Path> all = Files.walk(keys)) {
+      for (Path each : all.toList()) {
+        Files.copy(
+            each,
+            draft.authority().resolve(keys.relativize(each)),
+            StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+    for (String supplies : List.of("debs", "programs")) {
+      if (Files.exists(file.resolveSibling(supplies))) {
+        Files.createSymbolicLink(path.resolve(supplies), file.resolveSibling(supplies));
+      }
+    }
+    return draft;
   }
 
   Path file() {

@@ -61,19 +61,47 @@ final class ClusterReplaceVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (access) {
-      if (options.cluster().findsNothing() && Files.exists(Path.of(HostManifest.TARGET))) {
-        ClusterFolder folder =
-            ClusterFolder.in(options.dryRun() ? access.scratch() : root.environment().home());
-        say(new ClusterRecoverVerb(root).recover(access, folder));
-        options.cluster().use(folder);
+      boolean recovers =
+          options.cluster().findsNothing() && Files.exists(Path.of(HostManifest.TARGET));
+      if (recovers) {
+        var _ = recoverInto(access.scratch());
       }
-      return replace(options.cluster().read());
+      return replace(options.cluster().read(), recovers);
     } catch (IOException e) {
       throw Failure.usage("A file cannot be used: " + e.getMessage());
     }
   }
 
-  private int replace(ClusterFile before) throws IOException, InterruptedException {
+  private String recoverInto(Path home) throws IOException {
+    options.cluster().use(ClusterFolder.in(home));
+    return new ClusterRecoverVerb(root).recover(access, ClusterFolder.in(home));
+  }
+
+  private void revoke(ClusterOptions folder, String text) {
+    AuthorityOperation.with(root, folder, authority -> authority.revokeHost(name));
+    ClusterOptions.write(folder.file(), text);
+  }
+
+  /**
+   * On a copy of the folder, so that a refused or declined plan leaves nothing for the next apply.
+   */
+  private void showPlan(boolean begun, String text) throws IOException, InterruptedException {
+    // A refusal of the authority must name the user's folder.
+    AuthorityOperation.with(root, options.cluster(), _ -> {});
+    AuthorityOptions draft =
+        AuthorityOptions.dryRunOn(
+            ClusterFolder.draft(
+                access.scratch().resolve("draft"),
+                options.cluster().file(),
+                options.cluster().authority()));
+    if (!begun) {
+      revoke(draft.cluster(), text);
+    }
+    var _ = new ClusterApplyVerb(root, draft, access, named, Optional.of(name)).run();
+  }
+
+  private int replace(ClusterFile before, boolean recovers)
+      throws IOException, InterruptedException {
     Host lost = lost(before);
     HostAndPort endpoint = endpoint();
     String text = ClusterDevices.moved(options.cluster().text(), lost, endpoint);
@@ -84,6 +112,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
     if (!begun && lost.role().node()) {
       refuseLeader(before);
     }
+    showPlan(begun, text);
     boolean voterSkipped = after.voters().stream().map(Host::id).anyMatch(access::skips);
     say(
         begun
@@ -99,9 +128,11 @@ final class ClusterReplaceVerb implements Callable<Integer> {
       return ExitCode.DONE.number();
     }
     options.confirm(root.environment());
+    if (recovers) {
+      say(recoverInto(root.environment().home()));
+    }
     if (!begun) {
-      AuthorityOperation.with(root, options.cluster(), authority -> authority.revokeHost(name));
-      ClusterOptions.write(options.cluster().file(), text);
+      revoke(options.cluster(), text);
     }
     List<String> unreached = new ArrayList<>();
     for (Host host : after.hosts().values()) {
@@ -110,7 +141,7 @@ final class ClusterReplaceVerb implements Callable<Integer> {
       }
     }
     try {
-      int status = new ClusterApplyVerb(root, options, access, named, Optional.of(name)).call();
+      int status = new ClusterApplyVerb(root, options, access, named, Optional.of(name)).run();
       say(Aftermath.of(name, lost.role().node(), voterSkipped, unreached));
       return status;
     } catch (Failure stop) {

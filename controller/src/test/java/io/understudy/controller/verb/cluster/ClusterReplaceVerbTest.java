@@ -2,9 +2,11 @@ package io.understudy.controller.verb.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.bundle.authority.Authority;
 import io.understudy.controller.Harness;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +59,26 @@ final class ClusterReplaceVerbTest {
     assertThat(run.exitCode()).isOne();
     assertThat(run.err()).contains(why);
     assertThat(file).hasContent(before);
+  }
+
+  @Test
+  void aRevocationInADraftLeavesTheFolderAsItWas() throws Exception {
+    assertThat(
+            harness
+                .runAsIs("cluster", "render", "--file=" + file, "--out=" + top.resolve("bundles"))
+                .exitCode())
+        .isZero();
+    String before = Files.readString(top.resolve("authority/state"));
+
+    ClusterFolder draft = ClusterFolder.draft(top.resolve("draft"), file, top.resolve("authority"));
+    try (Authority authority =
+        Authority.open(
+            draft.authority(), ClusterOptions.read(file).name(), InstantSource.system())) {
+      authority.revokeHost("beta");
+    }
+
+    assertThat(draft.authority().resolve("state")).content().isNotEqualTo(before);
+    assertThat(top.resolve("authority/state")).hasContent(before);
   }
 
   @Test
