@@ -61,7 +61,7 @@ admit_by_ssh() {
   done
 }
 
-# rent_in_place_of HOST ADDRESS PASSWORD: a bare Debian with another host name and ssh key. The former machine, which has no power, is
+# rent_in_place_of HOST ADDRESS [PASSWORD]: a bare Debian with another host name and ssh key. The former machine, which has no power, is
 # HOST-old from now on, and keeps its disk and its address.
 rent_in_place_of() {
   local old=$1-old address
@@ -81,7 +81,7 @@ rent_in_place_of() {
   write_entrance "$1"
   boot "$1"
   wait_for_boot "$1"
-  rent "$1" "$3"
+  [ $# -lt 3 ] || rent "$1" "$3"
   on "$1" sh -c "hostname new-$1 && rm /etc/ssh/ssh_host_* && ssh-keygen -A >/dev/null && systemctl restart ssh"
 }
 

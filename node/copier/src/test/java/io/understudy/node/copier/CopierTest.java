@@ -140,7 +140,7 @@ final class CopierTest {
                 last alpha 'pull ../x' && last alpha pull gamma && last beta place 9 9 9
                 cat $COPY/file && ls $COPY
                 rm -r alpha/engine/more && ln -s state alpha/engine/more
-                on alpha $PROGRAM --check /mnt/settings | cut -f 1,2
+                on alpha $PROGRAM --check /mnt/settings | cut -f 1,2 | sort
                 """))
         .isEqualTo(
             """

@@ -1,50 +1,102 @@
 package io.understudy.lab.hosts;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Waiting;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
 /**
- * What the copy of its state costs an engine: its orders' waits in the relay, beside the time of an
- * order without a declared state. For {@code ops/bench --only engine}.
+ * What the copy of its state costs an engine: its orders' waits in the relay, and the copier's time
+ * and memory. For {@code ops/bench --only engine}.
  */
 final class EngineBench {
   static final String NAME = "engine-bench";
 
   private static final int ORDERS = 200;
-  private static final int WARM_UP = 50;
+  private static final int WARM_UP = 30;
   private static final Duration IDLE = Duration.ofSeconds(30);
   private static final String UNITS = "units: [sqlite.service]";
 
-  private record Times(double median, double slow) {}
+  private static final String STATE = HostEngine.HOME + "/state";
+  private static final String LOG = STATE + "/engine.log";
+  private static final int LOG_ROUNDS = 5;
 
   private EngineBench() {}
 
   static String measure(HostsScene scene) {
     Recorders engines = Recorders.on(scene);
     engines.engine().set("pause", "250");
-    engines.declare(UNITS);
-    Times plain = times(engines);
-    System.out.printf(
-        "without state: an order takes %.1f ms in the median, %.1f ms at the 99th percentile%n",
-        plain.median(), plain.slow());
-
-    // The engine is to begin afresh, with its files on one node.
-    engines.engine().set("pause", "");
-    engines.world().nodes().forEach(node -> node.shell("rm -f /opt/engine/state/*"));
     engines.declare("compose: /opt/engine/compose.yaml", "state: [/opt/engine/state, engine_db]");
-    engines.engine().set("pause", "250");
     report("PostgreSQL", engines);
 
-    engines.declare(UNITS, "state: [/opt/engine/state]");
+    engines.declare(UNITS, "state: [/opt/engine/state]", "state-except: [engine.log]");
     grow(engines, 5);
     report("SQLite, 5 MB", engines);
     idle(engines);
+    excludedLog(engines);
+    manyFiles(engines, 10_000);
+    manyFiles(engines, 100_000);
+    var _ =
+        engines
+            .leader()
+            .shell("rm -r %s/many; systemctl restart understudy-copier".formatted(STATE));
     grow(engines, 95);
     report("SQLite, 100 MB", engines);
     return "";
+  }
+
+  /**
+   * Rounds with and without the log take turns. It is written in both, so only its place differs.
+   */
+  private static void excludedLog(Recorders engines) {
+    DebianHost leader = engines.leader();
+    String outside = HostEngine.HOME + "/engine.log";
+    var _ =
+        leader.shell(
+            "yes a line of the log | head -c 1G >%1$s; systemd-run --unit log --slice understudy_live.slice -p StandardOutput=append:%1$s node -e 'setInterval(console.log, 50, 1)'"
+                .formatted(outside));
+    double without = 0;
+    double with = 0;
+    for (int round = 0; round < LOG_ROUNDS; round++) {
+      without += waits(engines, leader, ORDERS / LOG_ROUNDS).meanMillis() / LOG_ROUNDS;
+      var _ = leader.says("mv", outside, LOG);
+      with += waits(engines, leader, ORDERS / LOG_ROUNDS).meanMillis() / LOG_ROUNDS;
+      var _ = leader.says("mv", LOG, outside);
+    }
+    var _ = leader.shell("systemctl is-active log && systemctl stop log && rm " + outside);
+    System.out.printf(
+        "an excluded log of 1 GB, 20 lines a second: an order waits %.1f ms on average, and %.1f ms without it; ratio %.2f%n",
+        with, without, with / without);
+  }
+
+  /** Files of 1 KB. The folders and the database count too, as they do for the limit. */
+  private static void manyFiles(Recorders engines, int entries) {
+    DebianHost leader = engines.leader();
+    DebianHost standby = engines.world().other(leader);
+    var _ =
+        leader.shell(
+            "systemctl stop understudy-copier; cd %s; for n in $(seq %d); do mkdir -p many/$n; head -c 998k /dev/urandom | split -a 3 -b 1k - many/$n/; done"
+                .formatted(STATE, entries / 1000));
+    EngineCluster.await(
+        "the end of the wait", () -> Recorders.metric(leader, "standbys_in_step") == 0);
+    Instant begun = Instant.now();
+    var _ = leader.shell("systemctl start understudy-copier");
+    EngineCluster.await("the first copy", () -> Recorders.metric(standby, "copy_age_seconds") == 0);
+    System.out.printf(
+        "%d files: copied after %d s, with %.1f s of the leader's processor%n",
+        entries, Duration.between(begun, Instant.now()).toSeconds(), used(leader) / 1e9);
+    report(entries + " files", engines);
+    begun = Instant.now();
+    engines.switchTo(standby);
+    System.out.printf(
+        "%d files: a switchover takes %d s; the successor's copier has had at most %s MB%n",
+        entries, Duration.between(begun, Instant.now()).toSeconds(), memory(standby));
+  }
+
+  private static String memory(DebianHost node) {
+    return node.shell(
+        "awk '/VmHWM/ { print int($2 / 1024) }' /proc/$(systemctl show -P MainPID understudy-copier)/status");
   }
 
   private static void grow(Recorders engines, int megabytes) {
@@ -57,32 +109,29 @@ final class EngineBench {
                         .formatted(megabytes * 1000));
   }
 
-  private static Times times(Recorders engines) {
-    DebianHost leader = engines.leader();
-    var _ = took(engines, leader, WARM_UP);
-    List<Double> took = took(engines, leader, ORDERS);
-    return new Times(took.get(took.size() / 2), took.get(took.size() * 99 / 100 - 1));
+  private static OrderWaits waits(Recorders engines, DebianHost leader, int orders) {
+    OrderWaits before = OrderWaits.scrape(leader);
+    awaitOrders(engines, leader, orders);
+    return OrderWaits.scrape(leader).since(before);
   }
 
-  private static List<Double> took(Recorders engines, DebianHost leader, int orders) {
+  private static void awaitOrders(Recorders engines, DebianHost leader, int orders) {
     Instant begun = Instant.now();
-    var _ =
-        Waiting.until(
-            HostsScene.SERVICE_LIMIT,
-            Duration.ofSeconds(5),
-            () -> engines.took(leader, begun).size() >= orders);
-    return engines.took(leader, begun);
+    if (!Waiting.until(
+        HostsScene.SERVICE_LIMIT,
+        Duration.ofSeconds(2),
+        () -> engines.took(leader, begun).size() >= orders)) {
+      throw new LabException("The engine has not placed %d orders".formatted(orders));
+    }
   }
 
   private static void report(String state, Recorders engines) {
     DebianHost leader = engines.leader();
     Recorders.awaitInStep(leader);
-    var _ = took(engines, leader, WARM_UP);
-    OrderWaits before = OrderWaits.scrape(leader);
-    var _ = took(engines, leader, ORDERS);
-    OrderWaits waits = OrderWaits.scrape(leader).since(before);
+    awaitOrders(engines, leader, WARM_UP);
+    OrderWaits waits = waits(engines, leader, ORDERS);
     System.out.printf(
-        "%s: an order waits %.1f ms on average, at most %.1f ms in the median, at most %.1f ms at the 99th percentile; in step: %s; paused for %.1f %% of the time, at most %.0f ms; the copier has %s MB%n",
+        "%s: an order waits %.1f ms on average, at most %.1f ms in the median, at most %.1f ms at the 99th percentile; in step: %s; paused for %.1f %% of the time, at most %.0f ms; the copier has had at most %s MB%n",
         state,
         waits.meanMillis(),
         waits.boundMillis(0.5),
@@ -90,8 +139,7 @@ final class EngineBench {
         Recorders.metric(leader, "standbys_in_step") == 1,
         100 * Recorders.metric(leader, "paused_ratio"),
         1000 * Recorders.metric(leader, "longest_pause_seconds"),
-        leader.shell(
-            "ps -o rss= -p $(systemctl show -P MainPID understudy-copier) | awk '{ print int($1 / 1024) }'"));
+        memory(leader));
   }
 
   private static void idle(Recorders engines) {

@@ -17,6 +17,7 @@ final class EngineStory {
       ImmutableList.<HostStory>builder()
           .addAll(Stream.of(EngineKind.values()).flatMap(EngineStory::steps).toList())
           .addAll(EngineCrashes.STEPS)
+          .addAll(EngineKeepsState.STEPS)
           .add(
               HostStory.vital(
                   EngineBench.NAME, "the figures of ops/bench --only engine", EngineBench::measure))

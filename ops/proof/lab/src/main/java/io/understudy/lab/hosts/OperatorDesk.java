@@ -30,8 +30,12 @@ record OperatorDesk(DebianHost host) {
   }
 
   Finished apply(String... options) {
-    Stream<String> verb =
-        Stream.of("env", "--chdir=" + FOLDER, "understudy", "cluster", "apply", "--yes");
+    return cluster(
+        Stream.concat(Stream.of("apply", "--yes"), Stream.of(options)).toArray(String[]::new));
+  }
+
+  Finished cluster(String... options) {
+    Stream<String> verb = Stream.of("env", "--chdir=" + FOLDER, "understudy", "cluster");
     return host.run(APPLY_LIMIT, Stream.concat(verb, Stream.of(options)).toArray(String[]::new));
   }
 }

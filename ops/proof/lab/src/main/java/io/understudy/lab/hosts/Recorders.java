@@ -27,10 +27,14 @@ record Recorders(HostsScene scene, HostEngine engine) {
 
   static Recorders on(HostsScene scene) {
     Recorders recorders = new Recorders(scene, new HostEngine(scene.world()));
-    if (recorders.engine.get(scene.world().nodes().getFirst(), "node").isEmpty()) {
+    List<DebianHost> bare =
+        scene.world().nodes().stream()
+            .filter(node -> recorders.engine.get(node, "node").isEmpty())
+            .toList();
+    if (!bare.isEmpty()) {
       recorders.engine.put(
           Recorders.class, "recorder/", "recorder.cjs", "compose.yaml", "job.sh", "set-up.sh");
-      scene.world().nodes().parallelStream()
+      bare.parallelStream()
           .forEach(node ->
               node.shell("cd %s; sh set-up.sh %s".formatted(HostEngine.HOME, LabCluster.ACCOUNT)));
     }
@@ -45,9 +49,7 @@ record Recorders(HostsScene scene, HostEngine engine) {
             + "\n\noperators:";
     if (!EngineCluster.declares(world(), text)) {
       if (text.contains("compose") && !EngineCluster.declares(world(), "engine_db")) {
-        // apply leaves only an engine that has never run on the node that has its files.
-        boolean hasRun = EngineCluster.declares(world(), "week.service");
-        (hasRun ? world().nodes() : List.of(leader())).forEach(node -> node.shell(FIRST_DATABASE));
+        var _ = leader().shell(FIRST_DATABASE);
       }
       var _ = EngineCluster.declare(scene, text.replace("\noperators:", ""));
     }
@@ -59,6 +61,22 @@ record Recorders(HostsScene scene, HostEngine engine) {
 
   DebianHost leader() {
     return EngineCluster.leader(world());
+  }
+
+  void switchTo(DebianHost node) {
+    EngineCluster.awaitWhole(world());
+    var _ =
+        scene
+            .operator()
+            .types(
+                0,
+                HostsScene.SERVICE_LIMIT,
+                "failover",
+                "--to",
+                node.id(),
+                "--reason",
+                "planned",
+                "--yes");
   }
 
   void awaitOrders(DebianHost node, Instant since, List<String> stores) {
