@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Var;
 import io.understudy.node.config.Browser;
 import io.understudy.node.program.Countdown;
+import io.understudy.node.program.LoopbackPorts;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
 import io.understudy.node.program.Redaction;
@@ -23,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.openqa.selenium.PageLoadStrategy;
 import org.openqa.selenium.WebDriver;
 import org.openqa.selenium.WebDriverException;
@@ -50,7 +49,7 @@ final class ChromiumBrowser implements LoginBrowser {
 
   private static final Path NICE = Path.of("/usr/bin/nice");
   private static final Duration PAUSE = Duration.ofMillis(20);
-  private static final Pattern PORT = Pattern.compile("started successfully on port (\\d+)");
+  private static final String LISTENS = "started successfully";
   private static final ImmutableSet<String> ENVIRONMENT = ImmutableSet.of("PATH", "TZ");
 
   private final Process driverProgram;
@@ -72,8 +71,11 @@ final class ChromiumBrowser implements LoginBrowser {
     Path profile = makeProfile(wanted);
     @Var Process driverProgram = null;
     try {
-      driverProgram = startDriver(programs.driver(), marker, profile);
-      int port = port(driverProgram);
+      // Without IPv6, the driver cannot tell which port it has chosen.
+      int port = LoopbackPorts.reserve();
+      driverProgram = startDriver(programs.driver(), port, marker, profile);
+      awaitListening(driverProgram);
+      makeFirstToBeKilled(driverProgram);
       ClientConfig limits = ClientConfig.defaultConfig().readTimeout(page.plus(COMMAND_MARGIN));
       RemoteWebDriver driver =
           new RemoteWebDriver(
@@ -191,14 +193,15 @@ final class ChromiumBrowser implements LoginBrowser {
     }
   }
 
-  private static Process startDriver(Path driver, String marker, Path profile) throws IOException {
+  private static Process startDriver(Path driver, int port, String marker, Path profile)
+      throws IOException {
     ImmutableList.Builder<String> command = ImmutableList.builder();
     if (Files.isExecutable(NICE)) {
       // A browser takes every processor while it starts, and the lease must be renewed meanwhile.
       // The program becomes the driver itself, under the same pid.
       command.add(NICE.toString(), "--adjustment=10");
     }
-    command.add(driver.toString(), "--port=0", marker);
+    command.add(driver.toString(), "--port=" + port, marker);
     ProcessBuilder builder = new ProcessBuilder(command.build());
     builder.redirectErrorStream(true);
     builder.environment().keySet().retainAll(ENVIRONMENT);
@@ -207,9 +210,21 @@ final class ChromiumBrowser implements LoginBrowser {
     return builder.start();
   }
 
-  /** Reads the port from the driver's output, which is then read on so that it never blocks. */
-  private static int port(Process driverProgram) throws IOException {
-    CompletableFuture<Integer> port = new CompletableFuture<>();
+  /** The browser would inherit the daemon's protection, and the kernel kill the engine instead. */
+  private static void makeFirstToBeKilled(Process driverProgram) {
+    try {
+      Files.writeString(Path.of("/proc/" + driverProgram.pid() + "/oom_score_adj"), "1000");
+    } catch (IOException _) {
+      // A container may forbid it, and a login matters more.
+    }
+  }
+
+  /**
+   * Only the driver's word shows that the port is its own. Its output is then read on so that it
+   * never blocks.
+   */
+  private static void awaitListening(Process driverProgram) throws IOException {
+    CompletableFuture<Boolean> listens = new CompletableFuture<>();
     var _ =
         Thread.ofVirtual()
             .name("chromedriver-output")
@@ -220,21 +235,20 @@ final class ChromiumBrowser implements LoginBrowser {
                           driverProgram.getInputStream(), StandardCharsets.UTF_8))) {
                 reader
                     .lines()
-                    .map(PORT::matcher)
-                    .filter(Matcher::find)
-                    .forEach(line -> port.complete(Integer.valueOf(line.group(1))));
+                    .filter(line -> line.contains(LISTENS))
+                    .forEach(_ -> listens.complete(true));
               } catch (IOException | UncheckedIOException _) {
-                // It has ended; without a port the line below says so.
+                // It has ended, which the line below says.
               }
-              port.completeExceptionally(new IOException("the driver program ended"));
+              listens.completeExceptionally(new IOException("the driver program ended"));
             });
     try {
-      return port.get(DRIVER_START_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = listens.get(DRIVER_START_MAX.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the driver program did not report its port", e);
+      throw new IOException("the driver program did not open its port", e);
     }
   }
 
