@@ -40,6 +40,7 @@ import io.understudy.node.driver.zookeeper.ServerProbes;
 import io.understudy.node.driver.zookeeper.ZooKeeperCoordination;
 import io.understudy.node.driver.zookeeper.ZooKeeperSettings;
 import io.understudy.node.http.HttpEndpoints;
+import io.understudy.node.input.InputCheck;
 import io.understudy.node.input.PositionSources;
 import io.understudy.node.loop.CellDrivers;
 import io.understudy.node.loop.ControlLoop;
@@ -519,6 +520,8 @@ final class Wiring {
         books,
         AgentEngine.of(gateway, relay)
             .map(engine ->
-                new EngineDrivers(engine, Optional.ofNullable(stateOf.get(gateway.id())))));
+                new EngineDrivers(engine, Optional.ofNullable(stateOf.get(gateway.id())))),
+        new CellDrivers.Standby(
+            gateway.cellSettings().warm(), () -> InputCheck.require(gateway, relay::listens)));
   }
 }

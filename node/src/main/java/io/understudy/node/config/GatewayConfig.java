@@ -128,6 +128,7 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
             drill())
         .withReadsInHalt(get(GatewayKeys.ON_HALT) == HaltPolicy.REFUSE_ORDERS)
         .withDrains(true)
+        .withAsksSuccessor(true)
         .withComparisons(
             new ComparisonSettings(
                 get(GatewayKeys.EXPLAINED) == ExplainedPolicy.OPEN,

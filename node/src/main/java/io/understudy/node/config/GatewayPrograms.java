@@ -20,7 +20,7 @@ public final class GatewayPrograms {
   private GatewayPrograms() {}
 
   /** A sentence if the gateway's program is not in its directory. */
-  static Optional<String> missing(GatewayConfig gateway) {
+  public static Optional<String> missing(GatewayConfig gateway) {
     return switch (gateway.driver()) {
       case CLIENT_PORTAL ->
           Files.isRegularFile(gateway.path(GatewayKeys.PORTAL_PROGRAM).resolve(PORTAL_JAR))

@@ -2,8 +2,12 @@ package io.understudy.node.input;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.GatewayConfig;
+import io.understudy.node.config.GatewayPrograms;
 import io.understudy.node.config.NodeConfig;
 import io.understudy.node.core.ports.UnusableInput;
+import io.understudy.node.spi.DriverException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Checks what a configuration refers to and a daemon can start without: gateway programs and files
@@ -35,5 +39,18 @@ public final class InputCheck {
         .missingPrograms()
         .forEach((gateway, sentence) -> missing.add(new UnusableInput(gateway, sentence)));
     return missing.build();
+  }
+
+  /**
+   * For a standby's trial: fails if the gateway's program is missing, or its relay's port taken.
+   */
+  public static void require(GatewayConfig gateway, BooleanSupplier relayListens)
+      throws DriverException {
+    Optional<String> problem =
+        GatewayPrograms.missing(gateway)
+            .or(() -> RelayPorts.taken(gateway, relayListens).map(UnusableInput::sentence));
+    if (problem.isPresent()) {
+      throw DriverException.permanentError(problem.get());
+    }
   }
 }

@@ -6,10 +6,11 @@ import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.NodeConfig;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.ports.UnusableInput;
+import io.understudy.node.program.LocalPort;
 import io.understudy.settings.gateway.GatewayKeys;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -26,12 +27,17 @@ public final class RelayPorts {
    */
   public static ImmutableList<UnusableInput> taken(NodeConfig config, Predicate<GatewayId> own) {
     return config.gateways().values().stream()
-        .filter(
-            gateway -> !own.test(gateway.id()) && isTaken(gateway.get(GatewayKeys.RELAY_LISTEN)))
-        // The relay may have opened it meanwhile.
-        .filter(gateway -> !own.test(gateway.id()))
-        .map(RelayPorts::problem)
+        .flatMap(gateway -> taken(gateway, () -> own.test(gateway.id())).stream())
         .collect(ImmutableList.toImmutableList());
+  }
+
+  static Optional<UnusableInput> taken(GatewayConfig gateway, BooleanSupplier own) {
+    // Asked twice, because the relay may open it meanwhile.
+    return !own.getAsBoolean()
+            && isTaken(gateway.get(GatewayKeys.RELAY_LISTEN))
+            && !own.getAsBoolean()
+        ? Optional.of(problem(gateway))
+        : Optional.empty();
   }
 
   private static UnusableInput problem(GatewayConfig gateway) {
@@ -44,14 +50,7 @@ public final class RelayPorts {
                 gateway.dialect().name(GatewayKeys.RELAY_LISTEN)));
   }
 
-  /** An address that this host does not have yet, because its tunnel is down, is not taken. */
   static boolean isTaken(HostAndPort address) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(address.getHost(), address.getPort()));
-      return false;
-    } catch (IOException e) {
-      return String.valueOf(e.getMessage()).contains("in use");
-    }
+    return LocalPort.isTaken(new InetSocketAddress(address.getHost(), address.getPort()));
   }
 }

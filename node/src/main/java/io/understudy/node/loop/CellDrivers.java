@@ -6,6 +6,7 @@ import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.spi.AccountSource;
 import io.understudy.node.spi.CodeSource;
+import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FaultInjector;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.LoginSecrets;
@@ -41,7 +42,22 @@ public record CellDrivers(
     FaultInjector faults,
     LoginSecrets secrets,
     KnownBooks books,
-    Optional<EngineDrivers> engine) {
+    Optional<EngineDrivers> engine,
+    Standby standby) {
+  /**
+   * What {@link Trials} must know of the configuration.
+   *
+   * @param warm whether the program runs on a standby
+   */
+  public record Standby(boolean warm, Inputs inputs) {
+    public static final Standby WARM = new Standby(true, () -> {});
+  }
+
+  /** Fails if a file or port that the configuration names cannot be used. */
+  public interface Inputs {
+    void check() throws DriverException;
+  }
+
   /** On a node without the means to harm itself, with a gateway that needs no secrets. */
   public CellDrivers(
       GatewayId id,
@@ -67,7 +83,8 @@ public record CellDrivers(
         FaultInjector.none(),
         LoginSecrets.none(),
         KnownBooks.local(id),
-        Optional.empty());
+        Optional.empty(),
+        Standby.WARM);
   }
 
   /** The read-only part of {@link #gateway}. */

@@ -16,6 +16,7 @@ import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.ReconciliationReport;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.desk.OrderDesk;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
@@ -68,6 +69,7 @@ final class CellLanes implements AutoCloseable {
   private final Lane peer;
   private final Lane drill;
   private final OrderDesk desk;
+  private final Trials trials;
   private final Optional<EngineLanes> engine;
   private volatile Supplier<Reach> reach;
   private volatile @Nullable LoginTalk talk;
@@ -139,6 +141,7 @@ final class CellLanes implements AutoCloseable {
     relay = new Lane("relay-" + cell.id(), mailbox);
     peer = new Lane("peer-" + cell.id(), mailbox);
     drill = new Lane("drill-" + cell.id(), mailbox);
+    trials = new Trials(cell, clocks, action::run, this::startUnlessStopping);
     desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks::now);
     engine = cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox));
   }
@@ -153,6 +156,10 @@ final class CellLanes implements AutoCloseable {
       lane.about(subject);
     }
     engine.ifPresent(lanes -> lanes.about(subject));
+  }
+
+  void entered(Phase phase) {
+    trials.standsBy(phase == Phase.STANDBY && !stopping);
   }
 
   EngineLanes engine() {
@@ -179,8 +186,7 @@ final class CellLanes implements AutoCloseable {
               try {
                 secrets.check();
                 cell.secrets().check();
-                GatewayStatus status = startUnlessStopping();
-                log.debug("Started gateway={} process={}", cell.id(), status.process());
+                trials.start();
               } catch (DriverException e) {
                 if (!stopping) {
                   log.warn(
@@ -193,13 +199,14 @@ final class CellLanes implements AutoCloseable {
             }));
   }
 
-  private GatewayStatus startUnlessStopping() throws DriverException {
+  private void startUnlessStopping() throws DriverException {
     starting = true;
     try {
       if (stopping) {
         throw DriverException.transientError("the daemon is stopping");
       }
-      return cell.gateway().start();
+      GatewayStatus status = cell.gateway().start();
+      log.debug("Started gateway={} process={}", cell.id(), status.process());
     } finally {
       starting = false;
     }
@@ -208,6 +215,7 @@ final class CellLanes implements AutoCloseable {
   /** Refuses every later start, and cuts short one that is under way or waits for its turn. */
   void startNoMore() {
     stopping = true;
+    trials.standsBy(false);
     if (starting) {
       fence.run(this::fenceProgram);
     }
@@ -218,7 +226,8 @@ final class CellLanes implements AutoCloseable {
       secrets.check();
       Reach ibkr = effect.probeIbkr() ? reach.get() : Reach.UNKNOWN;
       mailbox.post(
-          new Observation.GatewayProbed(effect.id(), cell.id(), cell.gateway().probe().with(ibkr)));
+          new Observation.GatewayProbed(
+              effect.id(), cell.id(), trials.probed(cell.gateway().probe().with(ibkr))));
     });
   }
 

@@ -78,10 +78,14 @@ final class EffectRunner implements AutoCloseable {
     void run() throws DriverException;
   }
 
-  /** Takes note of changed phases, for the lines that effects and the loop write from now on. */
+  /**
+   * Takes note of changed phases, for trials, and for the lines that effects and the loop write
+   * from now on.
+   */
   void about(ImmutableList<Decision.Transition> transitions) {
     for (Decision.Transition transition : transitions) {
       subjects.changed(transition);
+      cell(transition.gateway()).entered(transition.to());
       cell(transition.gateway()).about(subjects.of(transition.gateway()));
     }
     leaseLane.about(subjects.ofNode());

@@ -190,9 +190,12 @@ final class GatewayAttention {
     return warning(gateway, node + " could not take over now: " + why);
   }
 
-  /** Unlike a standby's other obstacles, this one does not end without an operator. */
+  /** Unlike a standby's other obstacles, these do not end without an operator. */
   static boolean doesNotStart(CellRecord cell) {
-    return StandbyObstacle.of(cell).equals(Optional.of(StandbyObstacle.GATEWAY_DOES_NOT_START));
+    return StandbyObstacle.of(cell)
+        .filter(it ->
+            it == StandbyObstacle.GATEWAY_DOES_NOT_START || it == StandbyObstacle.TRIAL_FAILED)
+        .isPresent();
   }
 
   /**

@@ -93,7 +93,8 @@ final class OrdinaryChangesTest {
                 FaultInjector.none(),
                 LoginSecrets.none(),
                 books,
-                Optional.empty()),
+                Optional.empty(),
+                CellDrivers.Standby.WARM),
             () -> now);
 
     Assessment compares(Leniency leniency, String... accepted) throws DriverException {

@@ -214,7 +214,8 @@ final class TestNode {
                     Optional.of(status.self().instance()),
                     status.self().version(),
                     status.connected(),
-                    ImmutableList.of()),
+                    ImmutableList.of(),
+                    ImmutableMap.of()),
                 Duration.ofMillis(1),
                 Duration.ZERO)
             .with(status.self().leaseRemaining(), misses);

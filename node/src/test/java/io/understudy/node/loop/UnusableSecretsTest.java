@@ -53,7 +53,8 @@ class UnusableSecretsTest {
                 throw DriverException.permanentError(CAUSE);
               },
               KnownBooks.local(LIVE),
-              Optional.empty()),
+              Optional.empty(),
+              CellDrivers.Standby.WARM),
           new DeafPeers(),
           (_, _) -> true,
           clocks,

@@ -51,7 +51,7 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
    * A stamp of the files and ports that {@link #start} depends on. A standby starts the program
    * again when it has changed. Cheap; empty if a start runs nothing.
    */
-  default Optional<String> startInputs() {
+  default Optional<String> startInputs() throws DriverException {
     return Optional.empty();
   }
 

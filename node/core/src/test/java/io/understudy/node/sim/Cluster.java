@@ -101,7 +101,7 @@ final class Cluster {
         plan.cells().isPresent() || world.chance("renewing", 0).of(RENEWING_BY_DEFAULT)
             ? LeaseTimings.of(sessionTimeout)
             : renewingSeldom(LeaseTimings.of(sessionTimeout));
-    watching = world.chance("watching", 0).of(WATCHING);
+    watching = watches(plan.seed());
     drilling = plan.cells().isEmpty() && world.chance("drilling", 0).of(DRILLING);
     int nodes = chance.of(0.6) ? 2 : 3 + chance.below(3);
     int gateways = chance.of(0.65) || aboutEngine ? 1 : 2 + chance.below(2);
@@ -123,6 +123,7 @@ final class Cluster {
             .map(cell -> plan.engines() ? Engines.declared(world, cell, first) : cell)
             .map(cell ->
                 cell.withDrains(plan.gateRules())
+                    .withAsksSuccessor(plan.gateRules() && watching)
                     .withReadsInHalt(plan.gateRules() && plan.seed() % 3 != 0))
             .collect(ImmutableList.toImmutableList());
     cellById = Maps.uniqueIndex(cells, CellSettings::gateway);
@@ -147,6 +148,10 @@ final class Cluster {
     if (plan.engines()) {
       cells.forEach(cell -> engines.put(cell.gateway(), new Engines(world, this, cell.gateway())));
     }
+  }
+
+  static boolean watches(long seed) {
+    return Chance.of(seed, "watching", 0).of(WATCHING);
   }
 
   private static NodeId nodeId(int number) {

@@ -38,10 +38,12 @@ import io.understudy.node.core.rules.Routine;
 import io.understudy.node.loop.EpochGuard;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -69,6 +71,10 @@ final class Daemon {
   private final List<Observation> mailbox = new ArrayList<>();
   private final Map<Long, Consumer<CommandAnswer>> commands = new LinkedHashMap<>();
   private final Map<Long, Consumer<Optional<String>>> relinquishments = new LinkedHashMap<>();
+
+  /** The peers that have answered its last probe. */
+  final Set<NodeId> heard = new HashSet<>();
+
   private boolean alive = true;
   private Observations seen;
   private NodeState state;
@@ -180,7 +186,16 @@ final class Daemon {
               cell.compliance()));
     }
     return new PeerReport(
-        Optional.of(self.instance()), self.version(), seen.connected(), gateways.build());
+        Optional.of(self.instance()),
+        self.version(),
+        seen.connected(),
+        gateways.build(),
+        self.cells().stream()
+            .filter(cell -> cluster.cell(cell.gateway()).asksSuccessor())
+            .filter(cell -> !cell.ready() && cell.phase() != Phase.SERVING)
+            .collect(
+                ImmutableMap.toImmutableMap(
+                    NodeRecord.CellRecord::gateway, NodeRecord.CellRecord::reason)));
   }
 
   /** What its API would judge a prohibition by. */

@@ -6,6 +6,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.StandbyObstacle;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -42,6 +43,8 @@ final class GatewayProgram {
 
   /** After some logins its read-only is not as declared for a while. */
   boolean settingsGetLost;
+
+  boolean trialFails;
 
   private long wronglySetUntil;
 
@@ -225,7 +228,10 @@ final class GatewayProgram {
     SessionState session = session();
     return new GatewayStatus(
             seen, session, "simulated", Optional.of(clockOffset), machine.shutOutUntil())
-        .with(wronglySet() ? new SettingsCheck("", "", "it is read-only") : SettingsCheck.AGREES);
+        .with(wronglySet() ? new SettingsCheck("", "", "it is read-only") : SettingsCheck.AGREES)
+        .withObstacle(
+            Optional.of(StandbyObstacle.TRIAL_FAILED.because("no browser"))
+                .filter(_ -> trialFails));
   }
 
   private SessionState session() {

@@ -3,6 +3,7 @@ package io.understudy.node.sim;
 import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.cell.Signal;
 import io.understudy.node.core.leadership.Claim;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
@@ -122,6 +123,7 @@ final class Judge {
       if (transition.signal() == Signal.CEDE_ORDERED
           && transition.reason().code().equals("Switchover")) {
         cluster.engines(transition.gateway()).ifPresent(engines -> engines.switchesOver(daemon));
+        mustHaveHeardSuccessor(daemon, transition.gateway());
       }
       switch (transition.signal()) {
         case FENCED -> mustBeFenced(daemon, transition.gateway());
@@ -135,6 +137,18 @@ final class Judge {
 
   void left(NodeId node, GatewayId gateway) {
     mustBeStopped(node, gateway, "the election was left");
+  }
+
+  private void mustHaveHeardSuccessor(Daemon daemon, GatewayId gateway) {
+    Directives.Switchover order = daemon.switchover(gateway).orElseThrow();
+    checks(Promise.ANSWERED_HANDOVER);
+    if (cluster.cell(gateway).asksSuccessor()
+        && !order.force()
+        && !daemon.heard.contains(order.target())) {
+      throw new PromiseBroken(
+          Promise.ANSWERED_HANDOVER,
+          daemon.id() + " cedes to " + order.target() + ", which does not answer");
+    }
   }
 
   private void mustBeFenced(Daemon daemon, GatewayId gateway) {

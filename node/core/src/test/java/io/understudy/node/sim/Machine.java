@@ -65,6 +65,9 @@ final class Machine {
   /** Fences and logouts of this machine fail now and then. */
   boolean fencesFail;
 
+  /** Its daemon answers no probe before this time. */
+  long answersProbesFrom;
+
   long thawedAt;
 
   /** IBKR's edge does not let this machine's address in at all. */

@@ -32,7 +32,8 @@ final class Probes {
       world.after(
           daemon.machine().travelOfProbe(),
           () -> {
-            if (cluster.reaches(daemon.machine(), target)) {
+            if (cluster.reaches(daemon.machine(), target)
+                && world.now() >= target.answersProbesFrom) {
               target.run(() -> target.daemon().ifPresent(this::answer));
             }
           });
@@ -58,6 +59,8 @@ final class Probes {
     private void end(Optional<PeerAnswer> answer) {
       if (!over) {
         over = true;
+        var _ =
+            answer.isPresent() ? daemon.heard.add(asked.node()) : daemon.heard.remove(asked.node());
         daemon.observe(
             new Observation.PeerProbed(
                 asked.id(),

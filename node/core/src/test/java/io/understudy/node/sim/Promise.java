@@ -27,6 +27,8 @@ public enum Promise {
   NEWEST_STATE,
   /** A switchover shuts the relay only when no order is under way, or it has waited for that. */
   NO_SILENT_LOSS,
+  /** An unforced switchover needs a successor that answers, and whose trial has succeeded. */
+  ANSWERED_HANDOVER,
   LIVENESS,
   /**
    * IBKR is asked no more often than it allows, nor again for what it has refused until an operator

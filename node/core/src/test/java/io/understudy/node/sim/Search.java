@@ -12,6 +12,7 @@ public enum Search {
   ENGINE(200),
   /** With reads in a halt, and a switchover's wait for orders. */
   GATE(100),
+  HANDOVER(60),
   EXPIRY(300),
   CROWD(3),
   LIVENESS(60),
@@ -64,6 +65,7 @@ public enum Search {
       case GENERAL -> simulate(Plan.of(seed));
       case ENGINE -> simulate(Plan.of(seed).withEngines());
       case GATE -> simulate(Plan.of(seed).withGateRules());
+      case HANDOVER -> HandoverHunt.play(seed);
       case EXPIRY -> ExpiryHunt.play(seed);
       case CROWD -> CrowdHunt.play(seed);
       case LIVENESS -> LivenessHunt.play(seed);

@@ -33,6 +33,9 @@ final class BrowserLogin implements AutoCloseable {
   private final AtomicBoolean prepared = new AtomicBoolean();
   private final AtomicReference<@Nullable LoginWindow> open = new AtomicReference<>();
 
+  /** Whether the last start of a browser succeeded, and came after that of the program. */
+  private final AtomicBoolean starts = new AtomicBoolean();
+
   /** How often in a row the page has refused the credentials. */
   private int refusals;
 
@@ -47,7 +50,7 @@ final class BrowserLogin implements AutoCloseable {
     this.clock = clock;
     this.brokerClock = brokerClock;
     this.turns = turns;
-    this.ready = new ReadyBrowser(settings, directory, clock, brokerClock, turns);
+    this.ready = new ReadyBrowser(settings, directory, clock, brokerClock, turns, starts);
   }
 
   /**
@@ -132,8 +135,24 @@ final class BrowserLogin implements AutoCloseable {
 
   /** Prepares for a login without opening any page of the gateway; returns at once. */
   void prepare() {
+    starts.set(false);
     if (settings.browser().engine() == Engine.HTMLUNIT && prepared.compareAndSet(false, true)) {
       var _ = Thread.ofPlatform().daemon().name("browser-prepare").start(HtmlUnitBrowser::practise);
+    }
+  }
+
+  /** HtmlUnit is a part of the daemon. */
+  boolean needsTrial() {
+    return settings.browser().engine() == Engine.CHROMIUM && !starts.get();
+  }
+
+  /** Starts a browser and ends it, unless the one that waits starts first. Never during a login. */
+  void tryBrowser(GatewayCertificate certificate, AbortSignal.Work work) throws DriverException {
+    try (Turns.Turn _ = turns.toStartReadyBrowser(work::isAborted, settings.timings().start())) {
+      if (needsTrial()) {
+        LoginBrowser.start(settings, certificate, directory.base(), directory.browser()).close();
+        starts.set(true);
+      }
     }
   }
 

@@ -29,12 +29,14 @@ import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.OwnProcesses;
+import io.understudy.node.program.StartInputs;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.settings.gateway.CountOrders;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -174,12 +176,10 @@ public final class ClientPortalDriver implements GatewayDriver {
     AbortSignal.Work work = aborts.begin();
     Optional<Running> present = host.running().filter(gateway -> gateway.process().isAlive());
     if (present.isPresent()) {
-      if (answers(present.get())) {
-        if (mayHoldSession && signedOff) {
-          // With cookies that IBKR still takes, the page would open a session without a permit.
-          clear(present.get(), Countdown.of(timings.localCall()));
-        }
-        if (!mayHoldSession || signedOff) {
+      // With cookies that IBKR still takes, the page would open a session without a permit.
+      boolean stale = mayHoldSession && signedOff;
+      if (answers(present.get()) && (!stale || cleared(present.get(), timings.localCall()))) {
+        if (!mayHoldSession || stale) {
           logins.keepReady(present.get(), work);
         }
         GatewayStatus status = probe();
@@ -208,6 +208,27 @@ public final class ClientPortalDriver implements GatewayDriver {
     var _ = host.certificate(work);
     try (Turns.Turn _ = turns.toStart(work, timings.start())) {
       logins.keepReady(host.start(work, authDelay), work);
+    }
+  }
+
+  @Override
+  public Optional<String> startInputs() {
+    Path program = settings.program().directory();
+    return Optional.of(
+        StartInputs.stamp(
+            settings.port(),
+            program.resolve("dist"),
+            program.resolve("build/lib/runtime"),
+            settings.program().java(),
+            settings.browser().binary(),
+            settings.browser().driver()));
+  }
+
+  @Override
+  public void trial() throws DriverException {
+    if (logins.needsTrial()) {
+      AbortSignal.Work work = aborts.begin();
+      logins.tryBrowser(host.certificate(work), work);
     }
   }
 
@@ -502,7 +523,11 @@ public final class ClientPortalDriver implements GatewayDriver {
   /** Clears the program's cookies: a local call, answered in milliseconds by a healthy program. */
   private static void clear(Running gateway, Countdown deadline) {
     Duration third = deadline.left().dividedBy(3);
-    var _ = gateway.calls().get("/clear", third.compareTo(CLEAR_MAX) < 0 ? third : CLEAR_MAX);
+    var _ = cleared(gateway, Comparators.min(third, CLEAR_MAX));
+  }
+
+  private static boolean cleared(Running gateway, Duration timeout) {
+    return gateway.calls().get("/clear", timeout) instanceof Reply.Answered;
   }
 
   private Running requireRunning() throws DriverException {

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,9 @@ final class ReadyBrowser implements AutoCloseable {
   /** The previous browser's, until it is gone: the next one uses the same directory. */
   private final Semaphore alone = new Semaphore(1);
 
+  /** Learns of each start whether it succeeded. */
+  private final AtomicBoolean starts;
+
   private @Nullable Keeper keeper;
 
   ReadyBrowser(
@@ -51,7 +55,9 @@ final class ReadyBrowser implements AutoCloseable {
       RunDirectory directory,
       InstantSource clock,
       BrokerClock brokerClock,
-      Turns turns) {
+      Turns turns,
+      AtomicBoolean starts) {
+    this.starts = starts;
     this.settings = settings;
     this.directory = directory;
     this.clock = clock;
@@ -294,9 +300,11 @@ final class ReadyBrowser implements AutoCloseable {
           open.browser().close();
         }
         if (affordable && !alive) {
+          starts.set(false);
           window =
               LoginWindow.start(
                   settings, gateway, directory, directory.readyBrowser(), clock, brokerClock);
+          starts.set(true);
         }
         return window;
       }

@@ -21,6 +21,7 @@ import io.understudy.node.driver.twsapi.TwsGateway;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Debouncer;
+import io.understudy.node.program.StartInputs;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
@@ -290,6 +291,19 @@ public final class IbGatewayDriver extends TwsGateway {
   /** How long the program may take to close by itself: without a session that is no use. */
   private Duration closing(Duration most) {
     return mayHoldSession ? most : Duration.ZERO;
+  }
+
+  @Override
+  public Optional<String> startInputs() throws DriverException {
+    InstalledGateway installed =
+        InstalledGateway.find(settings.program().directory(), settings.program().java());
+    return Optional.of(
+        installed.options()
+            + StartInputs.stamp(
+                settings.port(),
+                installed.directory().resolve("jars"),
+                installed.java(),
+                settings.program().display()));
   }
 
   // ---- probing

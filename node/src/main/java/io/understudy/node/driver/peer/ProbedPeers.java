@@ -2,6 +2,7 @@ package io.understudy.node.driver.peer;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.protobuf.Timestamp;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -10,6 +11,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.peers.GatewaySight;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerReport;
@@ -17,6 +19,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.wire.ProhibitionMessages;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.PeerGrpc;
+import io.understudy.v1.Phase;
 import io.understudy.v1.ProbeRequest;
 import io.understudy.v1.ProbeResponse;
 import java.time.DateTimeException;
@@ -160,7 +163,16 @@ final class ProbedPeers {
         response.getConnected(),
         response.getGatewaysList().stream()
             .map(sight -> sight(sight, response))
-            .collect(ImmutableList.toImmutableList()));
+            .collect(ImmutableList.toImmutableList()),
+        response.getCellsList().stream()
+            .limit(GATEWAYS_MAX)
+            .filter(cell -> !cell.getReady() && cell.getPhase() != Phase.PHASE_SERVING)
+            .collect(
+                ImmutableMap.toImmutableMap(
+                    cell -> new GatewayId(cell.getGateway()),
+                    cell ->
+                        new Reason(
+                            shortText(cell.getWhy().getCode()), cell.getWhy().getSentence()))));
   }
 
   private static String shortText(String said) {

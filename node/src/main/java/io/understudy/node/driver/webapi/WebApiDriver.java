@@ -35,6 +35,9 @@ import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
 import io.understudy.oauth.SessionToken;
 import io.understudy.settings.gateway.CountOrders;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,6 +175,21 @@ public final class WebApiDriver implements GatewayDriver {
           "web-api.local-address: "
               + settings.localAddress().orElse("")
               + " is not an address (name one of this machine)",
+          e);
+    }
+  }
+
+  @Override
+  public void trial() throws DriverException {
+    endpoint.listen();
+    String address = settings.localAddress().orElse("0.0.0.0");
+    try (Socket socket = new Socket()) {
+      socket.bind(new InetSocketAddress(address, 0));
+    } catch (IOException e) {
+      throw DriverException.transientError(
+          "web-api.local-address: no connection can begin at "
+              + address
+              + " (name an address of this machine)",
           e);
     }
   }

@@ -25,6 +25,7 @@ import io.understudy.node.core.records.GatewayRecords.Versioned;
 import io.understudy.node.core.records.GuardedWrite.Condition;
 import io.understudy.node.core.records.GuardedWrite.RecordName;
 import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.StandbyObstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -195,7 +196,10 @@ public class CellFacts {
 
   /** The standby that a command means if it names none; its record says whether it is ready. */
   public Optional<NodeId> bestElsewhere() {
-    return readyElsewhere().or(() -> elsewhere(NodeRecord.CellRecord::couldLogIn).findFirst());
+    return readyElsewhere()
+        .or(() -> elsewhere(NodeRecord.CellRecord::couldLogIn).findFirst())
+        .or(() ->
+            elsewhere(other -> StandbyObstacle.TRIAL_FAILED.matches(other.reason())).findFirst());
   }
 
   /** The other nodes whose cell matches, according to their last records. */

@@ -2,6 +2,7 @@ package io.understudy.node.core.gateway;
 
 import com.google.errorprone.annotations.Immutable;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param settings whether the program's own settings are the declared ones
  * @param openWindow the title of a window that can hold up orders; no decision depends on it
  * @param program empty for a driver without a program, and before the program's first start
+ * @param obstacle present unless the last trial of a takeover succeeded; only a standby heeds it
  */
 @Immutable
 @RecordBuilder
@@ -33,7 +35,8 @@ public record GatewayStatus(
     Reach reach,
     SettingsCheck settings,
     Optional<String> openWindow,
-    Optional<ProgramReport> program)
+    Optional<ProgramReport> program,
+    Optional<Reason> obstacle)
     implements GatewayStatusBuilder.With {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
@@ -62,6 +65,7 @@ public record GatewayStatus(
         shutOutUntil,
         Reach.UNKNOWN,
         SettingsCheck.AGREES,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

@@ -172,7 +172,7 @@ public record PeerWatch(
   }
 
   /** Whether enough probes in a row were lost for it to count as unreachable. */
-  boolean lost() {
+  public boolean lost() {
     return misses >= MISSES_MAX;
   }
 

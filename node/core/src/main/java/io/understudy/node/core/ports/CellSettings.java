@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param readsInHalt whether programs may read during a halt
  * @param drains whether a switchover waits for the orders that are under way. A daemon always does;
  *     journals of earlier versions replay without it
+ * @param asksSuccessor whether a planned handover needs the successor's answer; likewise
  */
 @Immutable
 @RecordBuilder
@@ -43,7 +44,8 @@ public record CellSettings(
     ComparisonSettings comparisons,
     Optional<EngineSettings> engine,
     boolean readsInHalt,
-    boolean drains)
+    boolean drains,
+    boolean asksSuccessor)
     implements CellSettingsBuilder.With {
   /** A cell whose relay no other node reaches. */
   public CellSettings(
@@ -72,7 +74,8 @@ public record CellSettings(
         ComparisonSettings.DEFAULT,
         Optional.empty(),
         /* readsInHalt= */ false,
-        /* drains= */ false);
+        /* drains= */ false,
+        /* asksSuccessor= */ false);
   }
 
   /** What to do when another program logs in with the same username. */

@@ -99,9 +99,11 @@ public record NodeRecord(
      * better than a leader that cannot log in: the source may be back at any moment.
      */
     public boolean couldLogIn() {
-      return ready
-          || reason.is(ReasonCode.UNUSABLE_INPUT)
-          || reason.is(ReasonCode.ENGINE_NOT_READY);
+      return ready || allowsLogin(reason);
+    }
+
+    public static boolean allowsLogin(Reason obstacle) {
+      return obstacle.is(ReasonCode.UNUSABLE_INPUT) || obstacle.is(ReasonCode.ENGINE_NOT_READY);
     }
 
     /** The prohibitions that the cell has not yet seen in coordination. */

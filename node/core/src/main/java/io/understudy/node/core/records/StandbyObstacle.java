@@ -20,6 +20,7 @@ public enum StandbyObstacle {
   IBKR_UNREACHABLE("IbkrUnreachable"),
   SECRET_OUTDATED("SecretOutdated"),
   GATEWAY_DOES_NOT_START("GatewayDoesNotStart"),
+  TRIAL_FAILED("TrialFailed"),
   GATEWAY_STARTING("GatewayStarting"),
   HANDED_OVER("HandedOver"),
   POSITIONS_UNUSABLE(ReasonCode.UNUSABLE_INPUT.text()),
@@ -42,7 +43,7 @@ public enum StandbyObstacle {
       return Optional.of(GATEWAY_NOT_FENCED);
     }
     for (StandbyObstacle obstacle : values()) {
-      if (obstacle.code.equals(cell.reason().code())) {
+      if (obstacle.matches(cell.reason())) {
         return Optional.of(obstacle);
       }
     }
@@ -55,5 +56,9 @@ public enum StandbyObstacle {
 
   public Reason because(String sentence) {
     return new Reason(code, sentence);
+  }
+
+  public boolean matches(Reason reason) {
+    return code.equals(reason.code());
   }
 }

@@ -13,9 +13,6 @@ import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.cell.PhaseTable;
 import io.understudy.node.core.cell.Stage;
 import io.understudy.node.core.gateway.GatewayStatus;
-import io.understudy.node.core.leadership.Directives;
-import io.understudy.node.core.leadership.HistoryEntry;
-import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
@@ -27,8 +24,6 @@ import io.understudy.node.core.ports.NodeSettings;
 import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.core.ports.Route;
-import io.understudy.node.core.records.GatewayRecords;
-import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.rules.commands.CommandRules;
@@ -194,23 +189,9 @@ public final class NodeDecider {
             .switchover()
             .filter(s -> s.target().equals(cell.node.self()) && cell.epoch().isAfter(s.asOf()))
             .isPresent();
-    if (!arrived || !ours || cell.command().isPresent() || cell.freshRecords().isEmpty()) {
-      return;
-    }
-    GatewayRecords records = cell.freshRecords().orElseThrow();
-    Directives done = records.directives().value().withSwitchover(Optional.empty());
-    HistoryEntry line =
-        cell.history("SwitchoverDone", "switchover to node " + cell.node.self() + " is complete");
-    Optional<EffectId> write =
-        cell.write(
-            records,
-            ImmutableList.of(),
-            ImmutableList.of(
-                new GuardedWrite.DirectivesUpdate(done, records.directives().version())),
-            Optional.of(line));
-    if (write.isPresent()) {
-      // The cell does not wait for this write. It repeats it until the directive is gone.
-      cell.needNewRecords();
+    if (arrived && ours) {
+      CedingRules.endSwitchover(
+          cell, "SwitchoverDone", "switchover to node " + cell.node.self() + " is complete");
     }
   }
 

@@ -3,6 +3,7 @@ package io.understudy.node.core.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PeerAnswerTest {
   private static final PeerReport REPORT =
-      new PeerReport(Optional.empty(), "0.1.0", true, ImmutableList.of());
+      new PeerReport(Optional.empty(), "0.1.0", true, ImmutableList.of(), ImmutableMap.of());
   private static final Instant SENT = Instant.parse("2026-11-20T12:00:00Z");
 
   private static PeerAnswer measured(long elapsed, long receivedAt, long answeredAt) {

@@ -3,6 +3,7 @@ package io.understudy.node.core.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
@@ -42,7 +43,8 @@ class PeerWatchTest {
   }
 
   private static PeerReport report(boolean connected, GatewaySight live) {
-    return new PeerReport(Optional.of(LIFE), "0.1.0", connected, ImmutableList.of(live));
+    return new PeerReport(
+        Optional.of(LIFE), "0.1.0", connected, ImmutableList.of(live), ImmutableMap.of());
   }
 
   private Now now() {
@@ -317,7 +319,7 @@ class PeerWatchTest {
 
   @Test
   void anotherVersionIsToldWhenAnUpdateTakesLong() {
-    report = new PeerReport(Optional.of(LIFE), "0.2.0", true, report.gateways());
+    report = new PeerReport(Optional.of(LIFE), "0.2.0", true, report.gateways(), ImmutableMap.of());
     answered(60);
     assertThat(conditions()).isEmpty();
     answered(1);

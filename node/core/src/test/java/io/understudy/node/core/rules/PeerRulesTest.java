@@ -3,6 +3,7 @@ package io.understudy.node.core.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.cell.WatchedPeer;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -91,7 +92,8 @@ class PeerRulesTest {
     GatewaySight live = new GatewaySight(OneNode.LIVE, Optional.of(B), FIRST, actsUnder);
     return Optional.of(
         new PeerAnswer(
-            new PeerReport(Optional.of(LIFE), "test", true, ImmutableList.of(live)),
+            new PeerReport(
+                Optional.of(LIFE), "test", true, ImmutableList.of(live), ImmutableMap.of()),
             Duration.ofMillis(5),
             Duration.ZERO));
   }

@@ -8,6 +8,7 @@ import io.understudy.node.core.cell.CellState;
 import io.understudy.node.core.cell.LoggingIn;
 import io.understudy.node.core.cell.NodePass;
 import io.understudy.node.core.cell.Stage;
+import io.understudy.node.core.cell.Successor;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -171,7 +172,15 @@ public final class CommandRules {
           new CommandAnswer.Accepted(command, pending.epoch(), false, "accepted"));
       return;
     }
-    Optional<Rejection> refusal = refusal(cell, command, pending.seen());
+    Optional<Successor> successor = successor(cell, command);
+    boolean answered = successor.map(it -> it.answeredSince(pending.since())).orElse(true);
+    Optional<Rejection> refusal =
+        refusal(cell, command, pending.seen())
+            .or(() ->
+                successor
+                    .filter(_ -> answered)
+                    .flatMap(
+                        it -> it.obstacle().flatMap(why -> notReady(it.node(), why.sentence()))));
     if (refusal.isPresent() || late) {
       finish(
           cell,
@@ -185,9 +194,24 @@ public final class CommandRules {
     // What this node holds is recorded first, so that this command can end it.
     cell.pending(
         pending.writing(
-            cell.held().isEmpty()
+            cell.held().isEmpty() && answered
                 ? write(cell, records, command, cell.now.wall(), Duration.ZERO)
                 : Optional.empty()));
+  }
+
+  /** The node that the command would hand over to, unless it is forced. */
+  private static Optional<Successor> successor(CellPass cell, Command command) {
+    Optional<NodeId> node =
+        switch (command) {
+          case Command.Failover failover when !failover.force() -> target(cell, failover);
+          case Command.StartDrill start -> DrillCommands.target(cell, start.plan());
+          default -> Optional.empty();
+        };
+    return node.map(target -> new Successor(cell, target));
+  }
+
+  private static Optional<Rejection> notReady(NodeId node, String why) {
+    return precondition("NOT_READY", "node " + node + " is not ready: " + why);
   }
 
   private static void finish(
@@ -219,6 +243,14 @@ public final class CommandRules {
     if (outdated.isPresent()) {
       return outdated;
     }
+    return ownRefusal(cell, command)
+        .or(() ->
+            successor(cell, command)
+                .filter(Successor::silent)
+                .flatMap(it -> notReady(it.node(), "it does not answer node " + cell.node.self())));
+  }
+
+  private static Optional<Rejection> ownRefusal(CellPass cell, Command command) {
     return switch (command) {
       case Command.StartDrill start -> DrillCommands.refusal(cell, start);
       case Command.AbortDrill abort -> DrillCommands.refusal(cell, abort);
@@ -347,12 +379,9 @@ public final class CommandRules {
     if (!failover.force()) {
       Optional<NodeRecord.CellRecord> there = cell.cellAt(target.orElseThrow());
       if (there.filter(NodeRecord.CellRecord::ready).isEmpty()) {
-        return precondition(
-            "NOT_READY",
-            "node "
-                + target.orElseThrow()
-                + " is not ready: "
-                + there.map(c -> c.reason().sentence()).orElse("it does not run this gateway")
+        return notReady(
+            target.orElseThrow(),
+            there.map(c -> c.reason().sentence()).orElse("it does not run this gateway")
                 + (there.filter(NodeRecord.CellRecord::couldLogIn).isPresent()
                     ? "; fix that first, or use --force"
                     : ""));

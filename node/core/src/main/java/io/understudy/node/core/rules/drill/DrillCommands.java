@@ -190,8 +190,8 @@ public final class DrillCommands {
         cell.node.self(), target, cell.epoch(), false, request, cell.now.wall());
   }
 
-  static Optional<NodeId> target(CellPass cell, DrillPlan plan) {
-    return plan.target().or(cell::readyElsewhere).filter(_ -> plan.kind().takenOver());
+  public static Optional<NodeId> target(CellPass cell, DrillPlan plan) {
+    return plan.target().or(cell::bestElsewhere).filter(_ -> plan.kind().takenOver());
   }
 
   private static Drill fresh(CellPass cell, Command.StartDrill start) {

@@ -3,6 +3,7 @@ package io.understudy.node.core.rules.drill;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.cell.CellPass;
+import io.understudy.node.core.cell.Successor;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.drill.DrillMark;
@@ -182,7 +183,7 @@ public final class DrillRules {
       return withoutVerdict(
           cell, records, drill, "the engine is not healthy, so no fault was injected");
     }
-    if (cell.readyElsewhere().isEmpty()) {
+    if (cell.readyElsewhere().filter(other -> new Successor(cell, other).confirms()).isEmpty()) {
       return withoutVerdict(
           cell, records, drill, "no other node is still ready, so no fault was injected");
     }
@@ -260,7 +261,10 @@ public final class DrillRules {
   private static Optional<Move> wayBack(CellPass cell, GatewayRecords records, Drill drill) {
     boolean ready = cell.cellAt(drill.origin()).filter(NodeRecord.CellRecord::ready).isPresent();
     boolean serves = cell.phase() == Phase.SERVING && cell.gateOpen() && cell.mayAct();
-    if (!ready || !serves || cell.switchover().isPresent()) {
+    if (!ready
+        || !new Successor(cell, drill.origin()).confirms()
+        || !serves
+        || cell.switchover().isPresent()) {
       return Optional.empty();
     }
     Directives.Switchover back =

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.Signal;
 import io.understudy.node.core.cell.Stage;
+import io.understudy.node.core.cell.Successor;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryKind;
@@ -139,6 +140,7 @@ public final class CedingRules {
             .filter(t -> !t.equals(cell.node.self()));
     if (target.isPresent()
         && !cell.seen.stopRequested()
+        && successorStandsBy(cell, cell.switchover().orElseThrow())
         && codeStepAwaited(cell).isEmpty()
         && ordersHaveEnded(cell)) {
       return cede(
@@ -155,6 +157,46 @@ public final class CedingRules {
           "logging out at an operator's request");
     }
     return false;
+  }
+
+  /**
+   * AnsweredHandover, up to the moment of ceding. One lost probe delays a switchover; a successor
+   * that stays silent or could not log in ends it.
+   */
+  private static boolean successorStandsBy(CellPass cell, Directives.Switchover order) {
+    Successor successor = new Successor(cell, order.target());
+    Optional<String> failure =
+        successor.silent()
+            ? Optional.of("it does not answer")
+            : successor
+                .obstacle()
+                .filter(why -> !NodeRecord.CellRecord.allowsLogin(why))
+                .map(Reason::sentence);
+    if (failure.isPresent() && !order.force()) {
+      endSwitchover(
+          cell,
+          "SwitchoverAborted",
+          "aborted the switchover to node %s: %s".formatted(order.target(), failure.get()));
+    }
+    return order.force() || (failure.isEmpty() && successor.answers());
+  }
+
+  /**
+   * Removes the directive. The caller does not wait, and repeats this until the directive is gone.
+   */
+  public static void endSwitchover(CellPass cell, String kind, String sentence) {
+    if (cell.command().isPresent() || cell.freshRecords().isEmpty()) {
+      return;
+    }
+    GatewayRecords records = cell.freshRecords().orElseThrow();
+    Directives done = records.directives().value().withSwitchover(Optional.empty());
+    cell.write(
+            records,
+            ImmutableList.of(),
+            ImmutableList.of(
+                new GuardedWrite.DirectivesUpdate(done, records.directives().version())),
+            Optional.of(cell.history(kind, sentence)))
+        .ifPresent(_ -> cell.needNewRecords());
   }
 
   /**
@@ -201,7 +243,10 @@ public final class CedingRules {
             .filter(at -> now.since(at).compareTo(HOUR) < 0)
             .collect(ImmutableList.toImmutableList());
     Optional<NodeId> other =
-        cell.elsewhere(NodeRecord.CellRecord::couldLogIn).filter(willDo).findFirst();
+        cell.elsewhere(NodeRecord.CellRecord::couldLogIn)
+            .filter(willDo)
+            .filter(node -> new Successor(cell, node).mayRelieve())
+            .findFirst();
     if (other.isEmpty()
         || recent.size() >= cell.settings.cedesPerHourMax()
         || cell.directives().paused()) {

@@ -130,6 +130,7 @@ public final class GateRules {
     return cell.phase() == Phase.STANDBY
         && cell.harmless()
         && up(cell)
+        && cell.status().obstacle().isEmpty()
         && cell.mayAct()
         && !cell.seen.stopRequested()
         && cell.due(cell.standAgainAt())

@@ -106,6 +106,8 @@ public final class LeadershipRules {
       cell.explain(
           StandbyObstacle.GATEWAY_STARTING.because(
               "standby, but its gateway program is not up yet"));
+    } else if (cell.status().obstacle().isPresent()) {
+      cell.explain(cell.status().obstacle().orElseThrow());
     } else if (!cell.due(cell.standAgainAt())) {
       cell.explain(
           StandbyObstacle.HANDED_OVER.because(
@@ -119,7 +121,13 @@ public final class LeadershipRules {
   private static void explainVainLogin(CellPass cell, Stage.Standby standby) {
     Optional<String> problem =
         standby.startFailure().isEmpty()
-            ? unusableInput(cell).map(UnusableInput::sentence)
+            ? unusableInput(cell)
+                .map(UnusableInput::sentence)
+                .or(() ->
+                    cell.status()
+                        .obstacle()
+                        .filter(StandbyObstacle.TRIAL_FAILED::matches)
+                        .map(Reason::sentence))
             : Optional.of(standby.startFailure());
     problem.ifPresent(sentence ->
         cell.explain(

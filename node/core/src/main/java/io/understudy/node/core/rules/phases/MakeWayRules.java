@@ -4,6 +4,7 @@ import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.LoggingIn;
 import io.understudy.node.core.cell.Stage;
 import io.understudy.node.core.cell.Stall;
+import io.understudy.node.core.cell.Successor;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
@@ -56,7 +57,8 @@ public final class MakeWayRules {
     if (!cell.mayAct() || (submits && cell.phase() == Phase.LOGGING_IN)) {
       return;
     }
-    if (isOver(cell, stall.cutOffSince(), CUT_OFF_PATIENCE.plus(cell.settings.probeInterval()))) {
+    if (isOver(cell, stall.cutOffSince(), CUT_OFF_PATIENCE.plus(cell.settings.probeInterval()))
+        && new Successor(cell, better.orElseThrow()).mayRelieve()) {
       CedingRules.handOver(
           cell,
           better.orElseThrow(),
@@ -81,6 +83,7 @@ public final class MakeWayRules {
     Optional<NodeId> other =
         cell.elsewhere(NodeRecord.CellRecord::ready)
             .filter(node -> mayHandOver(cell) && !wouldWaitToo(cell, node))
+            .filter(node -> new Successor(cell, node).mayRelieve())
             .findFirst();
     if (other.isPresent()) {
       cell.stall(cell.stall().madeWay());

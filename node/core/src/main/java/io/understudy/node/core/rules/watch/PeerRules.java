@@ -26,6 +26,7 @@ import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerWatch;
 import io.understudy.node.core.peers.Suspicions;
 import io.understudy.node.core.ports.CellSettings;
+import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.NodeSettings;
 import io.understudy.node.core.ports.Observation;
@@ -41,9 +42,9 @@ import java.util.Optional;
  * The nodes watch each other: each probes every other once a second, compares its answer with what
  * is known here, and reports contradictions.
  *
- * <p>An answer never entitles a node to anything, and never delays a takeover: coordination and
- * leases alone decide who may lead. If a former leader still claims to lead after its session has
- * ended, the takeover reports that and compares positions strictly.
+ * <p>An answer never entitles a node to anything, and delays only a planned handover: coordination
+ * and leases alone decide who may lead. If a former leader still claims to lead after its session
+ * has ended, the takeover reports that and compares positions strictly.
  */
 public final class PeerRules {
   public static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -183,8 +184,10 @@ public final class PeerRules {
     // Quick failures in a hurry must not make a peer count as unreachable.
     boolean hurry =
         watch.misses() == 0
-            && pass.holdings().values().stream()
-                .anyMatch(h -> !h.held().isEmpty() && now.isBefore(h.newsAt().plus(HURRY_MAX)));
+            && (handoverAsked(pass)
+                || pass.holdings().values().stream()
+                    .anyMatch(
+                        h -> !h.held().isEmpty() && now.isBefore(h.newsAt().plus(HURRY_MAX))));
     MonotonicTime dueAt =
         hurry ? peer.probeAt().minus(INTERVAL).plus(HURRIED_INTERVAL) : peer.probeAt();
     if (now.isBefore(dueAt)) {
@@ -198,6 +201,13 @@ public final class PeerRules {
     EffectId probe =
         pass.effect(id -> new Effect.ProbePeer(id, watch.node(), watch.address(), held, TIMEOUT));
     return new WatchedPeer(watch, Optional.of(probe), now.plus(INTERVAL), peer.told());
+  }
+
+  /** Such a command waits for the successor's answer. */
+  private static boolean handoverAsked(NodePass pass) {
+    return pass.seen.commands().stream()
+            .anyMatch(call -> call.command() instanceof Command.Failover)
+        && pass.settings.cells().stream().anyMatch(CellSettings::asksSuccessor);
   }
 
   // ---- what is known here

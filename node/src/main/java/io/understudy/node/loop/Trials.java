@@ -1,0 +1,145 @@
+package io.understudy.node.loop;
+
+import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.model.MonotonicTime;
+import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.records.StandbyObstacle;
+import io.understudy.node.spi.DriverException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A standby tries each step of a takeover short of the login. The costly one is a start of the
+ * program, which it repeats when the program's inputs have changed, and daily.
+ *
+ * <p>A trial runs on the lane of logins, and begins only while the cell stands by. So it never ends
+ * a program that is logged in, and the start before each login comes after it.
+ */
+final class Trials {
+  private static final Logger log = LoggerFactory.getLogger(Trials.class);
+  private static final Duration START_EVERY = Duration.ofDays(1);
+  private static final Duration EVERY = Duration.ofMinutes(1);
+
+  /** A minute at the default interval of probes. */
+  private static final int EVERY_PROBES = 60;
+
+  private static final int PROBES_AFTER_FAILURE = 20;
+  private static final Optional<Reason> UNTRIED =
+      Optional.of(
+          StandbyObstacle.GATEWAY_STARTING.because(
+              "standby, but its trial of a takeover has not ended yet"));
+
+  private final CellDrivers cell;
+  private final Clocks clocks;
+  private final Executor lane;
+  private final EffectRunner.Action start;
+  private final AtomicBoolean waiting = new AtomicBoolean();
+  private volatile boolean standsBy;
+  private volatile Optional<Reason> obstacle = UNTRIED;
+
+  // For the lane of probes.
+  private int probes;
+  private MonotonicTime dueAt;
+
+  // For the lane of logins: the last start that succeeded.
+  private Optional<String> startedWith = Optional.empty();
+  private MonotonicTime startedAt;
+
+  Trials(CellDrivers cell, Clocks clocks, Executor lane, EffectRunner.Action start) {
+    this.cell = cell;
+    this.clocks = clocks;
+    this.lane = lane;
+    this.start = start;
+    startedAt = clocks.monotonic();
+    dueAt = startedAt.plus(EVERY);
+  }
+
+  /** The loop says so before it hands out the effects of a new phase. */
+  void standsBy(boolean value) {
+    standsBy = value;
+  }
+
+  /** Adds the last trial's result to a probe's, and begins the next trial if that is due. */
+  GatewayStatus probed(GatewayStatus status) {
+    Optional<Reason> last = obstacle;
+    boolean due =
+        ++probes >= (last.isEmpty() ? EVERY_PROBES : PROBES_AFTER_FAILURE)
+            || last.equals(UNTRIED)
+            || !clocks.monotonic().isBefore(dueAt);
+    // The core itself repeats and reports the start of a program that should run.
+    boolean settled = !cell.standby().warm() || status.process() == ProcessState.LISTENING;
+    if (standsBy && due && settled && !waiting.getAndSet(true)) {
+      probes = 0;
+      dueAt = clocks.monotonic().plus(EVERY);
+      lane.execute(() -> {
+        run();
+        waiting.set(false);
+      });
+    }
+    return status.withObstacle(last);
+  }
+
+  /** A start that the core has ordered. On a standby it begins a trial. */
+  void start() throws DriverException {
+    obstacle = UNTRIED;
+    start.run();
+    if (standsBy) {
+      started(cell.gateway().startInputs());
+      run();
+    }
+  }
+
+  private void run() {
+    if (!standsBy) {
+      return;
+    }
+    try {
+      // The cheap steps come first, so that a program which still runs is not ended in vain.
+      cell.secrets().check();
+      cell.standby().inputs().check();
+      startAgainIfDue();
+      cell.gateway().trial();
+      if (obstacle.filter(StandbyObstacle.TRIAL_FAILED::matches).isPresent()) {
+        log.info("Passed the trial of a takeover gateway={}", cell.id());
+      }
+      obstacle = Optional.empty();
+    } catch (DriverException e) {
+      Optional<Reason> failure =
+          Optional.of(
+              StandbyObstacle.TRIAL_FAILED.because(
+                  "its trial of a takeover failed: " + e.getMessage()));
+      if (!failure.equals(obstacle) && standsBy) {
+        log.warn(
+            "Failed the trial of a takeover gateway={} reason=\"{}\"", cell.id(), e.getMessage());
+      }
+      obstacle = failure;
+    }
+  }
+
+  private void startAgainIfDue() throws DriverException {
+    Optional<String> inputs = cell.gateway().startInputs();
+    if (inputs.isEmpty()
+        || (inputs.equals(startedWith)
+            && clocks.monotonic().isBefore(startedAt.plus(START_EVERY)))) {
+      return;
+    }
+    startedWith = Optional.empty();
+    obstacle = obstacle.or(() -> UNTRIED);
+    cell.gateway().fence(cell.logoutTimeout());
+    start.run();
+    if (!cell.standby().warm() && standsBy) {
+      cell.gateway().fence(cell.logoutTimeout());
+    }
+    started(inputs);
+  }
+
+  private void started(Optional<String> inputs) {
+    startedWith = inputs;
+    startedAt = clocks.monotonic();
+  }
+}
