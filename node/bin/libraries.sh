@@ -31,6 +31,7 @@ find_libraries() {
     -XX:TieredStopAtLevel=1
     -XX:+UseCompactObjectHeaders
     -XX:-UsePerfData
+    "${portable_cache[@]}"
     -XX:+ExitOnOutOfMemoryError
     # As in the command line: no cache can hold its old class files, and the boot loader does not
     # verify them.

@@ -5,6 +5,8 @@
 # they stand in the module itself, and Java is the run time that the packages bring.
 
 rehearsal_seconds_max=300
+# Keeps machine code out of the start-up caches: a machine may move to another processor.
+portable_cache=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
 
 fail() {
   echo "${0##*/}: $1" >&2
