@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.bundle.doctor.check.RelayReach;
 import io.understudy.testing.LongTier;
 import io.understudy.testing.SystemTier;
 import java.nio.file.Path;
@@ -206,6 +207,34 @@ class ContainerAccessTest {
         .isEqualTo(
             "The table inet own seems to block the containers of \"br-engine\".\t"
                 + "iifname \"br-engine\" tcp dport 4001 accept\n");
+  }
+
+  @Test
+  @SystemTier
+  void theDoctorConnectsFromAContainerAndItsRemedyForUfwWorks() {
+    Tool.assumeInstalled("ufw", "ufw");
+    String script =
+        """
+        doctor() { '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' %s; }
+        nft -f /etc/understudy/firewall.nft
+        container br-engine 172.18.0
+        container br-other 172.19.0
+        listen br-other 172.19.0.2 80
+        doctor
+        listen br-engine 172.18.0.2 80
+        ufw --force enable >/dev/null
+        said=$(doctor)
+        echo "$said"
+        ${said#*sudo } >/dev/null
+        doctor
+        """
+            .formatted(
+                System.getProperty("java.home"),
+                System.getProperty("java.class.path"),
+                RelayReach.class.getName());
+
+    assertThat(run(Clusters.ALPHA, script))
+        .matches("RelayNotTried .*\nEngineCutOff .*br-engine.*\nHealthy \n");
   }
 
   @Test

@@ -36,9 +36,11 @@ public final class Doctor {
           new SpaceCheck(),
           new StateCheck(),
           new UnitCheck(),
+          new ProcessCheck(),
           new EngineCheck(),
           new PortCheck(),
           new FirewallCheck(),
+          new RelayReachCheck(),
           new GateCheck());
 
   private final Machine machine;

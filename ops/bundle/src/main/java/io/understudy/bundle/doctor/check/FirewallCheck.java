@@ -20,6 +20,7 @@ final class FirewallCheck implements Check {
   private static final Pattern INPUT_DROPS =
       Pattern.compile("hook input [^;]*;\\s*policy drop;", Pattern.CASE_INSENSITIVE);
   private static final Pattern LEFT_TO_OWN = Pattern.compile("set own_firewall \\{[^}]*elements");
+  private static final Pattern BRIDGE = Pattern.compile("\tiifname \"(\\S+)\"");
   private static final String LOAD =
       "sudo systemctl reload understudy-firewall || sudo systemctl start understudy-firewall";
   private static final String UFW_RULES = "sudo /etc/understudy/firewall-ufw.sh";
@@ -51,6 +52,7 @@ final class FirewallCheck implements Check {
       case Answer.Known<String>(String lines) ->
           lines
               .lines()
+              .filter(line -> !isTried(line, machine))
               .map(line -> Splitter.on('\t').limit(2).splitToList(line))
               .map(parts ->
                   new Finding(
@@ -63,6 +65,14 @@ final class FirewallCheck implements Check {
           ImmutableList.of(
               Unanswered.command("firewall", unknown, "nftables", String.join(" ", OWN)));
     };
+  }
+
+  /** The rules' text counts for a bridge only where no container can try it, as on a standby. */
+  private static boolean isTried(String obstacle, Machine machine) {
+    return BRIDGE
+        .matcher(obstacle)
+        .results()
+        .anyMatch(rule -> !RelayReachCheck.containers(rule.group(1), machine).isEmpty());
   }
 
   private static Finding judge(String rules) {

@@ -71,7 +71,9 @@ public enum Symptom {
   UNIT_NOT_ENABLED(Severity.WARNING),
   UNIT_STALE(Severity.WARNING),
   CORE_DUMPS_ON(Severity.WARNING),
-  SYSTEMD_OLD(Severity.WARNING),
+  SYSTEMD_OLD(Severity.NOTICE),
+  RESTART_DUE(Severity.NOTICE),
+  PROCESSES_HIDDEN(Severity.WARNING),
 
   ENGINE_MISSING(Severity.ERROR),
   ENGINE_UNGUARDED(Severity.ERROR),
@@ -94,6 +96,7 @@ public enum Symptom {
   FIREWALL_MISSING(Severity.ERROR),
   FIREWALL_OPEN(Severity.ERROR),
   OWN_FIREWALL_BLOCKS(Severity.WARNING),
+  RELAY_NOT_TRIED(Severity.INFO),
   GATE_BYPASSED(Severity.ERROR),
 
   NOT_PERMITTED(Severity.WARNING),

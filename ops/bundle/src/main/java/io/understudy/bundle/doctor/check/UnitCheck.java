@@ -139,7 +139,7 @@ final class UnitCheck implements Check {
             : new Finding(
                 Symptom.SYSTEMD_OLD,
                 "systemd",
-                "It is version %d, which silently ignores settings that it does not know; the units need %d."
+                "It is version %d, which silently ignores settings that it does not know; the units were tested with %d."
                     .formatted(version, VERSION_MIN),
                 "upgrade to Debian 12 or newer"));
   }

@@ -41,4 +41,8 @@ public sealed interface Answer<T> {
       case Unknown<T>(Cause cause, String sentence) -> new Unknown<>(cause, sentence);
     };
   }
+
+  default T orElse(T other) {
+    return this instanceof Known<T>(T value) ? value : other;
+  }
 }

@@ -51,6 +51,7 @@ final class FaultTest {
             programs(),
             units(),
             ports(),
+            processes(),
             tools())
         .flatMap(List::stream)
         .map(fault ->
@@ -534,6 +535,39 @@ final class FaultTest {
                       + "22/tcp                     ALLOW IN    Anywhere                   # understudy\n");
             },
             Symptom.FIREWALL_MISSING));
+  }
+
+  private static ImmutableList<Fault> processes() {
+    return ImmutableList.of(
+        new Fault(
+            "/proc hides processes",
+            machine ->
+                machine.text("/proc/mounts", "proc /proc proc rw,relatime,hidepid=invisible 0 0\n"),
+            Symptom.PROCESSES_HIDDEN),
+        new Fault(
+            "only another /proc hides them",
+            machine ->
+                machine.text(
+                    "/proc/mounts",
+                    "proc /proc proc rw 0 0\nproc /srv/proc proc rw,hidepid=2 0 0\n")),
+        new Fault(
+            "a library was replaced",
+            machine -> maps(machine, "/usr/lib/x86_64-linux-gnu/libc.so.6"),
+            Symptom.RESTART_DUE),
+        new Fault(
+            "a program has deleted a library that it unpacked",
+            machine -> maps(machine, "/tmp/libnetty.so")),
+        new Fault(
+            "an update needs a reboot",
+            machine -> machine.file("/run/reboot-required", 0644, "root:root"),
+            Symptom.RESTART_DUE));
+  }
+
+  private static void maps(StagedMachine machine, String deleted) {
+    machine.output(ProcessCheck.command(ALPHA), "MainPID=7\nId=understudyd.service\n");
+    machine.text(
+        "/proc/7/maps",
+        "7f2c1a628000-7f2c1a78d000 r-xp 00028000 08:01 2631    " + deleted + " (deleted)\n");
   }
 
   private static ImmutableList<Fault> tools() {
