@@ -1,11 +1,13 @@
 package io.understudy.node.input;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.Comparators;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.loop.KnownBooks;
 import io.understudy.node.spi.WatchedSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -28,6 +30,7 @@ public final class BooksWatch implements AutoCloseable {
   /** A large file that changes all the time, or a slow query, gets about a tenth of the time. */
   private static final int PAUSE_PER_READING = 10;
 
+  private static final CharMatcher DIGITS = CharMatcher.inRange('0', '9');
   private static final Logger log = LoggerFactory.getLogger(BooksWatch.class);
 
   private final GatewayId gateway;
@@ -41,6 +44,7 @@ public final class BooksWatch implements AutoCloseable {
   private BooksState own = new BooksState.Unread();
   private BooksState known = new BooksState.Unread();
   private Optional<String> stamp = Optional.empty();
+  private List<String> remarks = List.of();
   private long readAt;
   private Duration pause = Duration.ZERO;
 
@@ -114,6 +118,15 @@ public final class BooksWatch implements AutoCloseable {
     pause = pauseAfter(own, Duration.ofNanos(readAt - begin));
     if (own instanceof BooksState.Read read) {
       books.read(read.digest(), read.writtenAt(), tried.books());
+      // Their numbers and times may change with each reading.
+      List<String> before = remarks;
+      remarks = tried.remarks().stream().map(DIGITS::removeFrom).toList();
+      if (!before.containsAll(remarks)) {
+        log.warn(
+            "Read the expected positions with notes gateway={} notes=\"{}\"",
+            gateway,
+            String.join("; ", tried.remarks()));
+      }
     }
   }
 

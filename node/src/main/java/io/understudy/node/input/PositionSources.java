@@ -10,8 +10,10 @@ import io.understudy.node.driver.postgresql.PostgresqlPositionSource;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.spi.PositionSource.Expected;
+import io.understudy.node.spi.PositionsReading;
 import io.understudy.node.spi.WatchedSource;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Optional;
 
 /** The files and databases in which trading engines say what they expect to hold. */
@@ -49,9 +51,9 @@ public final class PositionSources {
    *
    * @param books empty if it failed, or if the rows are too many to keep
    */
-  record Tried(BooksState state, Optional<Expected> books) {
+  record Tried(BooksState state, Optional<Expected> books, List<String> remarks) {
     static Tried failed(String sentence, boolean missing) {
-      return new Tried(new BooksState.Unusable(sentence, missing), Optional.empty());
+      return new Tried(new BooksState.Unusable(sentence, missing), Optional.empty(), List.of());
     }
   }
 
@@ -62,10 +64,12 @@ public final class PositionSources {
 
   private static Tried tried(GatewayId gateway, WatchedSource source, ExpectedRows rows) {
     try {
-      Expected books = source.read(rows).expected();
+      PositionsReading reading = source.read(rows);
+      Expected books = reading.expected();
       return new Tried(
           new BooksState.Read(rows.digest(books.openOrders()), books.writtenAt()),
-          Optional.of(books).filter(_ -> rows.whole()));
+          Optional.of(books).filter(_ -> rows.whole()),
+          reading.remarks());
     } catch (DriverException e) {
       String key = source instanceof FilePositionSource ? "positions.path" : "positions";
       return Tried.failed(

@@ -9,6 +9,7 @@ import io.understudy.node.core.model.Sentence;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -111,13 +112,28 @@ public record ExpectedRow(
     }
     // Most rows of a large source have the same account and class.
     String kind = Sentence.cut(instrumentClass.toUpperCase(Locale.ROOT), CLASS_MAX).intern();
-    boolean dated = !lacksConid(conid) && Instrument.isDerivative(InstrumentClasses.spelled(kind));
+
     return new Position(
         account.intern(),
         contract,
         kind,
         signed(refusal),
-        Instrument.endingOn(dated ? symbol.dayIfAny() : ""));
+        Instrument.endingOn(mayExpire() ? symbol.dayIfAny() : ""));
+  }
+
+  /** Beside a stock, an expiry means something else. */
+  private boolean mayExpire() {
+    return !lacksConid(conid)
+        && (instrumentClass.isEmpty()
+            || Instrument.isDerivative(InstrumentClasses.spelled(instrumentClass)));
+  }
+
+  /** Not a refusal: the conid names the contract without it. */
+  public Optional<String> remark() {
+    return symbol.hasExpiry() && mayExpire() && symbol.dayIfAny().isEmpty()
+        ? Optional.of(
+            "ignored an expiry beside a conid (expected: a day with the year first, like 20261218)")
+        : Optional.empty();
   }
 
   private String contract(RowRefusal refusal) throws DriverException {

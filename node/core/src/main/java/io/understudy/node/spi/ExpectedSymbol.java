@@ -135,12 +135,21 @@ public record ExpectedSymbol(
     return new ExpectedSymbol("", "", expiry, "", "", "");
   }
 
+  boolean hasExpiry() {
+    return !NOTHING.matcher(expiry).matches();
+  }
+
   /** The expiry as yyyyMMdd; empty if it is anything else. */
   String dayIfAny() {
     Matcher date = EXPIRY.matcher(expiry);
-    return date.matches() && date.group("day") != null
+    return date.matches() && date.group("day") != null && exists(date)
         ? date.group("year") + date.group("month") + date.group("day")
         : "";
+  }
+
+  private static boolean exists(Matcher date) {
+    return YearMonth.of(Integer.parseInt(date.group("year")), Integer.parseInt(date.group("month")))
+        .isValidDay(Integer.parseInt(date.group("day")));
   }
 
   private String lastDay(RowRefusal refusal) throws DriverException {
@@ -155,8 +164,7 @@ public record ExpectedSymbol(
       if (day == null) {
         return year + month;
       }
-      if (YearMonth.of(Integer.parseInt(year), Integer.parseInt(month))
-          .isValidDay(Integer.parseInt(day))) {
+      if (exists(date)) {
         return year + month + day;
       }
     }

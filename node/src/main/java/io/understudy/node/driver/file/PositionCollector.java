@@ -158,6 +158,7 @@ final class PositionCollector {
       throw DriverException.permanentError(
           file + ": more than " + ROWS_MAX + " positions (expected: one line per position)");
     }
+    row.remark().ifPresent(this::remark);
     return row.position(file + ", " + place, ExpectedRow.Values.SHOWN);
   }
 

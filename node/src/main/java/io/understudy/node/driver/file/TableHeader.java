@@ -7,7 +7,6 @@ import io.understudy.node.spi.ExpectedRow;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The first line of a table, which names its columns. Case matters only if two names differ in
@@ -45,10 +44,10 @@ record TableHeader(Path file, long line, ImmutableList<String> names) {
     };
   }
 
-  /** The index of the first column that has one of these names, or {@link #NOWHERE}. */
-  int first(String... wanted) {
+  /** The index of the first column that has this name, or {@link #NOWHERE}. */
+  int first(String wanted) {
     return IntStream.range(0, names.size())
-        .filter(index -> Stream.of(wanted).anyMatch(names.get(index)::equalsIgnoreCase))
+        .filter(index -> names.get(index).equalsIgnoreCase(wanted))
         .findFirst()
         .orElse(NOWHERE);
   }

@@ -1,6 +1,7 @@
 package io.understudy.node.driver.file;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.config.NearColumns;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import io.understudy.node.driver.file.CsvTable.Row;
@@ -76,7 +77,8 @@ final class TablePositions {
     TableHeader header = TableHeader.of(file, first);
     boolean flex = header.find(FLEX.account()) != TableHeader.NOWHERE;
     Places places = places(header, flex);
-    int lastExecution = header.first(LastExecution.COLUMN, "lastExecution");
+    int lastExecution = NearColumns.find(header.names(), LastExecution.COLUMN);
+    NearColumns.remarks(header.names(), columns).forEach(holdings::remark);
     for (Optional<Row> next = table.next(); next.isPresent(); next = table.next()) {
       Row row = next.get();
       // Combined tables, like a Flex query of several accounts, repeat it.

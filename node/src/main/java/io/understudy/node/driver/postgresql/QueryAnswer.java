@@ -1,7 +1,8 @@
 package io.understudy.node.driver.postgresql;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import io.understudy.node.config.NearColumns;
 import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.config.PositionsConfig.SymbolColumns;
 import io.understudy.node.core.model.Sentence;
@@ -37,7 +38,7 @@ final class QueryAnswer {
   private final Columns columns;
   private final SqlErrors errors;
   private final List<String> names = new ArrayList<>();
-  private final ImmutableList.Builder<String> remarks = ImmutableList.builder();
+  private final ImmutableSet.Builder<String> remarks = ImmutableSet.builder();
 
   QueryAnswer(ResultSet answer, Columns columns, SqlErrors errors) throws SQLException {
     this.answer = answer;
@@ -71,7 +72,8 @@ final class QueryAnswer {
   PositionsReading read(ExpectedRows rows, long deadline) throws SQLException, DriverException {
     Places places = places();
     int time = timeColumn();
-    int executionColumn = find(LastExecution.COLUMN);
+    int executionColumn = NearColumns.find(names, LastExecution.COLUMN) + 1;
+    remarks.addAll(NearColumns.remarks(names, columns, WRITTEN_AT));
     LastExecution lastExecution = new LastExecution();
     Optional<Instant> newest = Optional.empty();
     for (int number = 1; answer.next(); number++) {
@@ -81,7 +83,9 @@ final class QueryAnswer {
       if (number % ROWS_AT_ONCE == 0 && System.nanoTime() - deadline > 0) {
         throw errors.tooSlow();
       }
-      rows.add(row(places).position(errors.at(number), ExpectedRow.Values.HIDDEN));
+      ExpectedRow row = row(places);
+      row.remark().ifPresent(remarks::add);
+      rows.add(row.position(errors.at(number), ExpectedRow.Values.HIDDEN));
       lastExecution.add(text(executionColumn));
       OffsetDateTime at = time == 0 ? null : answer.getObject(time, OffsetDateTime.class);
       if (at != null && newest.map(at.toInstant()::isAfter).orElse(true)) {
@@ -103,7 +107,7 @@ final class QueryAnswer {
         OptionalInt.empty(),
         writtenAt,
         lastExecution.id(),
-        remarks.build());
+        remarks.build().asList());
   }
 
   private Places places() throws DriverException {
@@ -132,7 +136,7 @@ final class QueryAnswer {
 
   /** A time without its zone could be wrong by hours, and so explain the wrong fills. */
   private int timeColumn() throws SQLException {
-    int column = find(WRITTEN_AT);
+    int column = NearColumns.find(names, WRITTEN_AT) + 1;
     if (column == 0 || answer.getMetaData().getColumnTypeName(column).equals("timestamptz")) {
       return column;
     }
