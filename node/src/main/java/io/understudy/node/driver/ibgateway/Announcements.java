@@ -39,6 +39,7 @@ final class Announcements {
     this.folder = folder;
     this.clock = clock;
     this.inSession = inSession;
+    recall(Deadline.PASSWORD);
   }
 
   /** That program is about to start. What was said of another one no longer holds. */
@@ -46,7 +47,7 @@ final class Announcements {
     if (!installed.identity().equals(installation)) {
       installation = installed.identity();
       version = installed.version();
-      deadlines.remove(Deadline.VERSION);
+      recall(Deadline.VERSION);
     }
     warnedSinceStart = false;
     refused = folder.isRefused(installation);
@@ -76,15 +77,33 @@ final class Announcements {
     // Words about the password may name the user.
     Deadline said =
         new Deadline(subject, subject.equals(Deadline.VERSION) ? words : "", date(words));
-    deadlines.merge(
-        subject, said, (old, _) -> said.date().isPresent() || old.date().isEmpty() ? said : old);
+    Deadline old = deadlines.get(subject);
+    if (old == null || said.date().isPresent() || old.date().isEmpty()) {
+      keep(subject, Optional.of(said));
+    }
+  }
+
+  private void keep(String subject, Optional<Deadline> warning) {
+    if (!warning.equals(Optional.ofNullable(deadlines.get(subject)))) {
+      deadlines.compute(subject, (_, _) -> warning.orElse(null));
+      folder.keepWarning(subject, scope(subject), warning);
+    }
+  }
+
+  /** From an earlier run of the daemon. */
+  private void recall(String subject) {
+    deadlines.compute(subject, (_, _) -> folder.warning(subject, scope(subject)).orElse(null));
+  }
+
+  private String scope(String subject) {
+    return subject.equals(Deadline.VERSION) ? installation : "";
   }
 
   /** A login brings the warnings that still hold, unless the program has shown one at its start. */
   synchronized void submitting() {
-    deadlines.remove(Deadline.PASSWORD);
+    keep(Deadline.PASSWORD, Optional.empty());
     if (!warnedSinceStart) {
-      deadlines.remove(Deadline.VERSION);
+      keep(Deadline.VERSION, Optional.empty());
     }
   }
 

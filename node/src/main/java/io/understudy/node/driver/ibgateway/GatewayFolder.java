@@ -1,9 +1,12 @@
 package io.understudy.node.driver.ibgateway;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.net.HostAndPort;
+import com.google.common.primitives.Longs;
+import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.program.OwnProcesses;
 import io.understudy.node.program.PrivateFiles;
@@ -15,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +42,7 @@ import org.slf4j.LoggerFactory;
  *   closing         until when the program may close after the daemon's death; written by the agent
  *   api-port        the port that the program's own settings name, as far as we have set it
  *   refused         the installation whose version IBKR has refused
+ *   warning-SUBJECT what IBKR has announced about the version or the password
  *   declared-KEY    the operator's file has or once had that key
  *   diagnosis/      pictures of logins that went wrong
  *   settings/       the program's own, kept: it also holds its logs
@@ -51,6 +56,7 @@ final class GatewayFolder {
 
   private static final String API_PORT = "api-port";
   private static final String REFUSED = "refused";
+  private static final String WARNING = "warning-";
   private static final String DECLARED = "declared-";
   private static final Pattern PEER = Pattern.compile("(?m)^Peer=([\\w.-]{1,253}):(\\d{1,5})\\s*$");
   private static final Pattern ZONE = Pattern.compile("(?m)^TimeZone=(\\S+)");
@@ -182,12 +188,40 @@ final class GatewayFolder {
     note(REFUSED, installation);
   }
 
+  /** The warning on that subject, if it was kept for the same scope. */
+  Optional<Deadline> warning(String subject, String scope) {
+    List<String> lines = Splitter.on('\n').limit(3).splitToList(noted(WARNING + subject));
+    return lines.size() < 3 || !lines.getFirst().equals(scope)
+        ? Optional.empty()
+        : Optional.of(
+            new Deadline(
+                subject,
+                lines.getLast().strip(),
+                Optional.ofNullable(Longs.tryParse(lines.get(1))).map(Instant::ofEpochMilli)));
+  }
+
+  void keepWarning(String subject, String scope, Optional<Deadline> warning) {
+    note(
+        WARNING + subject,
+        warning
+            .map(said ->
+                String.join(
+                    "\n",
+                    scope,
+                    said.date().map(date -> "" + date.toEpochMilli()).orElse(""),
+                    said.words()))
+            .orElse(""));
+  }
+
   private boolean notes(String file, String value) {
+    return noted(file).strip().equals(value);
+  }
+
+  private String noted(String file) {
     try {
-      return Files.readString(base.resolve(file)).strip().equals(value);
+      return Files.readString(base.resolve(file));
     } catch (IOException _) {
-      // Nothing was noted.
-      return false;
+      return "";
     }
   }
 

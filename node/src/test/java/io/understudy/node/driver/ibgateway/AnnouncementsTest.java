@@ -86,4 +86,18 @@ class AnnouncementsTest {
     assertThat(said.isRefused()).isFalse();
     assertThat(said.report().deadlines()).hasSize(1);
   }
+
+  @Test
+  void aWarningOutlastsTheDaemonUntilItsCauseIsGone() throws DriverException {
+    Announcements said = started("10.45");
+    said.warn(Deadline.VERSION, "Please\nupgrade.");
+    said.warn(Deadline.PASSWORD, "It will expire in 5 days.");
+
+    assertThat(started("10.45").report()).isEqualTo(said.report());
+    assertThat(started("10.50").report().deadlines())
+        .extracting(Deadline::subject)
+        .containsExactly(Deadline.PASSWORD);
+    started("10.45").submitting();
+    assertThat(started("10.45").report().deadlines()).isEmpty();
+  }
 }
