@@ -477,24 +477,28 @@ final class Wiring {
     ImmutableMap.Builder<GatewayId, TradingRelay> byGateway = ImmutableMap.builder();
     ImmutableList.Builder<CellDrivers> cells = ImmutableList.builder();
     for (GatewayConfig gateway : config.gateways().values()) {
-      TradingRelay relay =
-          made.relay(
-              gateway,
-              gatewayDrivers.relayTarget(gateway),
-              gatewayDrivers.tap(
-                  gateway, coordination.orderIds(gateway.id()), guard, hold(gateway.id())));
-      byGateway.put(gateway.id(), relay);
-      cells.add(cell(gateway, relay, guard));
+      CellDrivers cell = cell(gateway, made, guard);
+      byGateway.put(gateway.id(), cell.relay());
+      cells.add(cell);
     }
     relayOf = byGateway.buildOrThrow();
     return cells.build();
   }
 
-  private CellDrivers cell(GatewayConfig gateway, TradingRelay relay, LeaseGuard guard) {
+  private CellDrivers cell(GatewayConfig gateway, NettyRelays made, LeaseGuard guard) {
     Optional<CodeSource> codes =
         gateway
             .findPath(GatewayKeys.TOTP_SECRET_FILE)
             .map(file -> new TotpCodeSource(() -> SecretFile.readText(file)));
+    ConfiguredSecrets secrets =
+        new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls());
+    TradingRelay relay =
+        made.relay(
+            gateway,
+            gatewayDrivers.relayTarget(gateway),
+            gatewayDrivers.tap(
+                gateway, coordination.orderIds(gateway.id()), guard, hold(gateway.id())),
+            secrets::seal);
     KnownBooks books =
         new KnownBooks(
             gateway.id(),
@@ -516,7 +520,7 @@ final class Wiring {
         gateway.get(GatewayKeys.LOGOUT_TIMEOUT),
         gateway.get(GatewayKeys.FENCE_TIMEOUT),
         faults(config),
-        new ConfiguredSecrets(gateway, TotpVerify::remark, codes, config.api().tls()),
+        secrets,
         books,
         AgentEngine.of(gateway, relay)
             .map(engine ->

@@ -139,6 +139,9 @@ final class StatusTable {
             gateway.hasLastTransition() ? transition(gateway.getLastTransition()) : "none yet"));
     lines.add(Map.entry("takeover", takeover(gateway)));
     gateway.getCellsList().stream()
+        .filter(cell -> cell.getLeader() && cell.hasRelayConnections())
+        .forEach(cell -> lines.add(Map.entry("relay", relay(cell))));
+    gateway.getCellsList().stream()
         .filter(cell -> !cell.getProgramVersion().isEmpty())
         .map(cell -> cell.getProgramVersion() + " on " + cell.getNode())
         .reduce((first, second) -> first + ", " + second)
@@ -164,6 +167,18 @@ final class StatusTable {
           lines.get(index).getValue());
       last = label;
     }
+  }
+
+  private String relay(Cell leader) {
+    int count = leader.getRelayConnections();
+    return (count == 1 ? "1 program is" : count + " programs are")
+        + " connected; "
+        + (leader.hasLastOrder()
+            ? "the last order through "
+                + leader.getNode()
+                + " passed "
+                + Times.ago(leader.getLastOrder(), cluster.getAt(), canvas.zone())
+            : "no order has passed since " + leader.getNode() + " started");
   }
 
   private String padded(String text, int width, Style style) {

@@ -16,6 +16,7 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.CommandAnswer.Accepted;
+import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.TermResults.Compared;
@@ -254,6 +255,26 @@ final class Goals {
   private static Verdict compared(Facts facts, LocatedCell located, Compared own) {
     if (own.failure().isPresent()) {
       return new Reached(ending(Outcome.OUTCOME_FAILED, facts, NOT_COMPARED + own.failure().get()));
+    }
+    Optional<String> unread =
+        located
+            .cell()
+            .reconciliation()
+            .flatMap(ReconciliationReport::basis)
+            .flatMap(ReconciliationReport.Basis::booksFailure);
+    if (unread.isPresent() && located.cell().phase() == Phase.SERVING) {
+      String sentence =
+          "%s, but has compared only the last known books%s: %s"
+              .formatted(
+                  standing(facts),
+                  located.cell().refusesOrders() ? ", and refuses orders" : "",
+                  unread.get());
+      return new Reached(
+          new Ending(
+              Outcome.OUTCOME_DEGRADED,
+              sentence,
+              located.cell().epoch(),
+              located.cell().reconciliation()));
     }
     if (own.differing() == 0 && located.cell().phase() == Phase.SERVING) {
       return served(facts, located);

@@ -25,6 +25,7 @@ public final class ConfiguredSecrets implements LoginSecrets {
   private final TotpCheck totp;
   private final Path fingerprintKey;
   private final ImmutableList<WatchedSecret> watched;
+  private volatile Optional<FingerprintKey> key = Optional.empty();
 
   /**
    * @param totp tries the secret for one-time codes
@@ -105,8 +106,16 @@ public final class ConfiguredSecrets implements LoginSecrets {
 
   @Override
   public HeldSecrets held() {
-    Optional<FingerprintKey> key = FingerprintKey.read(fingerprintKey, gateway.id());
+    key = FingerprintKey.read(fingerprintKey, gateway.id());
     return new HeldSecrets(
         watched.stream().map(secret -> secret.check(key)).collect(ImmutableList.toImmutableList()));
+  }
+
+  /**
+   * A number for that text that only nodes can make, with the key that {@link #held} has read last;
+   * 0 without one.
+   */
+  public long seal(String text) {
+    return key.map(shared -> shared.seal(text)).orElse(0L);
   }
 }

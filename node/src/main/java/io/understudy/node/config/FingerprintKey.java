@@ -52,6 +52,10 @@ final class FingerprintKey {
         /* accepted= */ false);
   }
 
+  long seal(String text) {
+    return hmac.hashString("seal\n" + gateway + "\n" + text, UTF_8).asLong();
+  }
+
   private String digest(String text) {
     return hmac.hashString(text, UTF_8).toString().substring(0, DIGITS);
   }

@@ -84,6 +84,7 @@ final class CellLanes implements AutoCloseable {
   private volatile boolean stopping;
 
   private final RefusalWatch refusals;
+  private final UseWatch use;
 
   /** Whether trading programs may be connected. */
   private volatile boolean relayOpened;
@@ -135,13 +136,14 @@ final class CellLanes implements AutoCloseable {
     this.progress = progress;
     this.reopenFrom = clocks.monotonic();
     refusals = new RefusalWatch(clocks.monotonic());
+    use = new UseWatch(clocks.monotonic());
     action = new Lane("gateway-" + cell.id(), mailbox);
     probe = new Lane("probe-" + cell.id(), mailbox);
     fence = new Lane("fence-" + cell.id(), mailbox);
     relay = new Lane("relay-" + cell.id(), mailbox);
     peer = new Lane("peer-" + cell.id(), mailbox);
     drill = new Lane("drill-" + cell.id(), mailbox);
-    trials = new Trials(cell, clocks, action::run, this::startUnlessStopping);
+    trials = new Trials(cell, clocks::monotonic, action::run, this::startUnlessStopping);
     desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks::now);
     engine = cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox));
   }
@@ -552,6 +554,8 @@ final class CellLanes implements AutoCloseable {
     refusals
         .news(cell.relay().traffic(), clocks.monotonic())
         .ifPresent(recent -> mailbox.post(new Observation.RefusalsCounted(cell.id(), recent)));
+    use.news(cell.relay(), clocks.monotonic())
+        .ifPresent(now -> mailbox.post(new Observation.RelayUsed(cell.id(), now)));
     boolean again = passOnAgainAt.filter(at -> !clocks.monotonic().isBefore(at)).isPresent();
     if (next.equals(route) && !routeForgotten && !again) {
       return;

@@ -11,6 +11,7 @@ import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.holdings.WorkingOrder;
+import io.understudy.node.core.model.Sentence;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Assessment;
@@ -139,7 +140,7 @@ final class Comparer {
   }
 
   private Assessment unchecked() throws DriverException {
-    Basis basis = new Basis(wall.instant(), Optional.empty(), Optional.empty());
+    Basis basis = new Basis(wall.instant(), Optional.empty(), Optional.empty(), Optional.empty());
     return new Assessment(
         ReconciliationReport.unchecked(cell.account().positions().size()).with(basis),
         ImmutableList.of(),
@@ -369,7 +370,10 @@ final class Comparer {
             .report()
             .with(
                 new Basis(
-                    held.at(), Optional.of(books.version().writtenAt()), books.carriedFrom()));
+                    held.at(),
+                    Optional.of(books.version().writtenAt()),
+                    books.carriedFrom(),
+                    books.failure().map(e -> Sentence.cut(e.getMessage()))));
     ImmutableList.Builder<String> notes = ImmutableList.builder();
     books
         .failure()

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ final class Trials {
               "standby, but its trial of a takeover has not ended yet"));
 
   private final CellDrivers cell;
-  private final Clocks clocks;
+  private final Supplier<MonotonicTime> clock;
   private final Executor lane;
   private final EffectRunner.Action start;
   private final AtomicBoolean waiting = new AtomicBoolean();
@@ -50,12 +51,13 @@ final class Trials {
   private Optional<String> startedWith = Optional.empty();
   private MonotonicTime startedAt;
 
-  Trials(CellDrivers cell, Clocks clocks, Executor lane, EffectRunner.Action start) {
+  Trials(
+      CellDrivers cell, Supplier<MonotonicTime> clock, Executor lane, EffectRunner.Action start) {
     this.cell = cell;
-    this.clocks = clocks;
+    this.clock = clock;
     this.lane = lane;
     this.start = start;
-    startedAt = clocks.monotonic();
+    startedAt = clock.get();
     dueAt = startedAt.plus(EVERY);
   }
 
@@ -70,12 +72,12 @@ final class Trials {
     boolean due =
         ++probes >= (last.isEmpty() ? EVERY_PROBES : PROBES_AFTER_FAILURE)
             || last.equals(UNTRIED)
-            || !clocks.monotonic().isBefore(dueAt);
+            || !clock.get().isBefore(dueAt);
     // The core itself repeats and reports the start of a program that should run.
     boolean settled = !cell.standby().warm() || status.process() == ProcessState.LISTENING;
     if (standsBy && due && settled && !waiting.getAndSet(true)) {
       probes = 0;
-      dueAt = clocks.monotonic().plus(EVERY);
+      dueAt = clock.get().plus(EVERY);
       lane.execute(() -> {
         run();
         waiting.set(false);
@@ -124,8 +126,7 @@ final class Trials {
   private void startAgainIfDue() throws DriverException {
     Optional<String> inputs = cell.gateway().startInputs();
     if (inputs.isEmpty()
-        || (inputs.equals(startedWith)
-            && clocks.monotonic().isBefore(startedAt.plus(START_EVERY)))) {
+        || (inputs.equals(startedWith) && clock.get().isBefore(startedAt.plus(START_EVERY)))) {
       return;
     }
     startedWith = Optional.empty();
@@ -140,6 +141,6 @@ final class Trials {
 
   private void started(Optional<String> inputs) {
     startedWith = inputs;
-    startedAt = clocks.monotonic();
+    startedAt = clock.get();
   }
 }

@@ -149,7 +149,14 @@ final class FromStored {
                 .filter(_ -> refused.hasLastHaltOrder())
                 .map(WireTimes::instant)),
         message.getRefusesOrders(),
-        message.getReadsInHalt());
+        message.getReadsInHalt(),
+        Optional.of(
+                new RelayRecord.Use(
+                    message.getRelayConnections(),
+                    Optional.of(message.getLastOrder())
+                        .filter(_ -> message.hasLastOrder())
+                        .map(WireTimes::instant)))
+            .filter(_ -> message.hasRelayConnections()));
   }
 
   private static Access access(Cell message) {
@@ -196,7 +203,8 @@ final class FromStored {
             : Optional.empty(),
         message.hasBooksCarriedFrom()
             ? Optional.of(new NodeId(message.getBooksCarriedFrom()))
-            : Optional.empty());
+            : Optional.empty(),
+        Optional.of(message.getBooksFailure()).filter(_ -> message.hasBooksFailure()));
   }
 
   private static OrderListing orders(io.understudy.v1.OrderListing message) {

@@ -92,6 +92,12 @@ public final class ShownMessages {
     message.setRelayReadsClientAddress(relay.readsClientAddress());
     message.setRefusesOrders(relay.refusesOrders());
     message.setReadsInHalt(relay.readsInHalt());
+    relay
+        .use()
+        .ifPresent(use -> {
+          message.setRelayConnections(use.connections());
+          use.lastOrder().map(WireTimes::timestamp).ifPresent(message::setLastOrder);
+        });
     if (!relay.refusals().equals(RelayRecord.Refusals.NONE)) {
       message.setRelayRefusals(
           RelayRefusals.newBuilder()
@@ -133,6 +139,7 @@ public final class ShownMessages {
           message.setAt(WireTimes.timestamp(basis.at()));
           basis.booksAt().map(WireTimes::timestamp).ifPresent(message::setBooksAt);
           basis.carriedFrom().map(NodeId::value).ifPresent(message::setBooksCarriedFrom);
+          basis.booksFailure().ifPresent(message::setBooksFailure);
         });
     Explanation explanation = report.explanation();
     if (!explanation.equals(Explanation.NONE)) {

@@ -111,6 +111,7 @@ class LayeringTest {
                   "core..",
                   "spi",
                   "config",
+                  "program",
                   "loop",
                   "driver.file",
                   "driver.postgresql",

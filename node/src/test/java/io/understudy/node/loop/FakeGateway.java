@@ -44,6 +44,8 @@ import org.slf4j.LoggerFactory;
 
 /** A gateway whose every call takes no time; its log knows neither gateway nor epoch. */
 final class FakeGateway implements GatewayDriver {
+  volatile Optional<String> inputs = Optional.empty();
+
   private static final Logger LOG = LoggerFactory.getLogger(FakeGateway.class);
 
   private final NodeId node;
@@ -134,6 +136,11 @@ final class FakeGateway implements GatewayDriver {
     LOG.debug("Started a program");
     running = true;
     return probe();
+  }
+
+  @Override
+  public Optional<String> startInputs() {
+    return inputs;
   }
 
   @Override

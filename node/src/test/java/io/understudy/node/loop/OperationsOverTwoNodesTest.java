@@ -111,6 +111,10 @@ class OperationsOverTwoNodesTest extends LivePair {
 
     // The last known books count only while the broker agrees with them.
     b.cannotReadPositions();
+    Result lastKnown = reconcile(apiOfB);
+    assertThat(lastKnown.getOutcome()).isEqualTo(Outcome.OUTCOME_DEGRADED);
+    assertThat(lastKnown.getSentence()).endsWith("only the last known books: p.csv: no such file");
+    assertThat(b.cell().gateOpen()).isTrue();
     b.gateway.holds(ImmutableList.of(new Position("U1", "265598", "STK", new BigDecimal("100"))));
     Result compared = reconcile(apiOfB);
     assertThat(compared.getOutcome()).isEqualTo(Outcome.OUTCOME_FAILED);

@@ -29,7 +29,10 @@ final class PositionGaugesTest {
             new Explanation(2, 0, 0, ImmutableList.of(), ""),
             Optional.of(
                 new ReconciliationReport.Basis(
-                    Instant.ofEpochSecond(1_000), Optional.empty(), Optional.empty())));
+                    Instant.ofEpochSecond(1_000),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty())));
     try (BusyNode node = new BusyNode()) {
       node.cluster().cell(A, phase, 7).reconciled(A, report);
       node.publish();

@@ -414,7 +414,10 @@ class StatusPageInChromiumTest {
         new ReconciliationReport(2, ImmutableList.of(), 0, -1)
             .with(
                 new ReconciliationReport.Basis(
-                    now.minusSeconds(180), Optional.of(now.minusSeconds(7200)), Optional.of(B))));
+                    now.minusSeconds(180),
+                    Optional.of(now.minusSeconds(7200)),
+                    Optional.of(B),
+                    Optional.empty())));
     publish();
     await("the ages")
         .untilAsserted(() ->

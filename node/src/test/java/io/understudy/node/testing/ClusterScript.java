@@ -180,7 +180,8 @@ public final class ClusterScript {
   public ClusterScript refusesOrders(NodeId node) {
     return with(
         node,
-        new RelayRecord(Optional.empty(), true, RelayRecord.Refusals.NONE, true, false),
+        new RelayRecord(
+            Optional.empty(), true, RelayRecord.Refusals.NONE, true, false, Optional.empty()),
         cellOf(node).recorded());
   }
 

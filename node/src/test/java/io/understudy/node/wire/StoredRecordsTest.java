@@ -186,7 +186,8 @@ final class StoredRecordsTest {
                   new ReconciliationReport.Basis(
                       Instant.ofEpochSecond(9),
                       Optional.of(Instant.ofEpochSecond(5)),
-                      Optional.of(new NodeId("b"))));
+                      Optional.of(new NodeId("b")),
+                      Optional.of("line 2: no quantity")));
       NodeRecord record =
           node(
               Optional.empty(),
@@ -595,7 +596,8 @@ final class StoredRecordsTest {
             true,
             new RelayRecord.Refusals(2, 30, 4, Optional.of(Instant.ofEpochSecond(77))),
             true,
-            true),
+            true,
+            Optional.of(new RelayRecord.Use(2, Optional.of(Instant.ofEpochSecond(78))))),
         TermResults.claimedFor("r0")
             .withOpenWindow(Optional.of("Order Preview"))
             .withProgram(

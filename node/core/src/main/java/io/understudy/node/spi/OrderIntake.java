@@ -1,6 +1,7 @@
 package io.understudy.node.spi;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -52,6 +53,14 @@ public interface OrderIntake {
   /** Empty for an order that comes after a switchover has begun. */
   default Optional<Taken> take(boolean cancels) {
     return Optional.of(() -> {});
+  }
+
+  /** An order has reached the gateway. */
+  default void passed() {}
+
+  /** When the last one did. */
+  default Optional<Instant> lastPassed() {
+    return Optional.empty();
   }
 
   /** An order has waited so long for the copy of the engine's state. */

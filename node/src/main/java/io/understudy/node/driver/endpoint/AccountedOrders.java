@@ -41,6 +41,8 @@ record AccountedOrders(Endpoint.Gate gate, RequestStage next) implements Request
         report(request, gate.intake().cutOff(), OrderIntake.MAY_HAVE_ARRIVED);
       } else if (!response.isFromIbkr() && !response.ok()) {
         report(request, reason(request, response, caller));
+      } else if (response.isFromIbkr() && !OrderPages.cancels(request)) {
+        gate.intake().passed();
       }
       return response;
     }

@@ -9,6 +9,7 @@ import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.TradingRelay;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 /** Creates relays, which share one event loop thread. Close it after the relays. */
 public final class NettyRelays implements AutoCloseable {
@@ -29,8 +30,9 @@ public final class NettyRelays implements AutoCloseable {
    * @param port on loopback, where the gateway program or its endpoint listens
    * @param tap sees what passes, on the thread that all relays share
    */
-  public TradingRelay relay(GatewayConfig gateway, int port, RelayTap tap) {
-    return relay(RelaySettings.of(gateway, port), tap);
+  public TradingRelay relay(
+      GatewayConfig gateway, int port, RelayTap tap, ToLongFunction<String> seal) {
+    return relay(RelaySettings.of(gateway, port, seal), tap);
   }
 
   NettyRelay relay(RelaySettings settings, RelayTap tap) {

@@ -151,7 +151,7 @@ final class Opening {
         log.passedOn(node.route().node(), client);
         ByteBuf own =
             node.route().readsClientAddress()
-                ? ProxyHeader.naming(client.address(), channel.localAddress())
+                ? ProxyHeader.naming(client.address(), settings.seal())
                 : ProxyHeader.empty();
         lead(channel, connection, Unpooled.wrappedBuffer(own, sent), RelayTap.NONE);
       }
@@ -163,11 +163,14 @@ final class Opening {
     }
   }
 
-  /** Any client can send a header, so its address counts only if another node has sent it. */
+  /** Any client can send a header, so its address counts only with another node's seal. */
   private Optional<Client> believed(Client sender, ProxyHeader header) {
     return settings
         .peerAt(sender.address().getAddress())
-        .flatMap(node -> header.client().map(address -> new Client(address, Optional.of(node))));
+        .flatMap(node ->
+            header
+                .sealedClient(settings.seal())
+                .map(address -> new Client(address, Optional.of(node))));
   }
 
   private void forget(Connection ended) {

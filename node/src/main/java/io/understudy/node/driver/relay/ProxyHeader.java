@@ -2,6 +2,7 @@ package io.understudy.node.driver.relay;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Ints;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -11,6 +12,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * What a relay puts in front of a connection that it passes on: a header of the PROXY protocol,
@@ -21,8 +23,12 @@ import java.util.Optional;
  *
  * @param length of the whole header
  * @param client the address that it names
+ * @param seal of that address. It takes the place of the destination, which no version reads
  */
-record ProxyHeader(int length, Optional<InetSocketAddress> client) {
+record ProxyHeader(int length, Optional<InetSocketAddress> client, long seal) {
+
+  private static final long SEAL_MASK = (1L << (Integer.SIZE + Short.SIZE)) - 1;
+
   /** The signature, then version 2 and the command PROXY. */
   private static final byte[] START = {
     '\r', '\n', '\r', '\n', 0, '\r', '\n', 'Q', 'U', 'I', 'T', '\n', 0x21
@@ -56,17 +62,17 @@ record ProxyHeader(int length, Optional<InetSocketAddress> client) {
     return Unpooled.wrappedBuffer(EMPTY.fixedPart());
   }
 
-  /** Both ends of a client's connection, which are of one family. */
-  static ByteBuf naming(InetSocketAddress client, InetSocketAddress relay) {
+  static ByteBuf naming(InetSocketAddress client, ToLongFunction<String> sealing) {
+    long seal = sealOf(client, sealing);
     byte[] source = client.getAddress().getAddress();
     Form form = source.length == TCP4.addressLength() ? TCP4 : TCP6;
     return Unpooled.wrappedBuffer(
         ByteBuffer.allocate(form.length())
             .put(form.fixedPart())
             .put(source)
-            .put(Arrays.copyOf(relay.getAddress().getAddress(), source.length))
+            .put(Arrays.copyOf(Ints.toByteArray((int) (seal >> Short.SIZE)), source.length))
             .putShort((short) client.getPort())
-            .putShort((short) relay.getPort())
+            .putShort((short) seal)
             .array());
   }
 
@@ -81,7 +87,25 @@ record ProxyHeader(int length, Optional<InetSocketAddress> client) {
     return FORMS.stream()
         .filter(form -> bytes.readableBytes() >= form.length() && form.begins(bytes))
         .findFirst()
-        .map(form -> new ProxyHeader(form.length(), source(form, bytes)));
+        .map(form -> new ProxyHeader(form.length(), source(form, bytes), seal(form, bytes)));
+  }
+
+  /** The client's address, if a node has named it and not another user of its host. */
+  Optional<InetSocketAddress> sealedClient(ToLongFunction<String> sealing) {
+    return client.filter(address -> sealOf(address, sealing) == seal);
+  }
+
+  private static long sealOf(InetSocketAddress client, ToLongFunction<String> sealing) {
+    return sealing.applyAsLong(Arrays.toString(client.getAddress().getAddress()) + client.getPort())
+        & SEAL_MASK;
+  }
+
+  private static long seal(Form form, ByteBuf bytes) {
+    int at = bytes.readerIndex();
+    return form.equals(EMPTY)
+        ? 0
+        : (bytes.getUnsignedInt(at + FIXED_LENGTH + form.addressLength()) << Short.SIZE)
+            | bytes.getUnsignedShort(at + form.length() - Short.BYTES);
   }
 
   private static Optional<InetSocketAddress> source(Form form, ByteBuf bytes) {

@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ final class RelayOrders implements OrderIntake {
   private final BooleanSupplier serving;
   private final AtomicLongMap<Undelivered> counts = AtomicLongMap.create();
   private volatile Consumer<Duration> waits = _ -> {};
+  private volatile Optional<Instant> lastPassed = Optional.empty();
 
   /** It outlasts the opening, so that an order which was admitted just before is still refused. */
   private volatile boolean halted;
@@ -110,6 +112,16 @@ final class RelayOrders implements OrderIntake {
 
   long count(Undelivered reason) {
     return counts.get(reason);
+  }
+
+  @Override
+  public void passed() {
+    lastPassed = Optional.of(Instant.now());
+  }
+
+  @Override
+  public Optional<Instant> lastPassed() {
+    return lastPassed;
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The settings of a relay.
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param fenced whether an engine is declared; then no connection passes between nodes, because it
  *     may be that of an instance that has not ended yet
  * @param dialect the file that the operator edits, whose spelling messages use
+ * @param seal the same function on all nodes, and unknown to other users of their hosts
  */
 record RelaySettings(
     GatewayId gateway,
@@ -36,10 +38,11 @@ record RelaySettings(
     Limits limits,
     boolean explains,
     boolean fenced,
-    Dialect dialect) {
+    Dialect dialect,
+    ToLongFunction<String> seal) {
   static final String LOOPBACK = "127.0.0.1";
 
-  static RelaySettings of(GatewayConfig gateway, int port) {
+  static RelaySettings of(GatewayConfig gateway, int port, ToLongFunction<String> seal) {
     return new RelaySettings(
         gateway.id(),
         gateway.get(GatewayKeys.RELAY_LISTEN),
@@ -56,7 +59,8 @@ record RelaySettings(
         Limits.of(gateway.relayPlaces()),
         !gateway.driver().speaksTws(),
         gateway.find(GatewayKeys.ENGINE_SOCKET).isPresent(),
-        gateway.dialect());
+        gateway.dialect(),
+        seal);
   }
 
   /** Whether only another node's host has this address; nodes on one machine may share theirs. */

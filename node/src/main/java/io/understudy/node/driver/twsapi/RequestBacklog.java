@@ -116,6 +116,10 @@ final class RequestBacklog {
 
   /** The gateway's socket has all that has passed. */
   void delivered() {
+    if (leaving.stream()
+        .anyMatch(entry -> entry.request().filter(OrderMessages::orders).isPresent())) {
+      intake.passed();
+    }
     leaving.forEach(entry -> entry.taken().ifPresent(OrderIntake.Taken::close));
     leaving.clear();
   }

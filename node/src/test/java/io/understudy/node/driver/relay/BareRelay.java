@@ -40,7 +40,8 @@ final class BareRelay {
             Limits.of(256),
             /* explains= */ false,
             /* fenced= */ false,
-            Dialect.DAEMON);
+            Dialect.DAEMON,
+            String::hashCode);
     try (NettyRelays relays = new NettyRelays(guard);
         NettyRelay relay = relays.relay(settings, RelayTap.NONE)) {
       relay.open(new Epoch(1));

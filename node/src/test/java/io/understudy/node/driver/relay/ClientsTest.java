@@ -234,19 +234,22 @@ final class ClientsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "127.0.0.3, 10.77.0.20, client=10.77.0.20:50000 via=b",
-    "127.0.0.3, 2001:db8::20, client=[2001:db8::20]:50000 via=b",
-    "127.0.0.9, 10.77.0.20, client=127.0.0.9:"
+    "127.0.0.3, 10.77.0.20, true, client=10.77.0.20:50000 via=b",
+    "127.0.0.3, 2001:db8::20, true, client=[2001:db8::20]:50000 via=b",
+    "127.0.0.9, 10.77.0.20, true, client=127.0.0.9:",
+    "127.0.0.3, 10.77.0.20, false, client=127.0.0.3:"
   })
-  void onlyAConfiguredNodeMayNameAClient(String sender, String named, String logged)
-      throws Exception {
+  void onlyAConfiguredNodeMayNameAClient(
+      String sender, String named, boolean knowsSeal, String logged) throws Exception {
     peers = peer("b", STANDBY);
     var _ = serving(LONG);
     InetSocketAddress claimed = new InetSocketAddress(InetAddresses.forString(named), 50_000);
     Socket client = connect(sender, OWN);
     client.setTcpNoDelay(true);
 
-    for (byte part : ByteBufUtil.getBytes(ProxyHeader.naming(claimed, claimed))) {
+    for (byte part :
+        ByteBufUtil.getBytes(
+            ProxyHeader.naming(claimed, knowsSeal ? String::hashCode : String::length))) {
       client.getOutputStream().write(part);
     }
     client.getOutputStream().write('A');
@@ -309,7 +312,8 @@ final class ClientsTest {
                 new Limits(PLACES, Duration.ofMillis(2), LONG, firstByteMax, WAITING_MAX),
                 explains,
                 /* fenced= */ false,
-                Dialect.CLUSTER),
+                Dialect.CLUSTER,
+                String::hashCode),
             RelayTap.NONE);
     open.add(relay);
     return relay;

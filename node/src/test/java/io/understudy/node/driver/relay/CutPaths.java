@@ -54,7 +54,8 @@ final class CutPaths {
                     Limits.of(16),
                     false,
                     /* fenced= */ false,
-                    Dialect.DAEMON),
+                    Dialect.DAEMON,
+                    String::hashCode),
                 RelayTap.NONE)) {
       relay.open(new Epoch(1));
       new CutPaths(gateway).play();

@@ -101,7 +101,8 @@ final class EngineFenceTest {
   void theLeaderResetsWhatComesFromTheOtherNodesHost(boolean rest) throws Exception {
     NettyRelay leader = leader(LEADER, STANDBY, rest);
     InetSocketAddress named = new InetSocketAddress(TRADING_HOST, 50_000);
-    byte[] forged = Bytes.concat(ByteBufUtil.getBytes(ProxyHeader.naming(named, named)), ORDER);
+    byte[] forged =
+        Bytes.concat(ByteBufUtil.getBytes(ProxyHeader.naming(named, String::hashCode)), ORDER);
 
     for (byte[] first : List.of(ORDER, MARKED, forged)) {
       assertReset(send(STANDBY, LEADER, leaderPort, first));
@@ -151,7 +152,9 @@ final class EngineFenceTest {
   }
 
   private static boolean fenced(NodeConfig config) {
-    return RelaySettings.of(Iterables.getOnlyElement(config.gateways().values()), 5000).fenced();
+    return RelaySettings.of(
+            Iterables.getOnlyElement(config.gateways().values()), 5000, String::hashCode)
+        .fenced();
   }
 
   private NettyRelay leader(String own, String other, boolean rest) throws Exception {
@@ -193,7 +196,8 @@ final class EngineFenceTest {
                 Limits.of(16),
                 /* explains= */ rest,
                 fenced,
-                Dialect.CLUSTER),
+                Dialect.CLUSTER,
+                String::hashCode),
             RelayTap.NONE);
     opened.add(relay);
     return relay;

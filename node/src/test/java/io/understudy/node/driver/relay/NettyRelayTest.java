@@ -561,7 +561,8 @@ final class NettyRelayTest {
             limits,
             /* explains= */ false,
             /* fenced= */ false,
-            dialect),
+            dialect,
+            String::hashCode),
         tap);
   }
 

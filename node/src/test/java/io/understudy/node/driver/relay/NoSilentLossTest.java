@@ -202,7 +202,8 @@ final class NoSilentLossTest {
             Limits.of(16),
             /* explains= */ false,
             /* fenced= */ false,
-            Dialect.DAEMON),
+            Dialect.DAEMON,
+            String::hashCode),
         tap);
   }
 }

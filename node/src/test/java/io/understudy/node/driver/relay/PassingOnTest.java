@@ -269,15 +269,15 @@ final class PassingOnTest {
   }
 
   @Test
-  void theHeaderNamesBothEndsOfTheClientsConnection() throws Exception {
+  void theHeaderNamesTheClientInTheFormThatReleasedRelaysRead() throws Exception {
     b.passOn(to(gateway.address()));
     Socket client = connect(atB);
     client.getOutputStream().write('A');
 
     assertThat(HexFormat.of().formatHex(gateway.nextConnection().getInputStream().readNBytes(29)))
-        .isEqualTo(
-            "0d0a0d0a000d0a515549540a2111000c7f0000017f000001%04x%04x41"
-                .formatted(client.getLocalPort(), atB.getPort()));
+        .matches(
+            "0d0a0d0a000d0a515549540a2111000c7f000001.{8}%04x.{4}41"
+                .formatted(client.getLocalPort()));
   }
 
   @Test
@@ -316,7 +316,8 @@ final class PassingOnTest {
             new Limits(CONNECTIONS_MAX, Duration.ofMillis(20), Duration.ofMinutes(1), firstByteMax),
             explains,
             /* fenced= */ false,
-            Dialect.DAEMON),
+            Dialect.DAEMON,
+            String::hashCode),
         tap);
   }
 

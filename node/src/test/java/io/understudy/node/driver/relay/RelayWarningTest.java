@@ -86,7 +86,8 @@ final class RelayWarningTest {
                 Limits.of(1),
                 /* explains= */ false,
                 /* fenced= */ false,
-                Dialect.DAEMON),
+                Dialect.DAEMON,
+                String::hashCode),
             RelayTap.NONE);
     relay.open(SEVEN);
     end.run();

@@ -82,7 +82,8 @@ abstract class TappedRelay {
                 Limits.of(16),
                 /* explains= */ false,
                 /* fenced= */ false,
-                Dialect.DAEMON),
+                Dialect.DAEMON,
+                String::hashCode),
             new TwsTap(orders, ids, () -> refuses, () -> hold.hold()));
     relay.open(new Epoch(1));
   }

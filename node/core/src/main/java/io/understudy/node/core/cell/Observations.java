@@ -65,6 +65,7 @@ public record Observations(
     ImmutableMap<GatewayId, HeldSecrets> secrets,
     ImmutableMap<GatewayId, BooksState> books,
     ImmutableMap<GatewayId, RelayRecord.Refusals> refusals,
+    ImmutableMap<GatewayId, RelayRecord.Use> relayUse,
     ImmutableMap<EffectId, Observation> outcomes,
     ImmutableMap<EffectId, Integer> codeRequests,
     ImmutableMap<GatewayId, Integer> operatorCodes,
@@ -97,6 +98,7 @@ public record Observations(
         Optional.empty(),
         start,
         ImmutableSortedMap.of(),
+        ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
         ImmutableMap.of(),
@@ -138,6 +140,7 @@ public record Observations(
       case Observation.EngineProbed probed -> withOutcome(probed.effect(), probed).build();
       case Observation.SnapshotTaken taken -> withOutcome(taken.effect(), taken).build();
       case Observation.AccountRead read -> withAccount(read, now);
+      case Observation.RelayUsed used -> withRelayUse(put(relayUse, used.gateway(), used.use()));
       case Observation.RefusalsCounted counted ->
           withRefusals(put(refusals, counted.gateway(), counted.refusals()));
       case Observation.GatewayProbed probed ->

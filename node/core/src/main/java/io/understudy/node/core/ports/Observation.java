@@ -188,6 +188,10 @@ public sealed interface Observation {
   @Immutable
   record RefusalsCounted(GatewayId gateway, RelayRecord.Refusals refusals) implements Observation {}
 
+  /** Only for the status. */
+  @Immutable
+  record RelayUsed(GatewayId gateway, RelayRecord.Use use) implements Observation {}
+
   /** The files that the configuration refers to were checked; these cannot be used now. */
   @Immutable
   record InputsChecked(ImmutableList<UnusableInput> unusable) implements Observation {}

@@ -41,9 +41,14 @@ public record ReconciliationReport(
    *
    * @param booksAt when they were written; empty if there are none
    * @param carriedFrom the node whose source they come from; empty for this node's own source
+   * @param booksFailure why that source could not be read, so that the last known books stood in
    */
   @Immutable
-  public record Basis(Instant at, Optional<Instant> booksAt, Optional<NodeId> carriedFrom) {}
+  public record Basis(
+      Instant at,
+      Optional<Instant> booksAt,
+      Optional<NodeId> carriedFrom,
+      Optional<String> booksFailure) {}
 
   public ReconciliationReport {
     if (differing < discrepancies.size()) {

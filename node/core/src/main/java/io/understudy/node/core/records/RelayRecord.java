@@ -12,6 +12,7 @@ import java.util.Optional;
  *     an older relay would take that for the client's first bytes
  * @param refusesOrders whether programs can only read while its gate is open
  * @param readsInHalt whether programs can read although a halt keeps its gate shut
+ * @param use empty from a version that does not report it
  */
 @Immutable
 public record RelayRecord(
@@ -19,10 +20,11 @@ public record RelayRecord(
     boolean readsClientAddress,
     Refusals refusals,
     boolean refusesOrders,
-    boolean readsInHalt) {
+    boolean readsInHalt,
+    Optional<Use> use) {
   /** A relay for its own node alone. */
   public static final RelayRecord LOCAL =
-      new RelayRecord(Optional.empty(), false, Refusals.NONE, false, false);
+      new RelayRecord(Optional.empty(), false, Refusals.NONE, false, false, Optional.empty());
 
   /**
    * The connections that it has refused in the last five minutes, although a gate was open.
@@ -40,4 +42,8 @@ public record RelayRecord(
       this(full, silent, 0, Optional.empty());
     }
   }
+
+  /** The open connections to this node's gateway, and when the last order passed. */
+  @Immutable
+  public record Use(int connections, Optional<Instant> lastOrder) {}
 }

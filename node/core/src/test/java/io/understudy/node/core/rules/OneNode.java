@@ -56,6 +56,7 @@ import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.RelayRecord;
+import io.understudy.node.core.records.StandbyObstacle;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
@@ -543,6 +544,10 @@ final class OneNode implements CoordinationDriver.Listener {
 
   void engineIs(EngineStatus.Activity activity, EngineStatus.Health health) {
     engine = new EngineStatus(activity, health, "");
+  }
+
+  void trialFails() {
+    gateway = gateway.withObstacle(Optional.of(StandbyObstacle.TRIAL_FAILED.because("no browser")));
   }
 
   void programIs(String version) {

@@ -373,7 +373,8 @@ final class RecheckRulesTest {
         new ReconciliationReport(2, ImmutableList.of(), 0, -1)
             .with(orders)
             .with(
-                new ReconciliationReport.Basis(Instant.EPOCH, Optional.empty(), Optional.empty()));
+                new ReconciliationReport.Basis(
+                    Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty()));
     node.sees(new Observation.PositionsCompared(compare.id(), Optional.of(report), ""));
 
     for (int i = 0; i < 2; i++) {

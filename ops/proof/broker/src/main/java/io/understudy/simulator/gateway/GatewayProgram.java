@@ -164,8 +164,8 @@ public final class GatewayProgram implements AutoCloseable {
   private void obey(String order) {
     String[] words = order.split(" ", 2);
     switch (words[0]) {
-      case "hang" -> server.setHanging(true);
-      case "resume" -> server.setHanging(false);
+      case "hang" -> server.setHanging(Optional.of(words.length > 1 ? words[1] : ""));
+      case "resume" -> server.setHanging(Optional.empty());
       case "deaf" -> stopListening();
       case "stubborn" -> ignoreSigterm();
       case "exit" -> Runtime.getRuntime().halt(words.length > 1 ? Integer.parseInt(words[1]) : 1);

@@ -7,6 +7,7 @@ import io.understudy.simulator.http.WebSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /** The gateway towards its clients: local routes first, then what goes upstream. */
 final class GatewayServer {
@@ -16,7 +17,9 @@ final class GatewayServer {
   private final OwnSession session;
   private final Runnable onClear;
   private final GatewayLog log;
-  private volatile boolean hanging;
+
+  /** It answers no request whose path begins so. */
+  private volatile Optional<String> hanging = Optional.empty();
 
   GatewayServer(
       GatewayConfig config,
@@ -34,12 +37,12 @@ final class GatewayServer {
   }
 
   /** Stops or resumes answering, while connections are still accepted. */
-  void setHanging(boolean wanted) {
+  void setHanging(Optional<String> wanted) {
     hanging = wanted;
   }
 
   Answer answer(HttpRequest request) {
-    if (hanging) {
+    if (hanging.filter(request.path()::startsWith).isPresent()) {
       return new Answer.Hang();
     }
     if (config.addresses().filter(filter -> !filter.allows(request.remote())).isPresent()) {

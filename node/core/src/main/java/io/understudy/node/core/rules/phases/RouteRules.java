@@ -41,7 +41,8 @@ public final class RouteRules {
         cell.seen.refusals().getOrDefault(cell.gateway(), RelayRecord.Refusals.NONE),
         cell.refusesOrders(),
         (cell.gate() instanceof CellState.Open open && open.readsOnly())
-            || (cell.gate() instanceof CellState.Opening opening && opening.afterReads()));
+            || (cell.gate() instanceof CellState.Opening opening && opening.afterReads()),
+        Optional.ofNullable(cell.seen.relayUse().get(cell.gateway())));
   }
 
   private static Optional<Route> to(CellPass cell, NodeId leader) {
