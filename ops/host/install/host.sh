@@ -50,7 +50,7 @@ quietly() {
   local said waits=0
   # Through a file, because a pipe stays open in what the command leaves running.
   until said=$(log=$(mktemp); trap 'cat "$log"; rm -f "$log"' EXIT; "$@" </dev/null >"$log" 2>&1 || exit); do
-    [[ $said =~ 'Could not get lock'|'locked by another process' ]] || { tail -n 15 <<<"$said" >&2; return 1; }
+    [[ $said =~ 'Could not get lock'|dpkg.*' locked by ' ]] || { tail -n 15 <<<"$said" >&2; return 1; }
     ((waits++)) || echo "working: waiting for dpkg's lock, which another program holds; a new host often updates itself first"
     ((waits < 600)) || fail "another program has held dpkg's lock for 20 minutes; lslocks shows which. Run it again when that has ended"
     sleep 2

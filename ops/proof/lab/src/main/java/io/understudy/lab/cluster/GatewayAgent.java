@@ -49,11 +49,13 @@ public final class GatewayAgent implements AutoCloseable {
   static GatewayAgent start(LabWorld world, LabNode.Endpoints node) {
     Path folder = world.gatewayProgram(node.id(), Driver.EXTERNAL);
     Path script = world.installed().file(node.id(), "etc/understudy/engine-agent.sh");
-    var _ = PrivateFiles.write(folder.resolve("start"), startScript(world, node, folder));
     try {
+      Files.setPosixFilePermissions(
+          PrivateFiles.write(folder.resolve("start"), startScript(world, node, folder)),
+          PosixFilePermissions.fromString("rwx------"));
       Files.writeString(
           script.resolveSibling("engine-" + NAME + ".conf"),
-          "run=" + folder.resolve("run") + "\n",
+          "run=%s\npublished=127.0.0.1:%d\n".formatted(folder.resolve("run"), node.program()),
           StandardOpenOption.APPEND);
       byte[] played =
           Resources.toByteArray(Resources.getResource(GatewayAgent.class, "systemctl.sh"));

@@ -227,6 +227,17 @@ public record LabSettings(
         Shortcuts.ALL);
   }
 
+  /** The same with a gateway for each of these drivers, and without a second factor. */
+  static LabSettings together(ImmutableList<Driver> drivers) {
+    return loopback(
+        SecondFactor.NONE,
+        Start.FIRST_LEADS,
+        drivers,
+        ImmutableList.of("-Xmx128m"),
+        PATIENT,
+        Shortcuts.ALL);
+  }
+
   private static LabSettings loopback(
       SecondFactor secondFactor,
       Start start,

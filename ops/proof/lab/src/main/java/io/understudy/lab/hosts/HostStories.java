@@ -15,7 +15,7 @@ public final class HostStories {
               "boot", "a Debian with systemd for each host, and the internet", HostsSetup::boot),
           HostStory.vital(
               "install",
-              "each bundle's install.sh on a bare Debian, twice; a foreign bundle is refused",
+              "each bundle's install.sh without IPv6 and with dpkg busy, twice; what does not fit is refused",
               HostsSetup::install),
           HostStory.vital(
               "units-active",
@@ -83,6 +83,14 @@ public final class HostStories {
               "host-rebooted",
               "systemctl reboot on the leader's host: a logout likewise, then it comes back",
               HostsFaults::hostRebooted),
+          HostStory.of(
+              "library-updated",
+              "needrestart acts on all three voters at once, and that costs no login",
+              HostsUpdates::libraryUpdated),
+          HostStory.of(
+              "hosts-updated",
+              "the runbook updates and reboots them, for one switchover",
+              HostsUpdates::hostsUpdated),
           HostStory.of(
               "package-removed",
               "dpkg --remove understudy-node on the leader: likewise, and install.sh installs it"

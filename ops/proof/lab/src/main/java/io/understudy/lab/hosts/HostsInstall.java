@@ -72,6 +72,51 @@ final class HostsInstall {
     return script(host, "install.sh", "--debs", PACKAGES, "--secrets", SECRETS);
   }
 
+  /** Another program holds dpkg's lock until the script says that it waits. */
+  static void installWhileDpkgIsBusy(DebianHost host) {
+    String script =
+        """
+        exec 3< <(exec perl -MFcntl -e 'open F, ">>/var/lib/dpkg/lock-frontend"; $| = 1;
+          fcntl F, F_SETLKW, $lock = pack "ssx4qqix4", F_WRLCK, 0, 0, 0, 0 or die; print "$$\\n"; sleep' 2>&1)
+        read -r holder <&3
+        "$@" | while read -r line; do echo "$line"; [[ $line != *"waiting for dpkg's lock"* ]] || kill "$holder"; done
+        """;
+    Finished finished =
+        host.run(
+            INSTALL_LIMIT,
+            "bash",
+            "-euo",
+            "pipefail",
+            "-c",
+            script,
+            "busy",
+            BUNDLE + "/install.sh",
+            "--debs",
+            PACKAGES,
+            "--secrets",
+            SECRETS);
+    if (finished.exitCode() != 0 || !finished.output().contains("waiting for dpkg's lock")) {
+      throw new LabException(
+          host.id() + " did not wait for dpkg's lock and install: " + finished.output().strip());
+    }
+  }
+
+  /** A foreign runtime alone is refused before any change. It then stays beside the host's own. */
+  static void offerOtherArchitecture(DebianHost host) {
+    host.shell(
+        """
+        cd /root; mkdir -p other foreign; ln debs/*_all.deb other
+        dpkg-deb -e debs/understudy-runtime_*.deb foreign/DEBIAN
+        sed -i 's/^Architecture: .*/Architecture: riscv64/' foreign/DEBIAN/control
+        dpkg-deb -b foreign other; cp other/*_riscv64.deb debs
+        """);
+    Finished refused = anyhow(host, "install.sh", "--debs", "/root/other");
+    if (refused.exitCode() != 1 || !refused.output().contains("for its architecture")) {
+      throw new LabException(
+          host.id() + " did not refuse a foreign runtime: " + refused.output().strip());
+    }
+  }
+
   /** Replaces the bundle that lies on the host. */
   static void carry(HostsWorld world, DebianHost host) {
     Path target = host.disk(BUNDLE);

@@ -68,6 +68,8 @@ final class HostsSetup {
   static String install(HostsScene scene) {
     HostsWorld world = scene.world();
     for (DebianHost host : world.hosts()) {
+      host.shell(
+          "sysctl -qew net.ipv6.conf.all.disable_ipv6=1 net.ipv6.conf.default.disable_ipv6=1");
       HostsInstall.offerPackages(world, host);
       if (host.node()) {
         world.simulates(
@@ -78,7 +80,8 @@ final class HostsSetup {
     }
     DebianHost first = world.host("primary");
     expectRefusal(world, first);
-    world.hosts().parallelStream().forEach(host -> HostsInstall.install(world, host));
+    HostsInstall.offerOtherArchitecture(world.host("witness"));
+    world.hosts().parallelStream().forEach(HostsInstall::installWhileDpkgIsBusy);
     for (DebianHost node : world.nodes()) {
       Path books = world.folder().resolve("positions.json");
       var _ = PrivateFiles.write(books, LabPositions.expected());

@@ -6,7 +6,9 @@ state=inactive
 if [ -n "$pid" ] && grep -qsF "$here" "/proc/$pid/cmdline"; then state=active; fi
 case "$1 $state" in
   'show '*)
-    if [[ $* == *--value* ]]; then echo loaded; else printf 'Id=%s\nLoadState=loaded\nActiveState=%s\nType=simple\n' "${*: -1}" $state; fi ;;
+    if [[ $* == *ExecStart,* ]]; then echo "{ path=$here/start ; argv[]=$here/start }"
+    elif [[ $* == *--value* ]]; then if [ -e "$here/start" ]; then echo loaded; else echo not-found; fi
+    else printf 'Id=%s\nLoadState=loaded\nActiveState=%s\nType=simple\n' "${*: -1}" $state; fi ;;
   'start inactive')
     setsid bash "$here/start" </dev/null >>"$here/log" 2>&1 9>&- &
     echo $! >"$here/pid" ;;
