@@ -173,10 +173,6 @@ final class Copy {
       }
     }
 
-    long growth() {
-      return growth;
-    }
-
     /** Puts the batch on disk. */
     void commit(Note next) throws IOException {
       if (Stamp.in(next).isEmpty()) {

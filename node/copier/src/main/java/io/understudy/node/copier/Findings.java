@@ -53,7 +53,7 @@ final class Findings {
     if (!settings.nodes().isEmpty()
         && Files.exists(settings.store())
         && !Files.exists(settings.engine().resolve("started.conf"))) {
-      new TakeoverRoom(settings).require(Stamp.noteIn(settings.store().resolve("copied")), 0);
+      new TakeoverRoom(settings).require(Stamp.noteIn(settings.store().resolve("copied")));
     }
   }
 

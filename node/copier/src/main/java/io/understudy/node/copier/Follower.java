@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -18,6 +19,11 @@ final class Follower {
 
   /** How long a copy from a node without a copier counts as following. */
   private static final Duration FETCHED = Duration.ofSeconds(70);
+
+  /**
+   * So long, a copy for which there was no room is not transferred again. It may have shrunk then.
+   */
+  private static final Duration REFUSAL_KEPT = Duration.ofMinutes(5);
 
   final Settings.Node node;
 
@@ -31,6 +37,8 @@ final class Follower {
   private final Copy copy;
   private final Socket socket = new Socket();
   private final Thread thread = Thread.ofPlatform().name("follower").unstarted(this::run);
+  private Note refused = Note.EMPTY;
+  private long refusedAt;
   private volatile long linkedUntil = System.nanoTime();
 
   Follower(Settings settings, Copy copy, Settings.Node node, boolean fetches) {
@@ -40,7 +48,10 @@ final class Follower {
     this.node = node;
   }
 
-  void start() {
+  /** The former one has been stopped. */
+  void startAfter(Optional<Follower> former) {
+    refused = former.map(last -> last.refused).orElse(Note.EMPTY);
+    refusedAt = former.map(last -> last.refusedAt).orElse(0L);
     thread.start();
   }
 
@@ -65,7 +76,7 @@ final class Follower {
         Settings.requireUsable(folder);
       }
       TakeoverRoom room = new TakeoverRoom(settings);
-      room.require(Note.EMPTY, 0);
+      room.require(System.nanoTime() - refusedAt < REFUSAL_KEPT.toNanos() ? refused : Note.EMPTY);
       socket.bind(new InetSocketAddress(settings.address(), 0));
       socket.connect(
           new InetSocketAddress(node.address(), settings.port()), (int) CONNECTING.toMillis());
@@ -89,7 +100,11 @@ final class Follower {
     link.out.writeUTF(settings.gateway());
     link.out.writeUTF(node.user() + ":" + Files.readString(node.password()).strip());
     link.out.writeUTF(
-        Note.EMPTY.with("folder", roots).with("wants", fetches ? "copy" : "live").text());
+        Note.EMPTY
+            .with("folder", roots)
+            .with("except", settings.exclusions().patterns)
+            .with("wants", fetches ? "copy" : "live")
+            .text());
     link.out.flush();
     try {
       link.expectWell(link.in.readUnsignedByte());
@@ -100,6 +115,10 @@ final class Follower {
     } catch (LiveFolders.Emptied e) {
       // The engine may fill that folder again, and its next copy would replace this one.
       SetAside.keep(settings, copy.settle(), copy.note());
+      throw e;
+    } catch (IOException e) {
+      // This node's own obstacle comes first: a switchover would not overcome it.
+      room.require(copy.note());
       throw e;
     }
   }
@@ -120,11 +139,14 @@ final class Follower {
           if (mayLackWrites(next)) {
             SetAside.keep(settings, tree, copy.note());
           }
-          room.require(next, intake.growth());
+          refused = next;
+          refusedAt = System.nanoTime();
+          room.require(next);
+          refused = Note.EMPTY;
           intake.commit(next);
         } else {
           link.expectWell(tag);
-          room.require(copied.isDone() ? copy.note() : Note.EMPTY, 0);
+          room.require(copied.isDone() ? copy.note() : Note.EMPTY);
         }
         link.out.writeByte(Link.WELL);
         link.out.flush();
@@ -144,7 +166,7 @@ final class Follower {
   /** Whether that state went through a reboot after this node had made its copy. */
   private boolean mayLackWrites(Note next) {
     return next.number("lost") != copy.note().number("lost")
-        && Stamp.in(copy.note()).filter(own -> own.epoch() == next.number("lost")).isPresent();
+        && Stamp.in(copy.note()).filter(own -> own.epoch() <= next.number("lost")).isPresent();
   }
 
   private void confirmed(Duration time) {

@@ -154,10 +154,11 @@ final class Keeper {
             present -> present.node.equals(node) && present.fetches == fetches && present.runs())
         .filter(present -> present.linked() || !present.copied.isDone())
         .isEmpty()) {
+      Optional<Follower> former = follower;
       freeCopy();
       stopOffering();
       follower = Optional.of(new Follower(settings, copy, node, fetches));
-      follower.orElseThrow().start();
+      follower.orElseThrow().startAfter(former);
     }
     return follower.orElseThrow();
   }
@@ -202,9 +203,10 @@ final class Keeper {
   void feed(String node, Link link) throws IOException, InterruptedException {
     Note request = Note.of(link.in.readUTF());
     List<String> wanted = request.every("folder");
-    if (!wanted.containsAll(settings.folders())) {
+    if (!wanted.containsAll(settings.folders())
+        || !request.every("except").containsAll(settings.exclusions().patterns)) {
       throw new IOException(
-          "it has other folders; install the bundles of one cluster.yaml on both nodes");
+          "it has other folders or exclusions; install the bundles of one cluster.yaml on both nodes");
     }
     List<String> roots = settings.roots().stream().filter(wanted::contains).toList();
     if (request.one("wants").equals("copy")) {

@@ -43,11 +43,17 @@ final class LiveFolders {
     note = Stamp.noteIn(file);
     // A folder has not lost the files that were excluded since.
     if (!note.equals(Note.EMPTY) && !note.every("except").equals(settings.exclusions().patterns)) {
-      List<String> filled =
-          filled(
-              note.every("filled"),
-              folder -> settings.live().holdsFile(folder) || !new Tree("").holdsFile(folder));
+      List<String> filled = filled(note.every("filled"), folder -> !holdsOnlyExcluded(folder));
       keep(note.with("filled", filled).with("except", settings.exclusions().patterns));
+    }
+  }
+
+  private boolean holdsOnlyExcluded(String folder) {
+    try {
+      return !settings.live().holdsFile(folder) && new Tree("").holdsFile(folder);
+    } catch (IOException _) {
+      // Too many files, or a mount point. If they are state, the next offer notes them again.
+      return true;
     }
   }
 

@@ -24,18 +24,11 @@ final class TakeoverRoom {
     }
   }
 
-  /**
-   * Fails unless that copy could be put in place.
-   *
-   * @param pending what the store takes before that
-   */
-  void require(Note copy, long pending) throws IOException {
+  /** Fails unless that copy could be put in place. */
+  void require(Note copy) throws IOException {
     Note sizes = new Note(copy.every("room"));
     Map<Object, Long> needed = new HashMap<>();
-    add(
-        needed,
-        settings.store(),
-        pending + present.values().stream().mapToLong(Long::longValue).sum());
+    add(needed, settings.store(), present.values().stream().mapToLong(Long::longValue).sum());
     for (Map.Entry<String, Long> folder : present.entrySet()) {
       // A released version names no sizes.
       long growth = sizes.number(folder.getKey()) - folder.getValue();

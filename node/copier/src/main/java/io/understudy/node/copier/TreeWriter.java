@@ -75,6 +75,11 @@ final class TreeWriter implements Changes, Closeable {
       remove(path);
     }
     try (Descriptor parent = tree.parentOf(path)) {
+      // Excluded files have kept a folder there.
+      if (!there && !tree.exclusions().patterns.isEmpty() && tree.stat(path).isPresent()) {
+        parent.call(
+            "renameat", name, parent.number(), name + ".former-" + System.currentTimeMillis());
+      }
       if (entry.kind() == Kind.LINK) {
         if (!there) {
           Linux.call(path, "symlinkat", entry.target(), parent.number(), name);

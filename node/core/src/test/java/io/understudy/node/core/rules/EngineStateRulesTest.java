@@ -17,6 +17,7 @@ import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.records.GuardedWrite;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
 import io.understudy.node.testing.SampleEngine;
@@ -96,6 +97,21 @@ final class EngineStateRulesTest {
     a.foldersAre(new StateStatus(Optional.of(COPY), false, Optional.of(COPY)));
     a.ends(Effect.PlaceState.class);
     assertThat(a.asked(Effect.StartEngine.class).clean()).isFalse();
+  }
+
+  @Test
+  void aLeaderThatCannotFetchLeavesTheEngineToTheStandby() throws Exception {
+    OneNode a = rebooted(COPY.epoch(), AfterCrash.IF_CURRENT, B);
+    standbyReturns(a);
+    a.fails(Effect.FetchCopy.class);
+    a.waits(COPY_TIMEOUT.multipliedBy(2));
+    assertThat(a.record().engine().orElseThrow().sentence()).contains("understudy failover");
+
+    for (int second = 0; second < 250 && a.phase() == Phase.SERVING; second++) {
+      a.waits(Duration.ofSeconds(1));
+    }
+    assertThat(a.record().reason().sentence()).contains("the engine keeps failing");
+    neitherStartsNorOffers(a);
   }
 
   @Test

@@ -52,7 +52,7 @@ final class EngineMutantsTest {
         new Mutant(
             "a standby that was not in step starts it",
             Promise.NO_WORSE_THAN_REBOOT,
-            25,
+            80,
             CHOICE,
             "engine.inStep() && best.equals(folders.copy())",
             "best.isPresent()"),
@@ -73,21 +73,21 @@ final class EngineMutantsTest {
         new Mutant(
             "a leader that has rebooted starts it on its own disk",
             Promise.NO_WORSE_THAN_REBOOT,
-            5,
+            40,
             CHOICE,
             "standbys.isEmpty() || !engine.holds()",
             "standbys.isEmpty() || engine.holds()"),
         new Mutant(
             "a holder that has rebooted offers its own disk",
             Promise.NO_WORSE_THAN_REBOOT,
-            5,
+            40,
             "core/rules/engine/EnginePass.java",
             "holds() && betterCopies().isEmpty()",
             "holds()"),
         new Mutant(
             "it starts on folders that have lost their files",
             Promise.NO_WORSE_THAN_REBOOT,
-            430,
+            110,
             CHOICE,
             "if (engine.holds() && engine.copier().emptied().isPresent()) {",
             "if (engine.holds() && engine.copier().pausedPerMille() < 0) {"));

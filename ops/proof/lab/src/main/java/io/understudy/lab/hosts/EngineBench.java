@@ -68,6 +68,9 @@ final class EngineBench {
     System.out.printf(
         "an excluded log of 1 GB, 20 lines a second: an order waits %.1f ms on average, and %.1f ms without it; ratio %.2f%n",
         with, without, with / without);
+    if (Recorders.metric(leader, "standbys_in_step") != 1) {
+      throw new LabException("The excluded log has put the standby out of step");
+    }
   }
 
   /** Files of 1 KB. The folders and the database count too, as they do for the limit. */

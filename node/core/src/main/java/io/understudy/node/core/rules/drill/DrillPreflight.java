@@ -16,6 +16,7 @@ import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.ServerView;
+import io.understudy.node.core.records.EngineView;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import java.time.Duration;
@@ -130,6 +131,13 @@ public final class DrillPreflight {
 
   private static PreflightCheck standby(CellPass cell, DrillPlan plan) {
     Optional<NodeId> target = plan.target().or(cell::bestElsewhere);
+    // Such a standby is ready for a switchover alone.
+    Optional<String> noCopy =
+        target
+            .flatMap(cell::cellAt)
+            .flatMap(EngineView::of)
+            .flatMap(EngineView::copyFailure)
+            .filter(_ -> plan.kind().silences());
     boolean ready =
         target
             .filter(node -> !node.equals(cell.node.self()))
@@ -138,7 +146,7 @@ public final class DrillPreflight {
             .isPresent();
     return check(
         "STANDBY_NOT_READY",
-        ready,
+        ready && noCopy.isEmpty(),
         target.map(node -> "node " + node + " is ready to take over").orElse(""),
         target
             .map(node ->
@@ -146,7 +154,7 @@ public final class DrillPreflight {
                     + node
                     + " is not ready to take over: "
                     + cell.cellAt(node)
-                        .map(there -> there.reason().sentence())
+                        .map(there -> noCopy.orElse(there.reason().sentence()))
                         .orElse("it is not registered")
                     + "; wait until it is")
             .orElse("no other node is ready to take over: wait until one is"));

@@ -207,7 +207,7 @@ public final class EnginePass {
   }
 
   /** One of those that reports such a copy. */
-  Optional<NodeId> lender() {
+  public Optional<NodeId> lender() {
     return betterCopies().stream().filter(node -> copyAt(node).isPresent()).findFirst();
   }
 

@@ -103,6 +103,9 @@ public final class EngineReport {
   }
 
   private static String advice(EnginePass engine) {
+    if (engine.lender().isPresent()) {
+      return "; `understudy failover` leaves the engine to that node";
+    }
     if (engine.copier().emptied().isPresent()) {
       return "; mount or restore it, or use the standby's copy with `understudy failover --force`";
     }

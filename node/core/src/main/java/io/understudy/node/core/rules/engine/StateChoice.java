@@ -8,6 +8,7 @@ import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineSettings.AfterCrash;
 import io.understudy.node.core.engine.StateStamp;
 import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -68,7 +69,13 @@ sealed interface StateChoice {
     }
     StateStatus folders = engine.folders().orElseThrow();
     if (engine.holds()) {
-      return asItEnded(engine);
+      Optional<Epoch> epoch = engine.holder().map(EngineHolder::epoch);
+      boolean fetched =
+          folders
+              .copy()
+              .filter(copy -> epoch.equals(Optional.of(copy.epoch())) && !copy.last())
+              .isPresent();
+      return fetched ? new Start(false) : asItEnded(engine);
     }
     return engine.holder().isEmpty() && folders.stamps().findAny().isEmpty()
         ? first(engine, folders)
@@ -101,8 +108,9 @@ sealed interface StateChoice {
       return Optional.empty();
     }
     NodeId standby = engine.lender().orElse(standbys.getFirst());
+    boolean comes = there.isPresent() && engine.copying().failure().isEmpty();
     return Optional.of(
-        late
+        late && !comes
             ? new Refuse(
                 "it could repeat orders: this host may have lost writes when it went down, and cannot fetch the better copy from node %s yet"
                     .formatted(standby))

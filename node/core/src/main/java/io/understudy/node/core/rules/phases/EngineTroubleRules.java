@@ -82,7 +82,9 @@ public final class EngineTroubleRules {
       case RUNNING -> unhealthy(engine);
       case UNKNOWN, STOPPING -> engine.run().instance().isEmpty();
       case WAITING -> !engine.cell.due(engine.term().restarts().startAt());
-      case IDLE, NEEDS_OPERATOR, STARTING -> false;
+      // The standby has the better state, and this node cannot fetch it.
+      case NEEDS_OPERATOR -> engine.lender().isPresent();
+      case IDLE, STARTING -> false;
     };
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a takeover needs beyond a sound copy: owners, room, the better state, and no logs. */
 @SystemTier
-final class TakeoverTest {
+final class StateTakeoverTest {
   @TempDir private Path directory;
 
   private String run(String script) throws Exception {
@@ -98,16 +98,17 @@ final class TakeoverTest {
                 start alpha && start beta && follow alpha beta 1 && crash alpha && crash beta
                 printf 'except %s\\n' '*.log' /mnt/engine/state/ticks | tee -a alpha/settings >>beta/settings
                 echo own | tee $B/{a.log,gone/b.log,gone/old} >/dev/null && truncate -s 1G $A/a.log
+                mkdir $B/moved && touch $B/moved/c.log && ln -s /elsewhere $A/moved
                 mount -t tmpfs ticks $A/ticks && start alpha && start beta && follow alpha beta 2
                 copy() { must alpha flush beta && ask beta status | grep -o 'copy [^|]*'; }
                 before=$(copy) && echo 2 | tee -a $A/{a.log,new.log,ticks/b} >/dev/null && [ "$(copy)" = "$before" ] && echo same
-                place beta 2 && (cd $B && find * | sort | xargs) && cat $B/a.log && find beta/store -name '*.log' | wc -l
+                place beta 2 && (cd $B && find * | tr -d 0-9 | LC_ALL=C sort | xargs) && cat $B/a.log && find beta/store -name '*.log' | wc -l
                 """))
         .isEqualTo(
             """
             same
             end
-            a.log gone gone/b.log orders ticks
+            a.log gone gone/b.log moved moved.former- moved.former-/c.log orders ticks
             own
             0
             """);
