@@ -6,14 +6,18 @@
 #       look                          stopped, starting, running, stopping, failed or unknown, and then a detail. It also restarts the services
 #                                     that have ended; the detail then begins with "failing: ", and for a minute afterwards with "recovering: "
 #       images                        ok, and SERVICE=DIGEST of each image, as of the last minute
+#       undeclared                    ok, and the places that may hold state while engine.state is absent, as of the last hour; or unknown
 #       start EPOCH clean|unclean     ok, once the start has begun
 #       skipped                       ok, and the jobs that were due between its last end and this start, and will not run
 #       jobs_ran SECONDS              its timers have run until then on some node; ok, and the newest such time unless its state has that
 #       finish                        stops its timers; busy while a job runs, and then ok
 #       stop                          ok, once the end was observed
 #   engine-agent.sh GATEWAY release   after that connection, however it ended: stops the engine if the connection had started it
-#   engine-agent.sh GATEWAY check     for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, separated by tabs
-#   engine-agent.sh GATEWAY preview   the same from a bundle that is not installed yet, without what its installation corrects
+#   engine-agent.sh GATEWAY check     for install.sh and the doctor; prints FINDING, SENTENCE and REMEDY, separated by tabs.
+#                                     A line "Tool" has facts instead, which AgentReport judges
+#   engine-agent.sh GATEWAY preview   the same from a bundle that is not installed yet, without what its installation corrects. It adds
+#                                     Place, "SERVICE IMAGE" and PATH for all that the engine can write to
+#   engine-agent.sh GATEWAY restore   from a bundle, after uninstall.sh: starts it as its owner does
 #   engine-agent.sh GATEWAY volumes   for install.sh; prints NAME PROJECT KEY of each named volume of the state that is missing
 #
 # As GATEWAY.gateway it runs the user's own IB Gateway instead, see engine-gateway.sh.
@@ -51,13 +55,13 @@ STEADY_SECONDS=60
 # After a run of this length, its pauses begin again.
 RAN_SECONDS=20
 STARTER='' HOLD=''
-own_service='' gateway_service='' gateway_units=() state=() peers=()
+own_service='' gateway_service='' gateway_units=() state=() recorded=() unadopted='' lacks_state=false no_state='^- ' supplied='' other_ports='' peers=()
 run='' placing='' slice='' compose='' relay_host='' relay_port='' stop_seconds=0 units=()
 
 # shellcheck source=/dev/null
 read_declared() { . "$HERE/engine-$GATEWAY.conf"; }
 # shellcheck source=/dev/null
-read_started() { slice='' gateway_service=''; . "$run/started.conf" 2>/dev/null || read_declared; }
+read_started() { slice='' gateway_service='' recorded=(); . "$run/started.conf" 2>/dev/null || read_declared; }
 
 answer() {
   local text=${*//[^[:print:]]/ }
@@ -72,6 +76,8 @@ now() { # in hundredths of a second, by a clock that nobody sets
 }
 
 is_own_gateway() { [[ $GATEWAY == *.gateway ]]; }
+# Until the first login, what runs is its owner's: the agents neither see nor touch it.
+is_unadopted() { [[ -e $unadopted && -z ${ADOPTING:-} ]]; }
 has_units() { [ ${#units[@]} -gt 0 ]; }
 has_compose() { [ -n "$compose" ]; }
 
@@ -83,7 +89,7 @@ variables() { # EPOCH HANDOVER
 # Prints a line for each unit or container: up, rising, falling, done (ended as it should) or down, and then a detail. That of "down" begins
 # with the name by which it is restarted. A line "shaky" reports a failure after which this agent restarts nothing, and "again" a unit that
 # systemd has just restarted.
-all_parts() { { ! has_units || units_parts; } && { ! has_compose || compose_parts; }; }
+all_parts() { is_unadopted || { { ! has_units || units_parts; } && { ! has_compose || compose_parts; }; }; }
 list_parts() { all_parts; }
 alive() { grep -qE '^(up|rising|falling)' <<<"$1"; } # PARTS
 first() { sed -n "s/^$1 \(..*\)/\1/p" <<<"$2" | head -n 1; } # STATE PARTS
@@ -181,6 +187,16 @@ images() {
     { find_compose && resolve && image_digests >"$run/images.next" && mv "$run/images.next" "$run/images"; } >/dev/null 2>&1 &
   fi
 }
+undeclared() {
+  local file=$run/undeclared
+  read_declared
+  if $lacks_state; then answer "$(cat "$file" 2>/dev/null || echo unknown)"; else answer ok; return; fi
+  [[ $compose -nt $file.begun || -z $(find "$file.begun" -newer "$HERE/engine-$GATEWAY.conf" -mmin "-$([ -e "$file" ] && echo 60 || echo 1)" 2>/dev/null) ]] || return 0
+  mkdir -p "$run" && touch "$file.begun"
+  { nice bash "$0" "$GATEWAY" preview | awk -F'\t' -v no_state="$no_state" '$1 ~ /^(EngineMissing|ToolFailed)$/ { blind = 1 }
+    $1 == "Place" && ($2 " " $3) !~ no_state && !seen[$3]++ { all = all (all ? "," : " ") $3 } END { print "ok" all; exit blind && !all }' >"$file.next" &&
+    mv "$file.next" "$file"; } >/dev/null 2>&1 &
+}
 
 ended() {
   local parts
@@ -221,16 +237,13 @@ begin() {
   local said
   rm -rf "$run"/{failing,crashed,skipped}
   # The project first, because a timer's job needs its override.
-  if said=$({ { ! has_compose || compose_start; } && { ! has_units || units_start; }; } 2>&1); then
-    [ -z "$said" ] || printf '%s\n' "$said" >&2
-  else
-    printf '%s\n' "$said" >&2
+  said=$({ { ! has_compose || compose_start; } && { ! has_units || units_start; }; } 2>&1) ||
     echo "it could not be started: $(last_line <<<"$said")" >"$run/failure"
-  fi
+  [ -z "$said" ] || printf '%s\n' "$said" >&2
   rm -f "$run/starting"
 }
 start() { # EPOCH HANDOVER
-  if ! lock "$LOCK_SECONDS" || [ -e "$run/started.conf" ]; then
+  if ! lock "$LOCK_SECONDS" || is_unadopted || [ -e "$run/started.conf" ]; then
     answer "error: its previous run has not ended yet"
   elif [ -e "$placing" ]; then
     answer "error: its state is only partly in place"
@@ -269,15 +282,21 @@ serve() {
     if [[ $line =~ ^start\ ([1-9][0-9]{0,18})\ (clean|unclean)$ ]]; then
       start "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
       ! is_own_gateway || hold 2000 >/dev/null
-    elif [[ $line =~ ^jobs_ran\ (0|[1-9][0-9]{0,10})$ ]] || { is_own_gateway && [[ $line =~ ^(ready|(hold|stop)\ (0|[1-9][0-9]{0,8}))$ ]]; }; then
+    elif [[ $line =~ ^jobs_ran\ (0|[1-9][0-9]{0,10})$ ]] || { is_own_gateway && [[ $line =~ ^(ready|adopt|log|(hold|stop)\ (0|[1-9][0-9]{0,8}))$ ]]; }; then
       "${line% *}" "${line#* }"
-    elif [[ $line =~ ^(look|images|skipped|finish|stop)$ ]]; then
+    elif [[ $line =~ ^(look|images|undeclared|skipped|finish|stop)$ ]]; then
       "$line"
     else
       answer "error: unknown request '$line' (expected: look, images, skipped, finish, stop, or start EPOCH clean|unclean)"
       return
     fi </dev/null
   done
+}
+
+# shellcheck disable=SC2086 # One word for each.
+restore() {
+  run=$HERE slice=''
+  { ! has_compose || { find_compose && resolve && { [ -z "$SERVICES" ] || "${COMPOSE[@]}" up --detach --no-build "${NO_PULL[@]}" $SERVICES; }; }; } && { ! has_units || units_start; }
 }
 
 ours() { [ "$(cat "$run/wanted" 2>/dev/null)" = "$CONNECTION" ]; }
@@ -288,8 +307,8 @@ release() {
   ! ours || end_engine
 }
 
-if [[ ! $GATEWAY =~ ^[a-z][a-z0-9-]*(\.gateway)?$ || ! ${2:-} =~ ^(serve|release|check|preview|volumes)$ ]]; then
-  echo "usage: ${0##*/} GATEWAY serve|release|check|preview|volumes" >&2
+if [[ ! $GATEWAY =~ ^[a-z][a-z0-9-]*(\.gateway)?$ || ! ${2:-} =~ ^(serve|release|check|preview|volumes|restore)$ ]]; then
+  echo "usage: ${0##*/} GATEWAY serve|release|check|preview|volumes|restore" >&2
   exit 2
 fi
 read_declared || exit 1

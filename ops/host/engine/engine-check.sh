@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154,SC2153,SC2016 # What is set in engine-agent.sh and its configuration is used here, and jq has variables.
 # For engine-agent.sh beside it: whether the engine would run here as it does by hand, and only when the daemon starts it. Sourced, not run.
 
-PREVIEW=false
+PREVIEW=false PLACES=false
 VOLUMES=/var/lib/docker/volumes
 # How units, programs and images of IBKR's gateways and their login tools are called.
 GATEWAY_NAMES='(^|[^a-z0-9])(ibc|ibcstart|ibcalpha|ibcontroller|ib[-_]?gateway|ibkr[-_](gateway|docker)|gatewaystart|twsstart|clientportal|ibeam|ibga|ibg-controller|ibctl|extrange/ibkr)(-docker)?([^a-z0-9_-]|$)'
@@ -10,7 +10,14 @@ is_gateway() { [[ ${1,,} =~ $GATEWAY_NAMES ]]; } # TEXT
 is_gateway_unit() { [[ " ${gateway_units[*]} " == *" $1 "* ]]; } # UNIT
 within_folder() { [[ $1/ == "$2"/* ]]; } # PATH FOLDER
 moves() { local folder; for folder in "${state[@]}"; do ! within_folder "$1" "$folder" || return 0; done; return 1; } # PATH
-left_behind() { finding EngineLeftBehind "$1, which does not move with the engine." "$2"; } # SENTENCE REMEDY
+# Reports what a service can write to. The service "-" has what belongs to each node.
+place() { # SERVICE IMAGE PATH
+  local name=$3
+  ! $PLACES || finding Place "$1 $2" "$3"
+  [[ ! $3 =~ ^$VOLUMES/(.*)/_data$ ]] || name="the volume ${BASH_REMATCH[1]}"
+  [[ "$*" =~ $no_state ]] || moves "$3" || finding EngineLeftBehind "$1 may write to $name, which does not move with the engine." \
+    "if the engine needs it after a takeover, keep it in a folder or a named volume of engine.state"
+}
 
 # ---- Units
 
@@ -85,9 +92,6 @@ check_timer() { # TIMER
   else
     finding EngineTimer "If a takeover interrupts $job, it does not run again until $1 is next due." "let the timer fire several times, and record in the state that the job is done"
   fi
-  if [[ -z $slice && ${#peers[@]} -gt 0 && $(property TimersCalendar "$1") == *OnCalendar* ]]; then
-    finding EngineTimer "Without engine.state, a job of $1 that is due during a takeover is skipped, and nothing reports that." "add a folder to engine.state, even an empty one"
-  fi
   if has_compose && [[ $command != *compose\ * ]]; then
     finding EngineTimer "$job does not call Compose itself, so a container that it runs also runs at each start of the engine." "give such a container a profile"
   elif has_compose && [[ $command =~ compose\ ([^\;]*\ )?(-f|--file)[\ =][^\;]*\ (run|up)\  ]]; then
@@ -96,12 +100,22 @@ check_timer() { # TIMER
 }
 check_folders() { # SERVICE
   local folder
-  for folder in $(property StateDirectory "$1" | sed -E 's,([^ :]+)[^ ]*,/var/lib/\1,g') $(property ReadWritePaths,BindPaths "$1"); do
-    folder=${folder#[-+]}
-    folder=$(realpath -m -- "${folder%%:*}")
-    [[ $folder == /run/* ]] || moves "$folder" || left_behind "$1 may write to $folder" "add it to engine.state if the engine needs it after a takeover"
+  for folder in $(property StateDirectory "$1" | sed -E 's,([^ :]+)[^ ]*,/var/lib/\1,g') $(property "ReadWritePaths,BindPaths$(! $lacks_state || has_compose || echo ,WorkingDirectory)" "$1"); do
+    folder=${folder#[-+!]}
+    [[ $folder != /* ]] || place "$1" - "$(realpath -m -- "${folder%%:*}")"
   done
+  # Docker's daemon starts a container, so it lies outside the unit's slice.
+  [[ -z $slice || ! $(property ExecStart "$1") =~ docker\ (container\ )?run\ .*|docker[\ -]compose\ .* || ${BASH_REMATCH[0]} == *--cgroup-parent?"$slice"* || ${BASH_REMATCH[0]}:$compose == docker?compose*:/* ]] ||
+    unpaused "The container of $1" "add --cgroup-parent=$slice to docker run, or declare its project as engine.compose"
 }
+unpaused() { finding EngineUnpaused "$1 is not paused for a copy, so a standby may lack what it writes to the state." "$2"; } # WHO REMEDY
+# The mode of such a link says whether its file is open for writing.
+check_writers() {
+  local folder pid
+  for pid in $(for folder in "${state[@]}"; do find /proc/[0-9]*/{fd,map_files} -lname "$folder/*" -perm -u=w; done | cut -d/ -f3 | sort -u); do
+    grep -qE "/($slice|understudy-copier)" "/proc/$pid/cgroup" || [ $? != 1 ] || unpaused "Process $pid ($(<"/proc/$pid/comm"))" "make it a part of the engine, or let it write elsewhere"
+  done
+} 2>/dev/null
 # Where a program writes is not known. A unit can only name the folder, or one above it.
 check_state_of_units() {
   local folder path text
@@ -156,9 +170,9 @@ check_caller() { # what Compose resolves, and its warnings
   # Compose takes what follows a $ in a password for a variable, so only the usual kind of name is shown.
   names=$({ sed -nE 's/.*The [\\"]*([A-Za-z0-9_]+)[\\"]* variable is not set.*/\1/p' <<<"$2" | sed -E '/^[A-Z][A-Z_]+[0-9]?$/!s/.*/(a-name-after-a-$)/'
     query "$PROJECT" 'services.value.environment | objects | to_entries[] | select(.value == null).key'; } | sort -u | xargs)
-  [ -z "$names" ] || depends_on_caller "The project takes $names from the shell of whoever starts it." "set each in $FOLDER/.env, even if only as NAME=; docker compose config names all"
+  [ -z "$names" ] || finding "$(is_recorded && echo EngineUnset || echo EngineDependsOnCaller)" "The project takes $names from the shell of whoever starts it." "set each in $FOLDER/.env, even if only as NAME=; docker compose config names all"
   names=$(mounts_its_state) || depends_on_caller "$names" "write that folder in full in the compose file, in place of ~ or HOME"
-  if [ -z "$(owner)" ] && [ "$1" != "$(HOME=/home/other USER=other LOGNAME=other resolved 2>/dev/null)" ]; then
+  if ! is_recorded && [ -z "$(owner)" ] && [ "$1" != "$(HOME=/home/other USER=other LOGNAME=other resolved 2>/dev/null)" ]; then
     depends_on_caller "The project uses ~, HOME or USER, and it is not known who starts it." \
       "write those values in full, or give $compose to the user who starts it, who must be in the group docker"
   fi
@@ -168,7 +182,7 @@ check_caller() { # what Compose resolves, and its warnings
     names=$(query "$all" 'services | select(.value.profiles).key' | grep -vxFf <(job_services "$all" | cut -d' ' -f1) | xargs)
     [ -z "$names" ] || depends_on_caller "Whether $names runs depends on the option --profile." "set COMPOSE_PROFILES in $FOLDER/.env to your profiles, or to nothing"
   fi
-  if [[ ${compose##*/} =~ ^(docker-)?compose\.ya?ml$ ]] && [ "$1" != "$(as_json 2>/dev/null)" ]; then
+  if ! is_recorded && [[ ${compose##*/} =~ ^(docker-)?compose\.ya?ml$ ]] && [ "$1" != "$(as_json 2>/dev/null)" ]; then
     depends_on_caller "In $FOLDER, Compose runs another project than ${FILES[*]}." "name its first file in engine.compose, or correct COMPOSE_FILE in .env"
   fi
   names=$(job_services "$WHOLE" | awk '$2 { print $1 }' | grep -xFf <(query "$1" 'services | select(.value | lasting | not).key') | sort -u | xargs)
@@ -192,7 +206,7 @@ check_containers() { # INVENTORY
     $PREVIEW || [ "$policy" = no ] || finding EngineUnguarded "The container $name has the restart policy $policy, so it could start at boot." "${COMPOSE[*]} down"
     IFS='|' read -r project files variables < <(containers 4 inspect --format \
       "{{index .Config.Labels \"$LABEL.project\"}}|{{index .Config.Labels \"$LABEL.project.config_files\"}}|{{index .Config.Labels \"$LABEL.project.environment_file\"}}" "$name")
-    if [[ $files != /* || $files == *"$run/override.yaml"* ]]; then continue; fi
+    if is_recorded || [[ $files != /* || $files == *"$run/override.yaml"* ]]; then continue; fi
     if [[ $files != "$(IFS=,; echo "${FILES[*]}")" || $project != "$(query "$PROJECT" '.name // $own' --arg own "$project")" || ${variables:-/.env} != */.env ]]; then
       depends_on_caller "The project was last started as $project from $files${variables:+ with $variables}, which is not what Compose takes by itself." \
         "put COMPOSE_FILE, COMPOSE_PROJECT_NAME and your variables into $FOLDER/.env; or remove those containers if they are outdated"
@@ -213,7 +227,7 @@ check_images() {
       is_gateway "${image%%[:@]*}" || finding EngineMissing "The image $image is not on this host, so $service cannot start here." "${COMPOSE[*]} pull, or build"
     fi
     for path in $volumes; do
-      cut -f1,4 <<<"$MOUNTS" | grep -qxF "$service"$'\t'"$path" || left_behind "The image of $service keeps $path in a volume without a name" "mount a named volume there, and add it to engine.state"
+      cut -f1,4 <<<"$MOUNTS" | grep -qxF "$service"$'\t'"$path" || place "$service" "$image" "a volume without a name at $path"
     done
   done < <(images_used)
   if $PREVIEW || [ ${#peers[@]} -eq 0 ]; then return; fi
@@ -244,39 +258,30 @@ check_network() {
     finding EngineCutOff "The network $network is not the bridge $bridge, so its containers cannot reach the relay." "remove other containers from it, then run understudy failover"
   fi
 }
-# Prints SERVICE, the volume's name or "-", the folder on the host or "-", the target, and rw or ro. The older programs print a mount as one text.
+# Prints SERVICE, the volume's name or "-", the folder on the host or "-", the target, rw or ro, and the image. The older programs print a mount as one text.
 mounts() {
-  query "$PROJECT" '. as $project | services | .key as $service | .value.volumes[]?
+  query "$PROJECT" '. as $project | (services, {key: "-", value: .gateway}) | .key as $service | .value.image as $image | .value.volumes[]?
     | if type == "string" then split(":") | (if length == 1 then [null] + . else . end)
         | {source: .[0], target: .[1], read_only: (.[2] // "" | test("\\bro\\b")), type: (if .[0] // "" | test("^[/.~]") then "bind" else "volume" end)} else . end
     | select(.type == "bind" or .type == "volume")
     | (if .type == "volume" and .source then $project.volumes[.source] // {} else {} end) as $volume
     | (if .type == "volume" and .source then $volume.name // "\($project.name // $folder)_\(.source)" else null end) as $name
     | [$service, $name // "-", if .type == "bind" then .source elif $volume.driver_opts.o // "" | test("bind") then $volume.driver_opts.device
-        elif $name then "\($volumes)/\($name)/_data" else "-" end, .target, if .read_only then "ro" else "rw" end] | @tsv' --arg volumes "$VOLUMES"
+        elif $name then "\($volumes)/\($name)/_data" else "-" end, .target, if .read_only then "ro" else "rw" end, $image // "-"] | @tsv' --arg volumes "$VOLUMES"
 }
-writers() { awk -F'\t' -v what="$1" -v field="$2" '$field == what && $5 == "rw" { print $1 }' <<<"$MOUNTS" | uniq | paste -sd, | sed 's/,/, /g'; } # VALUE FIELD
 check_mounts() {
-  local service name source path target mode folder real
+  local service name path target mode image folder real
   local -A used=()
-  while IFS=$'\t' read -r service name source target mode; do
+  while IFS=$'\t' read -r service name path target mode image; do
     [ -n "$service" ] || continue
-    path=$source
-    [ "$path" = - ] || path=$(realpath -m -- "$path")
+    if [ "$path" = - ]; then path="a volume without a name at $target"; else path=$(realpath -m -- "$path"); fi
     if [[ $path == "$VOLUMES"/* ]] && real=$(containers 4 volume inspect --format '{{.Mountpoint}}' "$name" 2>/dev/null); then path=${real:-$path}; fi
     for folder in "${state[@]}"; do
       if within_folder "$path" "$folder" || within_folder "$folder" "$path"; then used[$folder]=yes; fi
     done
-    if [[ $mode == ro || -S $path || $path =~ ^/(dev|proc|run|sys)(/|$) ]] || moves "$path"; then
-      continue
-    elif [ "$path" = - ]; then
-      left_behind "$service keeps $target in a volume without a name" "give it a name, and add that to engine.state"
-    elif [[ $path == "$VOLUMES"/*/_data && $name != - ]]; then
-      left_behind "$(writers "$name" 2) may write to the volume $name" "add $name to engine.state if the engine needs it after a takeover"
-    else
-      left_behind "$(writers "$source" 3) may write to $path" "add its folder to engine.state if the engine needs it after a takeover, or mount it with :ro"
-    fi
+    [[ $mode == ro || -S $path ]] || place "$service" "$image" "$path"
   done <<<"$MOUNTS"
+  for path in "${FILES[@]}" $(tr , ' ' <<<"${COMPOSE_ENV_FILES:-$FOLDER/.env}"); do place - - "$(realpath -m -- "$path")"; done
   for folder in "${state[@]}"; do
     if [ -n "${used[$folder]:-}" ] || { has_units && [[ $(ask_systemd cat "${units[@]}" "${JOBS[@]}" 2>/dev/null) == *"$folder"* ]]; }; then
       continue
@@ -342,16 +347,18 @@ compose_check() (
 
 check() {
   declare -gA FOLLOWED=()
+  ! is_unadopted || PREVIEW=true
   find_jobs 2>/dev/null || { finding ToolFailed "systemd does not answer." "systemctl status"; return 0; }
   {
     ! has_units || units_check
     ! has_compose || compose_check
     check_former_gateways
+    $PREVIEW || check_writers
   } | awk '!seen[$0]++'
   return 0
 }
 preview() {
-  PREVIEW=true
+  PREVIEW=true PLACES=true
   check
   # Files that the cluster has never copied.
   if [[ ${#state[@]} -gt 0 && ! -e ${placing%/*}/live && ! -e ${placing%/*}/copies/newest ]]; then

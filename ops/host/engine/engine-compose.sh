@@ -40,7 +40,9 @@ act_as() { # USER: only for the variables in the files. Docker's settings and pl
   HOME=$(getent passwd "$1" | cut -d: -f6)
   export HOME USER=$1 LOGNAME=$1 DOCKER_CONFIG=${DOCKER_CONFIG:-/root/.docker}
 }
-env_sets() { grep -qsE "^\s*(export\s+)?$1\s*[=:]" "$FOLDER/.env"; } # VARIABLE
+# The import has recorded how the owner starts the project, and has compared that with its containers.
+is_recorded() { [[ ${recorded[*]} == *COMPOSE_FILE=* ]]; }
+env_sets() { [[ " ${recorded[*]}" == *" $1="* ]] || grep -qsE "^\s*(export\s+)?$1\s*[=:]" "$FOLDER/.env"; } # VARIABLE
 first_file() { local name; for name; do if [ -e "$FOLDER/$name" ]; then echo "$FOLDER/$name"; return; fi; done; } # NAME...
 # Without jq if possible, which a host lacks when it is asked how an upgrade would change the project.
 image_in() { if is_modern; then within 20 "${PROGRAM[@]}" "$@" config --images; else as_json "$@" | jq -er '.services[].image'; fi; } # OPTION...
@@ -67,7 +69,8 @@ find_compose() {
   user=$(owner)
   act_as "${user:-root}"
   # The user's files may refer to these.
-  for variable in $(grep -s ^UNDERSTUDY_ "$run/environment" || variables 0 unclean); do export "${variable?}"; done
+  for variable in $(grep -s ^UNDERSTUDY_ "$run/environment" || variables 0 unclean) "${recorded[@]}"; do export "${variable?}"; done
+  if is_recorded; then IFS=: read -r -a FILES <<<"$COMPOSE_FILE"; use_files "${FILES[@]}"; return; fi
   usual=$(usual_files) || ! is_modern || { echo "Compose cannot read $FOLDER/.env" >&2; return 1; }
   mapfile -t FILES <<<"$usual"
   # A file that Compose does not take by itself is one that its owner names with -f.
@@ -97,6 +100,7 @@ resolved() { as_json "${COMPOSE[@]:${#PROGRAM[@]}}" "$@"; } # OPTION...
 DEFINITIONS='
   def services: .services // {} | to_entries[];
   def lasting: (.restart // "" | test("^(always|unless-stopped)$")) or .deploy.restart_policy.condition == "any";
+  def supplied: $supplied | split(",") | map(split("=") | {(.[0]): .[1]}) | add;
   def listed: if type == "object" then keys else . // [] end;
   def networks_of: if .network_mode then [] else .networks | listed | if length == 0 then ["default"] else . end end;
   def image_of($project): .value.image // if $modern then "\($project)-\(.key)" else empty end;
@@ -106,7 +110,7 @@ DEFINITIONS='
     | first // empty | select($bridge != "");'
 query() { # JSON FILTER [OPTION...]
   jq -r --argjson modern "$(is_modern && echo true || echo false)" --arg bridge "$bridge" --arg option "$BRIDGE_OPTION" \
-    --arg folder "${FOLDER##*/}" "${@:3}" "$DEFINITIONS $2" <<<"$1"
+    --arg folder "${FOLDER##*/}" --arg supplied "$supplied" "${@:3}" "$DEFINITIONS $2" <<<"$1"
 }
 # Prints SERVICE for each that a timer's job starts with Compose, and then "command" if the job gives it one.
 job_services() { # JSON
@@ -128,12 +132,8 @@ job_services() { # JSON
 # Sets PLAIN to what `up` runs, PROJECT to that with the timers' jobs, WHOLE to that with all profiles, and SERVICES to those that a start brings up.
 resolve() {
   local jobs
-  if [ -z "$own_service$gateway_service" ]; then
-    PLAIN=$(resolved) || return
-  else
-    # Compose's own words may quote the gateway's password.
-    PLAIN=$(resolved 2>/dev/null) || { echo "Compose cannot read $compose, or its .env" >&2; return 1; }
-  fi
+  # Compose's own words may quote a password.
+  PLAIN=$(resolved 2>/dev/null) || { echo "Compose cannot read $compose, or its .env (docker compose config says why)" >&2; return 1; }
   PROJECT=$PLAIN WHOLE=$PLAIN
   if has_units && is_modern; then WHOLE=$(resolved --profile '*' 2>/dev/null) || WHOLE=$PROJECT; fi
   jobs=$(job_services "$WHOLE" | cut -d' ' -f1 | xargs) || { echo "systemd does not say which containers belong to timers" >&2; return 1; }
@@ -255,7 +255,7 @@ compose_start() (
   query "$PROJECT" 'services | select(.value.restart == "no").key' >"$run/once"
   query "$PROJECT" 'services | select(.value | lasting).key' >"$run/lasting" && write_override || exit
   # For the timers' jobs, whose containers must get the same.
-  echo "COMPOSE_FILE=$(IFS=:; echo "${FILES[*]}"):$run/override.yaml"$'\nCOMPOSE_PATH_SEPARATOR=:' >>"$run/environment"
+  printf '%s\n' "${recorded[@]}" "COMPOSE_FILE=$(IFS=:; echo "${FILES[*]}"):$run/override.yaml" COMPOSE_PATH_SEPARATOR=: | grep ^COMPOSE_ >>"$run/environment"
   # The owner's last start has made it, and a bridge cannot be renamed.
   if network=$(other_bridge) && [ -z "$(query "$PROJECT" 'bridged.value.external // empty')" ] && containers 4 network rm "$network"; then options=(--force-recreate); fi
   [ -n "$SERVICES" ] || exit 0

@@ -3,14 +3,29 @@
 #
 # Each start is a login, so nothing is ever restarted. The daemon also sends:
 #   ready          ok if a start could succeed, and then ADDRESS:PORT of each TCP port that it would take
+#   adopt          ok once the containers that their owner had started have ended; from then on they are the node's
+#   log            ok, and the command that shows the tool's log
 #   hold MILLIS    ok; the gateway is stopped if no request follows within that time
 #   stop MILLIS    ok once it has ended, or "ok killed" if that took longer
+#
+# The answer to "look" may end with a code: [NotStarted] if the tool has certainly not run, [Preparing] while its container has no IB Gateway.
 #
 # $run/process names the container that this agent has started. That one is watched and stopped without Docker, which may hang.
 
 own_process() {
   local pid id
   read -r pid id _ <"$run/process" && [[ $(<"/proc/$pid/cgroup") == *"$id"* ]] && echo "$pid"
+} 2>/dev/null
+# Prints those of this process and its descendants that may be IB Gateway: each JVM, except IBGA's installer, which has an empty DISPLAY.
+# Fails if the kernel does not list children.
+gateways_below() { # PID
+  local task name child children
+  for task in /proc/"$1"/task/*; do
+    read -r name <"$task/comm" && [[ $name == 'VM Thread' || $name/${task##*/} == java/"$1" ]] && ! grep -qxz DISPLAY= "$task/environ" && echo "$1" && return
+    children=(); read -r -a children <"$task/children"
+    for child in "${children[@]}"; do gateways_below "$child"; done
+  done
+  [ -e "/proc/$1/task/$1/children" ]
 } 2>/dev/null
 has_process() { [[ -e $run/started.conf && -s $run/process ]]; }
 list_parts() {
@@ -24,14 +39,14 @@ look() {
   if [[ -e $run/wanted && -e $run/starting ]]; then
     answer starting
   elif [[ -e $run/wanted && -s $run/failure ]]; then
-    answer "failed $(<"$run/failure")"
+    answer "failed $(<"$run/failure") [NotStarted]"
   elif ! parts=$(list_parts 2>&1); then
     answer "unknown $(last_line <<<"$parts")"
   elif [ ! -e "$run/wanted" ]; then
     report_unwanted "$parts"
     ! alive "$parts" || (lock 0 && [ ! -e "$run/started.conf" ] && end_gateway "$fence_millis") </dev/null >&2 &
   elif alive "$parts" && [[ $parts != *down\ * ]]; then
-    answer running
+    if parts=$(gateways_below "$(own_process)") && [ -z "$parts" ]; then answer 'running [Preparing]'; else answer running; fi
   else
     answer "failed $(first down "$parts")"
   fi
@@ -41,8 +56,8 @@ look() {
 can_override() { is_modern && printf '2.24.4\n%s\n' "$(within 4 "${PROGRAM[@]}" version --short | tr -d v)" | sort --check=quiet --version-sort; }
 # The user's ports that stay published. A project that was copied may name an address of another host, with which it would not start.
 kept_ports() {
-  query "$PROJECT" '[services.value.ports[]? | select(.target | IN(3389, 5800, 5900))
-    | select(.host_ip // "::" | test("^(127\\.|0\\.|::1?$)") or IN($own | splits(" ")))]' --arg own "$(hostname -I)"
+  query "$PROJECT" '[services.value.ports[]? | select(.target | IN(3389, 5800, 5900, $others[]))
+    | select(.host_ip // "::" | test("^(127\\.|0\\.|::1?$)") or IN($own | splits(" ")))]' --arg own "$(hostname -I)" --argjson others "[$other_ports]"
 }
 unready() { answer "error: $1 (run understudy cluster doctor on this node)"; exit; } # SENTENCE
 ready() (
@@ -69,28 +84,28 @@ hold() { # MILLIS
   answer ok
 }
 
-# The container gets a bridge of its own, which the firewall closes. Only its API and its screen are published.
+# The container gets a bridge of its own, which the firewall closes. Its API is published for the daemon alone.
 # IBGA's first process ignores the signal to stop. Around midnight in New York, ibg-controller would wait longer than a login may take.
 write_override() {
   local text
   text=$(query "$PROJECT" '{services: (.services | map_values({restart: "no", "depends_on!": {}, "links!": [], "networks!": ["understudy"],
       "ports!": ($kept + ["\($published):\($api)"]),
-      environment: {CCP_MAINTENANCE_RECOVERY_DELAY_SECONDS: "0"}}
+      environment: ({CCP_MAINTENANCE_RECOVERY_DELAY_SECONDS: "0"} + supplied)}
       + (if .environment.IB_USERNAME then {init: true} else {} end) + if .network_mode then {network_mode: "!reset"} else {} end)),
     networks: {understudy: {name: $bridge, driver_opts: {($option): $bridge}}}}' --arg published "$published" --arg api "$api_port" --argjson kept "$(kept_ports)") &&
     keep_override <<<"${text//\"!reset\"/!reset null}"
 }
+# Prints PID ID SIGNAL of each container that runs.
+processes() { living | while read -r name; do containers 4 inspect "$name"; done | jq -r '.[] | "\(.State.Pid) \(.Id) \(.Config.StopSignal // "TERM")"'; }
 starts() { inventory | awk '$2 != "created" { print $7 }'; }
 compose_start() (
-  local name before after
+  local before after
   rm -f "$run/process"
   remove_replacements
   before=$(starts) && find_compose && resolve && write_override || exit
   # A failure is free only if the tool has certainly not run.
   bring_up 60 --no-deps "$own_service" || { [ $? = 124 ] || ! after=$(starts) || [[ $before != *"$after"* ]]; } || exit
-  name=$(living) && [ -n "$name" ] || exit 0
-  containers 4 inspect "$name" | jq -er '.[] | "\(.State.Pid) \(.Id) \(.Config.StopSignal // "TERM")"' >"$run/process.next" &&
-    mv "$run/process.next" "$run/process"
+  processes >"$run/process.next" && mv "$run/process.next" "$run/process"
   exit 0
 )
 
@@ -105,9 +120,16 @@ signal_gateway() { # TERM|KILL
     living | while read -r name; do containers 4 kill --signal "$1" "$name"; done
   fi
 }
+# IBGA passes no signal on, and ib-gateway-docker ends its display first. So IB Gateway itself is asked, except by ibg-controller, which logs it out.
+to_be_asked() {
+  has_units || if has_process; then own_process; else processes; fi | while read -r pid _; do
+    grep -qszE '^(USE_IBG_CONTROLLER=yes|CONTROLLER_HEALTH_SERVER_PORT=)' "/proc/$pid/environ" || gateways_below "$pid"
+  done
+}
+any_runs() { local pid; for pid; do [ ! -e "/proc/$pid/exe" ] || return 0; done; return 1; } # PID...
 # Sets KILLED. A gateway that is killed may leave its session occupied, so the user's last own run gets all the time of a logout.
 end_gateway() { # MILLIS
-  local begun limit=$(($1 / 10)) name
+  local begun limit=$(($1 / 10)) name asked
   KILLED=''
   read_started
   [[ -e $run/started.conf || -e $run/known ]] || limit=$((stop_seconds * 100))
@@ -122,10 +144,14 @@ end_gateway() { # MILLIS
   if ! ended; then
     echo "Stopping the program of ${GATEWAY%.*}" >&2
     begun=$(now)
-    signal_gateway TERM >&2
+    mapfile -t asked < <(to_be_asked)
+    if [ ${#asked[@]} -gt 0 ]; then kill -TERM "${asked[@]}"; else signal_gateway TERM; fi >&2
     until ended; do
       (($(now) - begun < limit + KILL_SECONDS * 100)) || return 1
-      if (($(now) - begun >= limit)); then
+      if [ ${#asked[@]} -gt 0 ] && ! any_runs "${asked[@]}"; then
+        # Before its tool starts another one.
+        signal_gateway KILL >&2
+      elif (($(now) - begun >= limit)); then
         [ -n "$KILLED" ] || echo "<4>Killing the program of ${GATEWAY%.*}, which has not stopped in time" >&2
         KILLED=killed
         signal_gateway KILL >&2
@@ -134,7 +160,7 @@ end_gateway() { # MILLIS
     done
   fi
   rm -f "$run"/{started.conf,process}
-  touch "$run/known"
+  mkdir -p "$run" && touch "$run/known"
 }
 # It does not wait for the lock: a fence must overtake a start or a logout.
 stop() { # [MILLIS]
@@ -143,4 +169,12 @@ stop() { # [MILLIS]
   if end_gateway "${1:-$fence_millis}"; then answer "ok $KILLED"; else answer "error: it has not ended, or Docker or systemd does not answer"; fi
   unlock
 }
+# The engine ends first, while it can still cancel its orders.
+adopt() (
+  export ADOPTING=yes
+  [[ ! -e $unadopted || ! -e $HERE/engine-${GATEWAY%.*}.conf || $(bash "$0" "${GATEWAY%.*}" serve <<<stop) == ok ]] || unready "the engine that you had started has not ended"
+  [ ! -e "$unadopted" ] || { end_gateway $((stop_seconds * 1000)) && rm "$unadopted" && sync "${unadopted%/*}"; } || unready "the gateway that you had started has not ended"
+  answer ok
+)
+log() { if has_units; then answer "ok journalctl -u ${units[0]}"; else answer "ok docker logs $(inventory | awk 'NR == 1 { print $1 }')"; fi; }
 release() { ! ours || stop "$fence_millis"; }

@@ -59,36 +59,40 @@ create_engine_volumes() {
   done
 }
 
-# For cluster apply, which stops at an error before it moves a gateway.
-preview_engines() {
-  local gateway finding sentence remedy
-  # An installation only tells how the project changes, which it does not after this version.
-  $CHECK || [ ! -e /etc/understudy/engine-check.sh ] || return 0
-  for gateway in $(engines "${TARGETS[@]}"); do
-    if $CHECK && grep -qs '^node ' "$BUNDLE/files/etc/understudy/state-$gateway.conf" && [ ! -e /sys/fs/cgroup/cgroup.controllers ]; then
-      echo "engine error: Its state cannot be copied without control groups of version 2. Remedy: boot with systemd.unified_cgroup_hierarchy=1"
-    fi
-    while IFS=$'\t' read -r finding sentence remedy; do
-      case $finding in
-        Changes) echo "engine note: $sentence" ;;
-        State) ! $CHECK || echo "engine state: $gateway" ;;
-        EngineMissing | EngineUnguarded | EngineCutOff | EngineDependsOnCaller | EngineStartsOthers | ToolUnsafe) ! $CHECK || echo "engine error: $sentence Remedy: $remedy" ;;
-        *) ! $CHECK || echo "engine note: $sentence Remedy: $remedy" ;;
-      esac
-    done < <([ ! -d /run/systemd/system ] || bundled "$gateway" preview || true)
+# On one machine, the owner's containers run on until the first login, at which the agent removes this file. Only a new agent gets one.
+leave_gateways_to_owner() {
+  local conf marker
+  for conf in "$BUNDLE"/files/etc/understudy/engine-*.gateway.conf; do
+    marker=$(grep -qs '^compose=.' "$conf" && sed -n 's/^unadopted=//p' "$conf") || continue
+    $CHECK || [ ! -e "$marker" ] || grep -qx 'peers=()' "$conf" || fail "your gateway is not under the cluster's control yet; run understudy login before you add a node"
+    [ -e "${conf#"$BUNDLE/files"}" ] || ! grep -qx 'peers=()' "$conf" || change "file $marker" install -D -m 0644 /dev/null "$marker"
   done
 }
 
-# Only warnings, because the engine may be installed after the bundle.
-tell_engine_problems() {
-  local gateway finding sentence remedy level
-  $START && ! $CHECK || return 0
+# Reads what an agent has found. With --codes, the caller judges it.
+tell_findings() { # GATEWAY LEVEL-OF-ERRORS OF-WARNINGS OF-NOTES
+  awk -F'\t' -v codes="$CODES" -v gateway="$1" -v error="$2" -v warning="$3" -v note="$4" 'codes == "true" { print "@Agent " gateway "\t" $0; next }
+    $1 == "State" { print "engine state: " gateway } $1 ~ /^(State|Place|Tool)$/ { next }
+    { level = $1 ~ /Missing|Unguarded|CutOff|OnCaller|StartsOthers|Unsafe/ ? error : $1 ~ /Changes|LeftBehind|Timer|Unchecked|Unset|Unadopted/ ? note : warning
+      print level ": " $2 ($3 == "-" ? "" : " Remedy: " $3) }'
+}
+# For setup and cluster apply, which stop at an error before they change anything.
+preview_engines() {
+  local gateway
+  # An installation only tells how the project changes, which it does not after this version.
+  [ -d /run/systemd/system ] && { $CHECK || [[ -e $INSTALLED && ! -e /etc/understudy/engine-check.sh ]]; } || return 0
   for gateway in $(engines "${TARGETS[@]}"); do
-    while IFS=$'\t' read -r finding sentence remedy; do
-      if [[ $finding =~ ^(EngineLeftBehind|EngineTimer|ToolUnchecked)$ ]]; then level=note; else level=warning; fi
-      echo "$level: $sentence Remedy: $remedy"
-    done < <(/etc/understudy/engine-agent.sh "$gateway" check || true)
+    { ! grep -qs '^node ' "$BUNDLE/files/etc/understudy/state-$gateway.conf" || [ -e /sys/fs/cgroup/cgroup.controllers ] ||
+        printf 'EngineMissing\tIts state cannot be copied without control groups of version 2.\tboot with systemd.unified_cgroup_hierarchy=1\n'
+      bundled "$gateway" preview || true; } | if $CHECK; then cat; else sed '/^Changes/!d'; fi | tell_findings "$gateway" 'engine '{error,note,note}
   done
+}
+
+# Only warnings, because the engine may be installed after the bundle. A program that asks for codes runs the doctor next.
+tell_engine_problems() {
+  local gateway
+  $START && ! $CHECK && ! $CODES || return 0
+  for gateway in $(engines "${TARGETS[@]}"); do /etc/understudy/engine-agent.sh "$gateway" check | tell_findings "$gateway" warning warning note || true; done
 }
 
 remove_drop_in_folder() { # TARGET: the folder of an engine's drop-in, unless the user has files in it

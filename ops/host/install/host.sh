@@ -14,10 +14,13 @@ ALERT_DROP_IN=$UNITS/understudy-alertmanager.service.d/credentials.conf
 FIREWALL_UNIT=understudy-firewall.service
 FIREWALL_DROP_INS=$UNITS/$FIREWALL_UNIT.d
 STOP_ALLOWED=/run/systemd/system/$FIREWALL_UNIT.d
-CHECK=false DIFFERENCES=0 STATUS=1 STEP=''
+UNADOPTED=/var/lib/understudy-unadopted OWN_PORTS=/etc/understudy/firewall-own-ports.nft
+CHECK=false CODES=false CODE=Other DIFFERENCES=0 STATUS=1 STEP=''
 
-fail() {
-  echo "${0##*/}: $1" >&2
+# Programs decide by the code, and only show the sentence.
+say() { if $CODES; then printf '@%s\t%s\n' "$1" "$2"; else echo "$2"; fi; } # CODE SENTENCE
+fail() { # SENTENCE [CODE]
+  say "Failed ${2:-Other}" "${0##*/}: $1" >&2
   exit "$STATUS"
 }
 wrong() {
@@ -30,18 +33,15 @@ unexpected() { # LINE
 }
 trap 'unexpected $LINENO' ERR
 
-# change WHAT COMMAND...: does it and reports it; with --check only reports it.
+# change WHAT COMMAND...: does it and reports it; with --check only reports it. The caller may set CODE.
 change() {
   local what=$1
   shift
   DIFFERENCES=$((DIFFERENCES + 1))
-  if $CHECK; then
-    echo "differs: $what"
-    return
-  fi
+  if $CHECK; then say "Differs $CODE" "differs: $what"; return; fi
   STEP=$what
   "$@"
-  echo "changed: $what"
+  say "Changed $CODE" "changed: $what"
 }
 
 # quietly COMMAND...: shows output only when it fails, except for messages of our own packages.
@@ -56,6 +56,12 @@ quietly() {
     sleep 2
   done
   grep -E '^understudy(-node)?: ' <<<"$said" || true
+}
+
+remove_file() { # TARGET
+  [ -e "$1" ] || [ -L "$1" ] || return 0
+  CODE="Gone $1" change "file $1 is gone" rm -f "$1"
+  CHANGED+=("$1")
 }
 
 usage() { sed -n '2,/^set -E/{/^#/s/^# \{0,1\}//p}' "$0"; }

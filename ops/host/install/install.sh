@@ -5,6 +5,7 @@
 #   ./install.sh [OPTION...]
 #
 #   --check               only reports what differs
+#   --codes               for programs: begins each line that reports a fact with @, a fixed code and a tab
 #   --debs DIR            folder of Understudy's packages (default: debs in the bundle or beside it)
 #   --program FILE        IBKR's download (clientportal.gw.zip, or IB Gateway's installer); may be repeated. If the host has
 #                         that program from another download, this one takes its place at the next --restart
@@ -12,7 +13,7 @@
 #   --secrets DIR         folder of the secrets, one file each, named like `live-password`; without it
 #                         each is asked for. Secrets that the host already has are kept
 #   --seal                encrypts the secrets for this host alone (systemd-creds)
-#   --firewall WHICH      nftables, ufw or none (default: the previous choice, else nftables)
+#   --firewall WHICH      nftables, own-ports, ufw or none (default: that of cluster.yaml, else the previous choice, else nftables)
 #   --user NAME=OSUSER    which user owns the files of operator NAME (default: OS user NAME if it exists, else root)
 #   --restart             restarts understudyd if necessary; without it install.sh only reports that, because a restart may cost a login
 #   --restart-zookeeper   restarts the ZooKeeper server if necessary, even if not all others are known to serve
@@ -64,6 +65,7 @@ read_options() {
     case $1 in
       -h | --help) usage; exit 0 ;;
       --check) CHECK=true ;;
+      --codes) CODES=true ;;
       --seal) SEAL=true ;;
       --keep-programs) KEEP_PROGRAMS=true ;;
       --restart) RESTART=true ;;
@@ -85,7 +87,7 @@ read_value() { # OPTION VALUE
     --debs) [ -d "$2" ] || wrong "--debs: there is no folder $2"; DEBS=$2 ;;
     --program) [[ -f $2 && -r $2 ]] || wrong "--program: there is no file $2"; PROGRAMS+=("$(realpath -- "$2")") ;;
     --secrets) SECRETS=$2 ;; # Checked when the host lacks one.
-    --firewall) [[ $2 =~ ^(nftables|ufw|none)$ ]] || wrong "--firewall: $2 (expected: nftables, ufw or none)"; FIREWALL=$2 ;;
+    --firewall) [[ $2 =~ ^(nftables|own-ports|ufw|none)$ ]] || wrong "--firewall: $2 (expected: nftables, own-ports, ufw or none)"; FIREWALL=$2 ;;
     --user)
       [[ $2 =~ ^[^=/]+=[^=/]+$ ]] || wrong "--user: $2 (expected: NAME=OSUSER)"
       id "${2#*=}" >/dev/null 2>&1 || wrong "--user: there is no OS user ${2#*=}"
@@ -149,7 +151,7 @@ ssh_ports() {
 # The rules allow ssh only on its usual port.
 check_ssh() {
   local ports
-  if [ "$FIREWALL" = none ] || $FORCE_SSH; then return 0; fi
+  if [[ $FIREWALL =~ none|own-ports || ($FIREWALL == ufw && $(ufw status 2>&1) == 'Status: active'*) ]] || $FORCE_SSH; then return 0; fi
   mapfile -t ports < <(ssh_ports)
   if [ ${#ports[@]} -eq 0 ]; then
     ! command -v sshd >/dev/null ||
@@ -157,7 +159,7 @@ check_ssh() {
     return 0
   fi
   among 22 "${ports[@]}" ||
-    fail "ssh listens on port ${ports[*]}, which the firewall would close; let ssh listen on 22 too, or add --firewall none and protect the host yourself"
+    fail "ssh listens on port ${ports[*]}, which the firewall would close; let ssh listen on 22 too, or choose the firewall own-ports"
 }
 
 own_firewall() { [ -e "$BUNDLE/files$OWN_FIREWALL" ] && command -v nft >/dev/null && bash "$BUNDLE/files$OWN_FIREWALL" "$@"; } # VERB ARGUMENT...
@@ -309,22 +311,22 @@ install_packages() {
   local package program deb missing debs=()
   $PACKAGES || return 0
   mapfile -t missing < <(missing_packages)
-  [ ${#missing[@]} -eq 0 ] || change "Debian's packages ${missing[*]}" install_from_debian "${missing[@]}"
+  [ ${#missing[@]} -eq 0 ] || CODE=Debian change "Debian's packages ${missing[*]}" install_from_debian "${missing[@]}"
   silence_debians_own "${missing[@]}"
   # Before ip was installed, it was unknown whether the kernel has WireGuard.
   mapfile -t missing < <($CHECK || missing_packages)
-  [ ${#missing[@]} -eq 0 ] || change "Debian's packages ${missing[*]}" install_from_debian "${missing[@]}"
+  [ ${#missing[@]} -eq 0 ] || CODE=Debian change "Debian's packages ${missing[*]}" install_from_debian "${missing[@]}"
   for package in $(own_packages); do
     deb=$([ -z "$DEBS" ] || deb_of "$package")
     if [ -z "$deb" ]; then
-      installed "$package" || change "package $package" false
+      installed "$package" || CODE=NoPackage change "package $package" false
     elif older "$package" "$deb"; then
-      echo "kept: package $package is newer than $deb"
+      say Ahead "kept: package $package is newer than $deb"
     elif ! same_package "$package" "$deb"; then
       debs+=("$deb")
     fi
   done
-  [ ${#debs[@]} -eq 0 ] || change "packages $(printf '%s ' "${debs[@]##*/}")" install_own "${debs[@]}"
+  [ ${#debs[@]} -eq 0 ] || CODE="Packages ${debs[*]##*/}" change "packages $(printf '%s ' "${debs[@]##*/}")" install_own "${debs[@]}"
   # A witness that becomes a node has the packages, but lacks two caches. The programs also run without them.
   if ! $CHECK && [[ -e $INSTALLED && -e $BUNDLE/files$UNITS/understudyd.service && ! -e $UNITS/understudyd.service ]]; then
     for program in /opt/understudy/node/bin/{undertaker,understudyd}; do "$program" --ensure-cache &>/dev/null || true; done
@@ -373,7 +375,7 @@ put() { # MODE OWNER TARGET SOURCE: atomically; in another user's folder it foll
 place() { # MODE OWNER TARGET
   local source=$BUNDLE/files$3
   if ! cmp -s "$source" "$3" || [ -L "$3" ]; then
-    change "file $3" put "$1" "$2" "$3" "$source"
+    CODE="File $3" change "file $3" put "$1" "$2" "$3" "$source"
   elif [ "$(stat -c '0%a %U:%G' "$3")" != "$1 $2" ]; then
     # Written again, because the folder's owner could exchange the path while it is changed.
     change "mode and owner of $3: $1 $2" put "$1" "$2" "$3" "$source"
@@ -383,11 +385,6 @@ put_text() { # TARGET TEXT
   if [ -e "$1" ] && [ "$(<"$1")" = "$2" ]; then return 0; fi
   ensure_folder 0755 root:root "${1%/*}"
   change "file $1" put 0644 root:root "$1" <(printf '%s\n' "$2")
-}
-remove_file() { # TARGET
-  [ -e "$1" ] || [ -L "$1" ] || return 0
-  change "file $1 is gone" rm -f "$1"
-  CHANGED+=("$1")
 }
 # host.json comes last: it also records what a later run may remove.
 place_files() {
@@ -446,8 +443,8 @@ reload_units() {
 }
 
 choose_firewall() {
-  [ -z "$FIREWALL" ] || return 0
-  if [ -e "$FIREWALL_DROP_INS/ufw.conf" ]; then FIREWALL=ufw; elif [ -e "$FIREWALL_DROP_INS/none.conf" ]; then FIREWALL=none; else FIREWALL=nftables; fi
+  [ -n "$FIREWALL" ] || FIREWALL=$(cat "$BUNDLE/files/etc/understudy/firewall-mode" 2>/dev/null) ||
+    if [ -e "$FIREWALL_DROP_INS/ufw.conf" ]; then FIREWALL=ufw; elif [ -e "$FIREWALL_DROP_INS/none.conf" ]; then FIREWALL=none; elif [ -e "$OWN_PORTS" ]; then FIREWALL='own-ports'; else FIREWALL=nftables; fi
 }
 has_table() { nft list table inet "$1" >/dev/null 2>&1; }
 delete_table() { ! has_table "$1" || nft delete table inet "$1"; }
@@ -456,6 +453,7 @@ put_firewall_into_force() {
   local rules=/etc/understudy/firewall.nft command=/usr/bin/true
   # Also with none, a host loads the rules of the gate. It starts without them if its kernel has no nftables; on a node, the doctor then reports that.
   [ ! -e "$BUNDLE/files$GATE" ] || command="-/usr/sbin/nft -f $GATE"
+  if [ "$FIREWALL" = own-ports ]; then put_text "$OWN_PORTS" 'accept comment "own-ports"'; else remove_file "$OWN_PORTS"; fi
   [ "$FIREWALL" = ufw ] || remove_file "$FIREWALL_DROP_INS/ufw.conf"
   if [ "$FIREWALL" = none ]; then
     put_text "$FIREWALL_DROP_INS/none.conf" $'# Written by install.sh: another firewall guards this host.\n[Service]\n'"$(printf '%s\n' ExecStart= "ExecStart=$command" ExecReload= "ExecReload=$command")"
@@ -468,7 +466,7 @@ put_firewall_into_force() {
   case $FIREWALL in
     ufw) put_ufw_into_force ;;
     none) ! $CHECK && delete_table understudy ;;
-    nftables) ! is_stale understudy "$rules" || change "firewall has its rules" systemctl reload "$FIREWALL_UNIT" ;;
+    *) ! { is_stale understudy "$rules" || { active "$FIREWALL_UNIT" && among "$OWN_PORTS" "${CHANGED[@]}"; }; } || change "firewall has its rules" systemctl reload "$FIREWALL_UNIT" ;;
   esac
   if [ -e "$BUNDLE/files$GATE" ] && is_stale understudy_gate "$GATE"; then
     change "the ways around the gate are closed" systemctl reload "$FIREWALL_UNIT"
@@ -499,7 +497,7 @@ run_unit() { # UNIT MAY-RESTART FILE...: enabled, started, and restarted when it
 # A bundle does not say whether its cluster has run before.
 announce_login() {
   if [ -e "$BUNDLE/files$UNITS/understudyd.service" ] && [ ! -e "$INSTALLED" ] && $START && ! $CHECK; then
-    echo "note: a new cluster stays logged out until an operator runs \`understudy login\`, which ends other sessions of the same username. A running cluster keeps its login"
+    say FirstLogin "note: a new cluster stays logged out until an operator runs \`understudy login\`, which ends other sessions of the same username. A running cluster keeps its login"
   fi
 }
 run_units() {
@@ -532,23 +530,21 @@ report() {
   tell_engine_problems
   for unit in "${DUE[@]}"; do
     if [ "$unit" = program ]; then
-      echo "restart due: understudyd.service still runs IBKR's former program. Run install.sh --restart on the standby, switch over, and only then on the former leader"
-      continue
+      say "Due understudyd.service" "restart due: understudyd.service still runs IBKR's former program. Run install.sh --restart on the standby, switch over, and only then on the former leader"
     elif [ "$unit" = understudy-zookeeper.service ] && grows; then
-      echo "restart due: $unit still runs alone. When \`understudy cluster doctor\` says that the new servers run but serve no clients, they wait for this one: run install.sh --restart-zookeeper"
-      continue
+      say "Due $unit" "restart due: $unit still runs alone. When \`understudy cluster doctor\` says that the new servers run but serve no clients, they wait for this one: run install.sh --restart-zookeeper"
     elif [ "$unit" = understudy-zookeeper.service ]; then
-      echo "restart due: $unit still runs with the previous files. This host cannot tell whether all other servers serve; if not, no node could lead during a restart. When \`understudy cluster doctor\` on a node reports no ZooKeeper problem, run install.sh --restart-zookeeper"
-      continue
+      say "Due $unit" "restart due: $unit still runs with the previous files. This host cannot tell whether all other servers serve; if not, no node could lead during a restart. When \`understudy cluster doctor\` on a node reports no ZooKeeper problem, run install.sh --restart-zookeeper"
+    else
+      say "Due $unit" "restart due: $unit still runs with the previous files. If this node serves a gateway, a restart costs a login: restart the standby first, switch over, then run systemctl restart $unit (or install.sh --restart)"
     fi
-    echo "restart due: $unit still runs with the previous files. If this node serves a gateway, a restart costs a login: restart the standby first, switch over, then run systemctl restart $unit (or install.sh --restart)"
   done
   if $CHECK && ((DIFFERENCES + ${#DUE[@]} > 0)); then
-    echo "$((DIFFERENCES + ${#DUE[@]})) differences; install.sh without --check fixes them"
+    say ByHand "$((DIFFERENCES + ${#DUE[@]})) differences; install.sh without --check fixes them"
     exit 3
   fi
   if ((DIFFERENCES == 0)); then echo "Nothing to change."; else echo "$DIFFERENCES changes; this host matches its bundle."; fi
-  $CHECK || [ -e "${BUNDLE%/*}/.understudy" ] || echo "note: $BUNDLE contains private keys of this host. Keep the folder that render wrote; if this is a copy, remove it with rm -r $BUNDLE"
+  $CHECK || [ -e "${BUNDLE%/*}/.understudy" ] || say ByHand "note: $BUNDLE contains private keys of this host. Keep the folder that render wrote; if this is a copy, remove it with rm -r $BUNDLE"
 }
 
 read_options "$@"
@@ -569,6 +565,7 @@ read_secret_names
 take_secrets
 tell_closed_ports
 preview_engines
+leave_gateways_to_owner
 
 STATUS=4
 install_packages

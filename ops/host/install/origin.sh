@@ -41,13 +41,13 @@ skips_a_stage() {
 }
 
 refuse_folder() { # WHY
-  fail "wrong folder: $1. Use the folder that was applied last, or rebuild it on a node with \`understudy cluster recover\`; if neither is possible, see runbooks/procedures/lost-host.md"
+  fail "wrong folder: $1. Use the folder that was applied last, or rebuild it on a node with \`understudy cluster recover\`; if neither is possible, see runbooks/procedures/lost-host.md" WrongFolder
 }
 check_origin() {
   if $FORCE; then return 0; fi
   if on_both "$REVISIONS" && grep -qxF -- "$(tail -n 1 "$REVISIONS")" "$BUNDLE/files$REVISIONS"; then
-    ! skips_a_stage || echo "interrupts: it has missed a stage of the authorities' rotation"
-    ! other_tunnel_key || echo "interrupts: it gets a new tunnel key"
+    ! skips_a_stage || say Interrupts "interrupts: it has missed a stage of the authorities' rotation"
+    ! other_tunnel_key || say Interrupts "interrupts: it gets a new tunnel key"
   elif other_authority; then
     refuse_folder "this host trusts another authority than that of the cluster's folder, and its bundle would split the cluster"
   elif on_both "$REVISIONS" || undoes_a_change; then

@@ -95,7 +95,7 @@ install_programs() {
     if [ -n "$(lacking_part "$i" "${directories[i]}")" ]; then
       change "IBKR's program in ${directories[i]}" install_program "$i" "${directories[i]}" "$(download_for "$i")"
     else
-      change "replacement for IBKR's program in ${directories[i]}" prepare_replacement "$i" "${directories[i]}" "$(download_for "$i")"
+      CODE=Replacement change "replacement for IBKR's program in ${directories[i]}" prepare_replacement "$i" "${directories[i]}" "$(download_for "$i")"
     fi
   done
 }
@@ -138,7 +138,7 @@ missing_gateway_programs() {
   mapfile -t sources < <(json_texts "$BUNDLE/files$INSTALLED" source)
   for i in "${!directories[@]}"; do
     part=$(lacking_part "$i" "${directories[i]}")
-    [[ -z $part || -n $(download_for "$i") ]] || echo "IBKR's gateway program is missing in ${directories[i]}, which has no $part: ${sources[i]}"
+    [[ -z $part || -n $(download_for "$i") ]] || say NoProgram "IBKR's gateway program is missing in ${directories[i]}, which has no $part: ${sources[i]}"
   done | sort -u
 }
 # A Java, browser or X server that cluster.yaml names. It has no package in host.json, and understudyd does not start without it either.

@@ -180,7 +180,7 @@ store_secrets() {
   ensure_folder "$CREDENTIALS_MODE" "$CREDENTIALS_OWNER" "$CREDENTIALS"
   for name in "${SECRET_NAMES[@]}"; do [ ! -e "$CREDENTIALS/$name.cred" ] || sealed=true; done
   for name in "${SECRET_NAMES[@]}"; do
-    has_secret "$name" || change "secret $name" write_secret "$name"
+    has_secret "$name" || CODE="Secret $name" change "secret $name" write_secret "$name"
     if $sealed && [ ! -e "$CREDENTIALS/$name.cred" ]; then change "secret $name is sealed" seal_secret "$name"; fi
   done
   for name in "${SECRET_NAMES[@]}"; do

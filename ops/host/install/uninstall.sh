@@ -8,6 +8,7 @@
 #                     -zookeeper, -prometheus, -alertmanager, -drills, -folder, and -state with engines' state that was copied or set aside
 #   --keep-packages   leaves Understudy's packages installed
 #
+# `understudy cluster remove` does this on all hosts, and starts your own project again.
 # If this node serves a gateway, switch over first: stopping it causes a takeover.
 #
 # Exit status
@@ -75,8 +76,8 @@ remove_firewall() {
     while read -r rule; do
       # shellcheck disable=SC2086 # A rule is several words.
       change "ufw rule '$rule' is gone" quietly ufw --force delete $rule
-    done < <(ufw show added | sed -n "s/^ufw \(.*\) comment 'understudy'\$/\1/p")
-    echo "kept: ufw stays active and blocks what its other rules do not allow; \`ufw disable\` turns it off"
+    done < <(ufw show added | sed -n "\,allow 22/tcp,d; s/^ufw \(.*\) comment 'understudy'\$/\1/p")
+    echo "kept: ufw stays active with its rule for ssh, and blocks what its other rules do not allow; \`ufw disable\` turns it off"
   fi
   if [ -d /run/systemd/system ] && systemctl is-active --quiet "$FIREWALL_UNIT"; then allow_stop; fi
   stop_unit "$FIREWALL_UNIT"
@@ -93,12 +94,9 @@ remove_tunnels() {
   while read -r name; do stop_unit "wg-quick@$name.service"; done < <(tunnels "${FILES[@]}" | sort -u)
 }
 
-remove_file() { # TARGET
-  if [ -e "$1" ] || [ -L "$1" ]; then change "file $1 is gone" rm -f "$1"; fi
-}
 remove_files() {
   local target
-  for target in "${FILES[@]}" "$DROP_IN" "$ALERT_DROP_IN" "$FIREWALL_DROP_INS/ufw.conf" "$FIREWALL_DROP_INS/none.conf"; do
+  for target in "${FILES[@]}" "$DROP_IN" "$ALERT_DROP_IN" "$FIREWALL_DROP_INS/ufw.conf" "$FIREWALL_DROP_INS/none.conf" "$OWN_PORTS"; do
     # host.json is removed last: it records what is installed.
     if [[ $target != "$INSTALLED" && $target != /var/lib/* ]] || $PURGE && [ "$target" != "$INSTALLED" ]; then remove_file "$target"; fi
     remove_drop_in_folder "$target"
@@ -113,7 +111,7 @@ remove_folders() {
 }
 purge() {
   local folder
-  [ ! -e "$RENEWED" ] || change "folder $RENEWED is gone" rm -rf "$RENEWED"
+  for folder in "$RENEWED" "$UNADOPTED"; do [ ! -e "$folder" ] || change "folder $folder is gone" rm -rf "$folder"; done
   for folder in "$CREDENTIALS" "$FOLDER_COPY" /etc/understudy/viewer-token /var/lib/understudy /var/lib/understudy-{zookeeper,state} /var/lib/{,private/}understudy-{prometheus,alertmanager,drills}; do
     [ -e "$folder" ] || continue
     if $PURGE; then change "folder $folder is gone" rm -rf "$folder"; else echo "kept: $folder; --purge removes it"; fi

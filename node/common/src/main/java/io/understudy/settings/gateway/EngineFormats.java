@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * How the values of {@code engine} are written. Names and paths end up in root's units and scripts,
  * so they contain no character that systemd, a shell or rsync would interpret.
  */
-final class EngineFormats {
+public final class EngineFormats {
   private static final String UNIT_FORM = "^\\w[\\w.-]{0,99}(@[\\w.-]{1,99})?\\.(service|timer)$";
   private static final String PATH_FORM = "^(/\\.?\\w[\\w.+-]{0,99}){1,16}/?$";
   private static final String VOLUME_FORM = "^[A-Za-z0-9][\\w.-]{1,99}$";
@@ -72,7 +72,23 @@ final class EngineFormats {
                   url.toString().matches(URL_FORM) && url.getPort() != 0 && url.getPort() < 65536),
           Map.of("type", "string", "pattern", URL_FORM));
 
+  static final Type.Single<String> COMPOSE_VARIABLE =
+      text(
+          "NAME=VALUE for COMPOSE_FILE, COMPOSE_ENV_FILES, COMPOSE_PROFILES, COMPOSE_PROJECT_NAME, HOME or USER, made of letters, digits and . _ + - / : ,",
+          "(COMPOSE_(FILE|ENV_FILES|PROFILES|PROJECT_NAME)|HOME|USER)=[\\w./+:,-]*");
+  static final Type.Single<String> SETTING =
+      text("NAME=VALUE, made of letters, digits and spaces", "\\w+=[\\w ]*");
+
   private EngineFormats() {}
+
+  private static Type.Single<String> text(String expected, String form) {
+    return Type.matching(Format.text(expected, form), "^" + form + "$");
+  }
+
+  /** Whether {@code engine.state} may name that path. */
+  public static boolean mayBeState(String path) {
+    return path.matches(PATH_FORM) && !SYSTEM_FOLDER.matcher(path).matches();
+  }
 
   private static String unit(String text) throws Format.Rejected {
     if (!text.matches(UNIT_FORM)) {

@@ -59,6 +59,9 @@ public final class GatewayKeys {
    */
   public static final Duration ENGINE_KILL_TIME = ofSeconds(10);
 
+  /** Has a file for each gateway whose containers still run as their owner started them. */
+  public static final String UNADOPTED = "/var/lib/understudy-unadopted/";
+
   /**
    * The time in which a login tool submits a password three times at most. A real one was reported
    * to need 10 to 13 s for each start of IB Gateway.
@@ -412,6 +415,36 @@ public final class GatewayKeys {
               "4003 with mode live, 4004 with paper",
               values -> values.get(MODE).ibGatewayPort() + 2)
           .shown("4003");
+  public static final Key<ImmutableList<String>> EXTERNAL_COMPOSE_VARIABLES =
+      key(
+              "external.compose-variables",
+              new Type.Items(EngineFormats.COMPOSE_VARIABLE, 0),
+              "Variables for Compose that choose the project. The import records them.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of())
+          .shown("[COMPOSE_PROFILES=broker]");
+  public static final Key<ImmutableList<String>> EXTERNAL_ENVIRONMENT =
+      key(
+              "external.environment",
+              new Type.Items(EngineFormats.SETTING, 0),
+              "Settings that its container gets in place of your own. No secrets.")
+          .inClusterOnly()
+          .byDefault(ImmutableList.of())
+          .shown("[TWS_MASTER_CLIENT_ID=10007]");
+  public static final Key<ImmutableList<Integer>> EXTERNAL_OTHER_PORTS =
+      key(
+              "external.other-ports",
+              new Type.Several<>(Type.integer(1, 65_535)),
+              "Ports of its container that stay published, besides 3389, 5800 and 5900.")
+          .inClusterOnly()
+          .unset("none")
+          .shown("[6080]");
+  public static final Key<Duration> EXTERNAL_INSTALL_TIMEOUT =
+      key(
+              "external.install-timeout",
+              duration(ofSeconds(1), ofMinutes(60)),
+              "How long its container may run before it starts IB Gateway.")
+          .byDefault(ofMinutes(10));
   public static final Key<ImmutableList<String>> EXTERNAL_UNITS =
       key(
               "external.units",

@@ -1,15 +1,19 @@
 package io.understudy.bundle.cluster;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.net.HostAndPort;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Document;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Edits endpoints and devices in the text of a cluster file. It adds only to entries on one line,
- * as {@link ClusterDraft} writes them. Pure.
+ * Edits hosts, devices and engines in the text of a cluster file. It adds only to entries on one
+ * line, as {@link ClusterDraft} writes them. Pure.
  */
 public final class ClusterDevices {
   /** Leaves room for hosts before the devices. */
@@ -47,6 +51,29 @@ public final class ClusterDevices {
                 "$1\"" + endpoint + "\""))
         .or(() -> withEndpoint(text, host.id(), endpoint))
         .orElse(text);
+  }
+
+  /** The text in which that host has the mode. */
+  public static Optional<String> withFirewall(String text, String host, FirewallMode mode) {
+    return entry(text, "hosts", host)
+        .map(keys -> inserted(text, keys.end(1), ", firewall: " + mode.word()));
+  }
+
+  /** The text in which that gateway's engine has these keys, on one line or on several. */
+  public static Optional<String> withEngineKeys(String text, String gateway, List<String> keys) {
+    String engine =
+        "(?ms)^gateways:.*?^ +"
+            + gateway
+            + ":.*?^[^#\\n]*\\bengine: *(?:\\{|(?:#[^\\r\\n]*)?(\\R +))";
+    return Pattern.compile(engine)
+        .matcher(text)
+        .results()
+        .findFirst()
+        .map(found -> {
+          String separator = Objects.requireNonNullElse(found.group(1), ", ");
+          return inserted(
+              text, found.end(), keys.stream().map(key -> key + separator).collect(joining()));
+        });
   }
 
   /** The text in which that operator has the device. */

@@ -42,6 +42,21 @@ final class EngineClaims {
           "%s (expected: compose with a compose file, or units like [ibgateway.service])"
               .formatted(own.units().isEmpty() ? "missing" : "is set beside units"));
     }
+    if (own.otherPorts().stream()
+        .anyMatch(port ->
+            OwnGateway.API_PORTS.contains(port)
+                || port.equals(section.values().get(GatewayKeys.EXTERNAL_API_PORT)))) {
+      section.reject(
+          GatewayKeys.EXTERNAL_OTHER_PORTS,
+          "has a port of the API, where orders would pass during a halt (remove it)");
+    }
+    String first = "COMPOSE_FILE=" + own.compose().orElse("") + ":";
+    if (own.composeVariables().stream()
+        .anyMatch(each -> each.startsWith("COMPOSE_FILE=") && !(each + ":").startsWith(first))) {
+      section.reject(
+          GatewayKeys.EXTERNAL_COMPOSE_VARIABLES,
+          "names another project (begin COMPOSE_FILE with external.compose)");
+    }
     String owner = "the gateway " + own.gateway();
     for (String unit : own.units()) {
       if (unit.endsWith(".timer")) {

@@ -47,4 +47,9 @@ public record Gateway(String name, GatewayValues values) {
   public PositionsSource positionsSource() {
     return values.get(GatewayKeys.POSITIONS_SOURCE);
   }
+
+  /** Whether it has an engine whose owner has not said what moves with it, not even "nothing". */
+  public boolean lacksState() {
+    return engine().isPresent() && values.chosen(GatewayKeys.ENGINE_STATE).isEmpty();
+  }
 }

@@ -12,10 +12,20 @@ import java.util.Optional;
  * @param endpoint where its WireGuard listens on the public network; empty for a host that only
  *     connects to others (an operator's laptop)
  * @param address its IPv4 address inside the tunnel
+ * @param firewall empty if an installed host keeps its mode, and a new one gets what suits it
  */
 @Immutable
-public record Host(String id, HostRole role, Optional<HostAndPort> endpoint, String address) {
+public record Host(
+    String id,
+    HostRole role,
+    Optional<HostAndPort> endpoint,
+    String address,
+    Optional<FirewallMode> firewall) {
   private static final char OF = '.';
+
+  public Host(String id, HostRole role, Optional<HostAndPort> endpoint, String address) {
+    this(id, role, endpoint, address, Optional.empty());
+  }
 
   /**
    * An operator's laptop or phone: it has a tunnel to the nodes, and nothing of ours runs there.

@@ -126,7 +126,12 @@ final class HostsReader {
         && role != HostRole.PRIMARY) {
       host.missing("endpoint", REACHED);
     }
-    return new Host(id, role, endpoint, host.required("address", ADDRESS));
+    return new Host(
+        id,
+        role,
+        endpoint,
+        host.required("address", ADDRESS),
+        host.optional("firewall", Format.oneOf(FirewallMode.class)));
   }
 
   private void checkAddress(Section section, String key, String address) {

@@ -1,6 +1,7 @@
 package io.understudy.bundle.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.GatewayValues;
@@ -18,9 +19,17 @@ public record OwnGateway(
     ImmutableList<String> units,
     Optional<String> compose,
     String service,
-    int port) {
+    int port,
+    ImmutableList<String> composeVariables,
+    ImmutableList<Integer> otherPorts) {
   /** Ends the name of its agent. No gateway's name has a dot. */
   public static final String SUFFIX = ".gateway";
+
+  /** On which IB Gateway, TWS and the proxies of the usual images offer the API. */
+  public static final ImmutableSet<Integer> API_PORTS =
+      ImmutableSet.of(4000, 4001, 4002, 4003, 4004, 7496, 7497, 7498, 7499, 9000);
+
+  public static final ImmutableSet<Integer> SCREENS = ImmutableSet.of(3389, 5800, 5900);
 
   static Optional<OwnGateway> of(String gateway, GatewayValues values) {
     return values
@@ -31,7 +40,9 @@ public record OwnGateway(
                 units,
                 values.find(GatewayKeys.EXTERNAL_COMPOSE),
                 values.get(GatewayKeys.EXTERNAL_SERVICE),
-                values.get(GatewayKeys.PROGRAM_PORT)));
+                values.get(GatewayKeys.PROGRAM_PORT),
+                values.get(GatewayKeys.EXTERNAL_COMPOSE_VARIABLES),
+                values.find(GatewayKeys.EXTERNAL_OTHER_PORTS).orElse(ImmutableList.of())));
   }
 
   public String agent() {

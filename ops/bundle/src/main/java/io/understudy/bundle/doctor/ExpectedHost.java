@@ -159,7 +159,7 @@ record ExpectedHost(
       }
       for (Gateway gateway : cluster.gateways().values()) {
         // Open while the gateway is served, here or by another node.
-        sockets.add(own(gateway.relayPort(), "relay of gateway " + gateway.name(), false));
+        sockets.add(own(gateway.relayPort(), ExpectedSocket.RELAY + gateway.name(), false));
         // IBKR's program has no setting for the address that it listens on.
         sockets.add(
             new ExpectedSocket(

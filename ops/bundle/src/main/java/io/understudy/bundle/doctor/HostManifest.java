@@ -101,6 +101,8 @@ public record HostManifest(
 
     /** How {@code program} begins for the port that only the daemon may reach. */
     public static final String GATEWAY_PROGRAM = "program of gateway ";
+
+    public static final String RELAY = "relay of gateway ";
   }
 
   /** The ensemble of ZooKeeper servers and the times that the lease is calculated from. */

@@ -1,7 +1,9 @@
 package io.understudy.bundle.foreign;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.SettingsFile;
 import java.nio.file.Files;
@@ -94,6 +96,60 @@ final class ComposeProject {
     ComposeProject project = new ComposeProject(files, dotEnv, shell, YamlPart.merged(documents));
     project.refuseOtherFiles();
     return project;
+  }
+
+  /** From the output of {@code docker compose config}. */
+  static ComposeProject resolved(List<Path> files, String output) throws ConfigException {
+    return new ComposeProject(
+        files,
+        Settings.NONE,
+        Map.of(),
+        YamlPart.merged(YamlPart.documents(files.getFirst(), output)));
+  }
+
+  /** Compose's own variables, such as COMPOSE_FILE, of these files and then of the shell. */
+  static Settings options(List<Path> envFiles, Map<String, String> shell) throws ConfigException {
+    Settings options = Settings.NONE;
+    for (Path file : envFiles) {
+      String text = SettingsFile.text(file, SettingsReader.MISSING);
+      if (text.contains("COMPOSE_")) {
+        options =
+            options.and(EnvFile.asCompose(file, text, Variables.NONE, Variables.NONE, Map.of()));
+      }
+    }
+    return options.and(
+        Settings.of(
+            Maps.transformEntries(
+                    shell, (name, text) -> new Setting(Path.of(""), name, Value.of(text)))
+                .values()));
+  }
+
+  /** The files that Compose takes for a user who names these. */
+  static List<Path> chosen(List<Path> named, Settings options) {
+    List<Path> listed =
+        Splitter.on(options.text("COMPOSE_PATH_SEPARATOR").orElse(":"))
+            .omitEmptyStrings()
+            .splitToStream(options.text("COMPOSE_FILE").orElse(""))
+            .map(name -> named.getFirst().resolveSibling(name).normalize())
+            .toList();
+    return listed.containsAll(named) ? listed : withOverride(named);
+  }
+
+  String name() throws ConfigException {
+    String name =
+        section("name").isEmpty()
+            ? String.valueOf(files.getFirst().resolveSibling("").getFileName())
+            : section("name").getLast().value(variables()).text();
+    return Ascii.toLowerCase(name).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", "");
+  }
+
+  /** The text at that path below a section; empty if there is none. */
+  String attribute(String section, String... path) throws ConfigException {
+    List<YamlPart> parts = section(section);
+    for (String key : path) {
+      parts = YamlPart.merged(parts).getOrDefault(key, List.of());
+    }
+    return parts.isEmpty() ? "" : parts.getLast().value(pathVariables()).text();
   }
 
   private void refuseOtherFiles() throws ConfigException {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** One service of a compose project, and what it receives. */
 final class ComposeService {
@@ -134,24 +135,84 @@ final class ComposeService {
     return Settings.of(paper).unreceived();
   }
 
+  /** The items of a list, or the keys of a mapping. */
+  List<String> names(String key) throws ConfigException {
+    List<String> names = new ArrayList<>();
+    for (YamlPart item : items(key)) {
+      names.addAll(
+          item.isMapping() ? item.entries().keySet() : List.of(item.value(variables).text()));
+    }
+    return names;
+  }
+
+  List<String> networks() throws ConfigException {
+    return names("networks").isEmpty() && last("network_mode").isEmpty()
+        ? List.of("default")
+        : names("networks");
+  }
+
+  /** Whether its variables or its command have a word that matches. */
+  boolean mentions(String pattern) throws ConfigException {
+    return Stream.concat(
+            settings().values().values().stream().map(Setting::text), names("command").stream())
+        .anyMatch(Pattern.compile("\\b(" + pattern + ")\\b").asPredicate());
+  }
+
+  /**
+   * An entry of {@code volumes}.
+   *
+   * @param source a path if it is bound, or else a volume's key, which is empty if it has no name
+   */
+  record Mount(boolean bound, Value source, String target, boolean writable) {}
+
+  List<Mount> volumes() throws ConfigException {
+    List<Mount> all = new ArrayList<>();
+    Variables known = project.pathVariables();
+    for (YamlPart item : items("volumes")) {
+      if (item.isMapping()) {
+        String type = item.value("type", "", known).text();
+        boolean writable =
+            type.matches("bind|volume")
+                && !item.value("read_only", "", known).text().equals("true");
+        all.add(
+            new Mount(
+                type.equals("bind"),
+                item.value("source", "", known),
+                inside(item.value("target", "", known).text()),
+                writable));
+      } else {
+        Value whole = item.value(known);
+        List<String> parts =
+            Splitter.on(':')
+                .splitToList(whole.text().contains(":") ? whole.text() : ":" + whole.text());
+        all.add(
+            new Mount(
+                parts.getFirst().matches("[./~].*"),
+                whole.withText(parts.getFirst()),
+                inside(parts.get(1)),
+                !parts.getLast().matches("(.*,)?ro(,.*)?")));
+      }
+    }
+    return all;
+  }
+
   String image() throws ConfigException {
     return last("image");
   }
 
   Container container() throws ConfigException {
-    return new Container(
-        ImmutableList.of(image()), ownNetwork(), ports(), mounts(), Optional.empty());
+    return new Container(ImmutableList.of(image()), ownNetwork(), ports(), mounts());
   }
 
   boolean ownNetwork() throws ConfigException {
     return !last("network_mode").equals("host");
   }
 
-  private String last(String key) throws ConfigException {
+  String last(String key) throws ConfigException {
     return items(key).isEmpty() ? "" : items(key).getLast().value(variables).text();
   }
 
-  private ImmutableMap<Integer, Setting> ports() throws ConfigException {
+  ImmutableMap<Integer, Setting> ports() throws ConfigException {
     ImmutableMap.Builder<Integer, Setting> ports = ImmutableMap.builder();
     for (YamlPart item : items("ports")) {
       Value written = item.isMapping() ? shortForm(item) : item.value(variables);
@@ -186,20 +247,8 @@ final class ComposeService {
   private ImmutableMap<String, Optional<Path>> mounts() throws ConfigException {
     ImmutableMap.Builder<String, Optional<Path>> mounts = ImmutableMap.builder();
     Variables known = project.pathVariables();
-    for (YamlPart item : items("volumes")) {
-      if (item.isMapping()) {
-        boolean bound = item.value("type", "", known).text().equals("bind");
-        mounts.put(
-            inside(item.value("target", "", known).text()),
-            bound ? project.path(item.value("source", "", known)) : Optional.empty());
-      } else {
-        Value whole = item.value(known);
-        List<String> parts = Splitter.on(':').splitToList(whole.text());
-        boolean bound = parts.size() > 1 && parts.getFirst().matches("[./~].*");
-        mounts.put(
-            inside(parts.get(parts.size() > 1 ? 1 : 0)),
-            bound ? project.path(whole.withText(parts.getFirst())) : Optional.empty());
-      }
+    for (Mount mount : volumes()) {
+      mounts.put(mount.target(), mount.bound() ? project.path(mount.source()) : Optional.empty());
     }
     for (String kind : List.of("secrets", "configs")) {
       for (YamlPart item : items(kind)) {

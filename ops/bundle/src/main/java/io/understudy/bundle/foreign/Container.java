@@ -14,33 +14,18 @@ import java.util.Optional;
  * @param ownNetwork whether it has a network of its own, and not the host's
  * @param ports the host's port, by the container's port that it leads to
  * @param mounts by the path in the container; empty where the content is no file of this machine
- * @param place empty unless exactly one service is the gateway
  */
 record Container(
     ImmutableList<String> images,
     boolean ownNetwork,
     ImmutableMap<Integer, Setting> ports,
-    ImmutableMap<String, Optional<Path>> mounts,
-    Optional<Place> place) {
-  /**
-   * Where the gateway is in its project.
-   *
-   * @param others the other services
-   * @param bridged whether one of those has a network of its own, and so calls it by its name
-   */
-  record Place(Path file, String service, ImmutableList<String> others, boolean bridged) {}
-
-  Container at(Optional<Place> value) {
-    return new Container(images, ownNetwork, ports, mounts, value);
-  }
-
+    ImmutableMap<String, Optional<Path>> mounts) {
   Container and(Container other) {
     return new Container(
         ImmutableList.<String>builder().addAll(images).addAll(other.images).build(),
         ownNetwork && other.ownNetwork,
         merged(ports, other.ports),
-        merged(mounts, other.mounts),
-        place);
+        merged(mounts, other.mounts));
   }
 
   /** The file of this machine that the container sees under a path. */

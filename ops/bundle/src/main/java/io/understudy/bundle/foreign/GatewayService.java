@@ -1,9 +1,7 @@
 package io.understudy.bundle.foreign;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
 import io.understudy.settings.ConfigException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,30 +94,7 @@ final class GatewayService {
         setup = setup.with(setup.settings().and(entry.getValue().unreceived()));
       }
     }
-    Optional<Container.Place> place = place(project, logins.keySet(), byImage);
-    return new Setup(
-        setup.files(), setup.settings(), setup.container().map(found -> found.at(place)));
-  }
-
-  /** An engine often gets the same file of variables, so the image decides between them. */
-  private static Optional<Container.Place> place(
-      ComposeProject project, Set<String> logins, Set<String> byImage) throws ConfigException {
-    Set<String> gateways = logins.size() == 1 ? logins : Sets.intersection(logins, byImage);
-    if (gateways.size() != 1) {
-      return Optional.empty();
-    }
-    Map<String, ComposeService> others =
-        Maps.filterKeys(project.services(), name -> !gateways.contains(name));
-    boolean bridged = false;
-    for (ComposeService other : others.values()) {
-      bridged |= other.ownNetwork();
-    }
-    return Optional.of(
-        new Container.Place(
-            SettingsReader.whole(project.files().getFirst()),
-            Iterables.getOnlyElement(gateways),
-            ImmutableList.copyOf(others.keySet()),
-            bridged));
+    return setup;
   }
 
   private static Map<String, Settings> logins(

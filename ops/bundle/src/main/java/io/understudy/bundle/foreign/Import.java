@@ -31,7 +31,8 @@ public record Import(
     ImmutableList<String> missing,
     ImmutableSortedMap<String, String> checks,
     ImmutableSortedMap<String, String> remarks,
-    ImmutableList<String> changes) {
+    ImmutableList<String> changes,
+    Optional<StateProposal> state) {
   /** Ends the name of a setting whose value is the path of a file. */
   static final String FILE = "_FILE";
 
@@ -58,6 +59,11 @@ public record Import(
   /** The same with more choices. It also fails if the gateway is to be kept, and cannot be. */
   public static Import of(List<Path> files, Choices choices, Map<String, String> shell)
       throws ConfigException {
+    if (choices.keep()) {
+      SettingsReader reader = SettingsReader.of(files, shell);
+      return new KeptGateway(reader.project(files, HostTools.local(shell)))
+          .declared(reader, choices);
+    }
     Setup setup = SettingsReader.read(files, shell);
     ForeignProgram program =
         ForeignProgram.of(setup.settings())
@@ -78,8 +84,7 @@ public record Import(
           "depends on a variable of the shell, which import does not follow: set it in .env, and"
               + " not in the shell");
     }
-    Import taken = new Translation(setup, program, choices.secondFactor()).result(choices.mode());
-    return choices.keep() ? KeptGateway.of(setup, program, taken, choices) : taken;
+    return new Translation(setup, program, choices.secondFactor()).result(choices.mode());
   }
 
   @Override

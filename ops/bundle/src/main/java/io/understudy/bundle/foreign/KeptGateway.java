@@ -1,53 +1,72 @@
 package io.understudy.bundle.foreign;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.cluster.GatewayDraft;
+import io.understudy.bundle.cluster.ToolSettings;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Declares the other program's container for the driver external. No secret is taken. */
 final class KeptGateway {
-  private static final String INSTEAD = ", or let the node log in with --driver ib-gateway";
+  static final String INSTEAD = ", or let the node log in with --driver ib-gateway";
 
   /** The settings that matter to the node even if the tool logs in. */
   private static final String STILL_CHECKED = "(?i).*(READ.?ONLY|MODE|REGION|TWS_SERVER).*";
 
-  private KeptGateway() {}
+  private final KeptProject kept;
+  private final ComposeService service;
+  private final TreeMap<String, String> checks = new TreeMap<>();
 
-  /**
-   * @param taken what the node's own login would get from the same files
-   */
-  static Import of(Setup setup, ForeignProgram program, Import taken, Import.Choices choices)
-      throws ConfigException {
-    Container.Place place = place(setup, program, taken);
+  KeptGateway(KeptProject kept) {
+    this.kept = kept;
+    this.service = kept.gatewayService();
+  }
+
+  Import declared(SettingsReader reader, Import.Choices choices) throws ConfigException {
+    Setup setup =
+        reader.withIbc(
+            new Setup(
+                ImmutableList.copyOf(Iterables.concat(kept.files, kept.envFiles)),
+                kept.project.dotEnv().unreceived().and(received()),
+                Optional.of(service.container())));
+    // The node needs no user name, and most other images are built on IBC.
+    ForeignProgram program =
+        ForeignProgram.of(setup.settings()).orElse(ForeignProgram.ALL.getLast());
+    // What the node's own login would get from the same files.
+    Import taken = new Translation(setup, program, choices.secondFactor()).result(choices.mode());
+    refuseObstacles(program, taken);
     GatewayDraft own = taken.gateways().getFirst();
-    TreeMap<String, String> checks = new TreeMap<>();
     checks.putAll(Maps.filterKeys(taken.checks(), name -> name.matches(STILL_CHECKED)));
-    PortChoice ports = new PortChoice(setup, program);
-    int offered = ports.offered(own.mode());
-    int relay = ports.relay(own.mode(), place.bridged() ? offered : own.relayPort(), checks);
-    if (relay != own.relayPort()) {
-      checks.put(
-          "port " + own.relayPort(),
-          "is no longer published: programs on this host connect to %d instead".formatted(relay));
-    }
     if (own.readOnly()) {
       checks.put("read-only", "the gateway refuses orders, so external.read-only is set too");
     }
-    GatewayDraft kept =
+    checkContainers(program, setup.settings());
+    KeptPorts ports = new KeptPorts(kept, new PortChoice(setup, program), own.mode(), checks);
+    List<String> supplied = supplied(program, own.mode());
+    String file = kept.files.getFirst().toString();
+    GatewayDraft draft =
         new GatewayDraft(
             own.name(),
             Driver.EXTERNAL,
             own.mode(),
-            relay,
-            ports.program(),
+            ports.relay,
+            ports.program,
             // A paper user name was reported to need none.
             choices
                 .secondFactor()
@@ -57,63 +76,212 @@ final class KeptGateway {
             own.readOnly(),
             Optional.empty(),
             ImmutableMap.of(
-                "compose", place.file().toString(),
-                "service", '"' + place.service() + '"',
-                "api-port", Integer.toString(offered)),
+                "compose",
+                file,
+                "service",
+                '"' + kept.gateway + '"',
+                "api-port",
+                Integer.toString(ports.api),
+                "other-ports",
+                ports.others.toString(),
+                "compose-variables",
+                StateProposal.quoted(kept.variables()),
+                "environment",
+                StateProposal.quoted(supplied)),
             own.region(),
-            Optional.of(place.file().toString()).filter(_ -> !place.others().isEmpty()));
+            Optional.of(file).filter(_ -> !kept.engine().isEmpty()));
     return new Import(
         taken.program(),
         taken.files(),
-        ImmutableList.of(kept),
+        ImmutableList.of(draft),
         ImmutableMap.of(),
         ImmutableList.of(),
         ImmutableSortedMap.copyOf(checks),
         ImmutableSortedMap.of(),
-        changes(place, relay));
+        changes(ports, supplied),
+        Optional.of(new StateProposal(places(), Optional.empty(), kept.tools)));
   }
 
-  private static Container.Place place(Setup setup, ForeignProgram program, Import taken)
-      throws ConfigException {
+  /** Without the names of other tools, which a shared file of variables may bring. */
+  private Settings received() throws ConfigException {
+    Settings all = service.settings();
+    if (!ToolSettings.isExtrange(service.image())) {
+      return service.image().contains("heshiming/ibga")
+          ? all.without(name -> name.startsWith("TWS_"))
+          : all;
+    }
+    return Settings.of(
+        Stream.concat(
+                all.values().values().stream()
+                    .filter(each -> each.name().startsWith("IBC_"))
+                    .map(each -> new Setting(each.file(), each.name().substring(4), each.value())),
+                // The port of its proxy.
+                Stream.of(
+                    new Setting(kept.files.getFirst(), "OverrideTwsApiPort", Value.of("8888"))))
+            .toList());
+  }
+
+  private void refuseObstacles(ForeignProgram program, Import taken) throws ConfigException {
     if (program.driver() != Driver.IB_GATEWAY) {
-      throw Refusal.of(setup.files(), "", "the driver external runs only IB Gateway: leave it out");
+      throw Refusal.of(taken.files(), "", "the driver external runs only IB Gateway: leave it out");
     }
     if (taken.gateways().size() > 1) {
       throw Refusal.of(
-          setup.files(), "", "one container runs two logins: give each a compose file" + INSTEAD);
+          taken.files(), "", "one container runs two logins: give each a compose file" + INSTEAD);
     }
-    Container.Place place =
-        setup
-            .container()
-            .flatMap(Container::place)
-            .orElseThrow(() ->
-                Refusal.of(
-                    setup.files(),
-                    "",
-                    "no single service is the gateway: name a compose file that has one"
-                        + INSTEAD));
-    if (!place.file().toString().matches("[\\w./+-]+") || !place.service().matches("[\\w.-]+")) {
+    if (!Joiner.on("")
+        .join(Iterables.concat(kept.files, kept.envFiles, List.of(kept.gateway)))
+        .matches("[\\w./+-]+")) {
       throw Refusal.of(
-          setup.files(),
+          taken.files(),
           "",
           "its path or its service has other characters than letters, digits and . _ + -: move it"
               + INSTEAD);
     }
-    return place;
   }
 
-  private static ImmutableList<String> changes(Container.Place place, int relay) {
+  /** Paper is among them, so that no other node's files and no default of an image make it live. */
+  private List<String> supplied(ForeignProgram program, Mode mode) throws ConfigException {
+    Map<String, String> variables =
+        Maps.transformValues(
+            Maps.filterValues(service.settings().values(), Setting::isSet), Setting::text);
+    List<String> supplied = new ArrayList<>();
+    for (ToolSettings.Need need : ToolSettings.of(service.image(), variables)) {
+      if (need.unmet(variables)) {
+        supplied.add(need.name() + "=" + need.value());
+        if (need.value().equals("10007") && variables.containsKey(need.name())) {
+          checks.put(
+              need.name(),
+              "your program is no longer the master client, and sees only its own orders: if it needs all, remove this from external.environment");
+        }
+      }
+    }
+    if (mode == Mode.PAPER) {
+      String name =
+          ToolSettings.isExtrange(service.image())
+              ? "IBC_TradingMode"
+              : program.mode().stream()
+                  .filter(variables::containsKey)
+                  .findFirst()
+                  .orElse(program.mode().getFirst());
+      supplied.add(
+          name + (program.name().equals(ForeignProgram.IBGA) ? "=Paper Trading" : "=paper"));
+    }
+    return supplied;
+  }
+
+  private void checkContainers(ForeignProgram program, Settings settings) throws ConfigException {
+    String home = settings.text("IBG_DIR").orElse("/home/ibg");
+    if (program.name().equals(ForeignProgram.IBGA)
+        && service.volumes().stream()
+            .noneMatch(mount -> (home + "/").startsWith(mount.target() + "/"))) {
+      checks.put(
+          home,
+          "is no volume, so each new container downloads IB Gateway again, as at the first login: mount one there to save that time");
+    }
+    if (kept.own.isEmpty()) {
+      checks.put(
+          "containers",
+          "Docker shows none of this project, so only the files were read: if you start it with -f, -p, --profile or --env-file, import it with sudo while it runs");
+    }
+    if (kept.services.values().stream()
+        .anyMatch(each -> !each.items("stop_grace_period").isEmpty())) {
+      checks.put(
+          "stop_grace_period",
+          "no longer counts: the engine has 10 s to stop (engine.stop-timeout), and the gateway 30 s (timings.logout-timeout)");
+    }
+    Optional<Setting> user = program.userIn(settings);
+    for (DockerContainer container : kept.containers.orElse(List.of())) {
+      String name = container.label("service");
+      String subject = "container " + container.name();
+      if (!kept.own.contains(container)) {
+        user.filter(own -> container.runs() && container.has(own.name(), own.text()))
+            .ifPresent(_ ->
+                checks.put(
+                    subject,
+                    "has the same IBKR user name, and is not of this project: if it logs in, stop it before the login"));
+      } else if (container.runs() && !kept.services.containsKey(name)) {
+        checks.put(
+            subject,
+            "is no service of these files, and stops at the login: add it to them if it shall run");
+      } else if (kept.engine().containsKey(name)) {
+        Optional.of(container.ownFiles(kept.tools))
+            .filter(files -> !files.isEmpty())
+            .ifPresent(files ->
+                checks.put(
+                    subject,
+                    "IMPORTANT: loses its files outside volumes, such as %s: mount what it needs, before the login"
+                        .formatted(files)));
+      }
+    }
+    for (String name : kept.own.isEmpty() ? Set.<String>of() : kept.engine().keySet()) {
+      if (kept.running().noneMatch(each -> each.label("service").equals(name))) {
+        checks.put(
+            name,
+            "does not run now, and starts with the engine: give it a profile of its own if it must not");
+      }
+    }
+  }
+
+  private List<EnginePlace> places() throws ConfigException {
+    List<EnginePlace> places = new ArrayList<>();
+    for (Path file : Iterables.concat(kept.files, kept.envFiles)) {
+      places.add(new EnginePlace(EnginePlace.NODE, "", KeptProject.real(file).toString()));
+    }
+    for (Map.Entry<String, ComposeService> each : kept.services.entrySet()) {
+      String name = each.getKey().equals(kept.gateway) ? EnginePlace.NODE : each.getKey();
+      for (ComposeService.Mount mount : each.getValue().volumes()) {
+        if (mount.writable()) {
+          places.add(new EnginePlace(name, each.getValue().image(), path(mount)));
+        }
+      }
+    }
+    return places;
+  }
+
+  private String path(ComposeService.Mount mount) throws ConfigException {
+    String key = mount.source().text();
+    if (mount.bound() || key.isEmpty()) {
+      return kept.project
+          .path(mount.source())
+          .map(path -> KeptProject.real(path).toString())
+          .orElse("a volume without a name at " + mount.target());
+    }
+    if (kept.project.attribute("volumes", key, "driver_opts", "o").contains("bind")) {
+      return kept.project.attribute("volumes", key, "driver_opts", "device");
+    }
+    String name = kept.dockerName("volumes", key);
+    if (!(kept.project.attribute("volumes", key, "driver")
+            + kept.project.attribute("volumes", key, "driver_opts", "type"))
+        .matches("(local)?")) {
+      return "the volume " + name + ", which is not on this disk,";
+    }
+    return kept.tools
+        .output("docker", "volume", "inspect", "--format={{.Mountpoint}}", name)
+        .filter(path -> !path.isEmpty())
+        .orElse("/var/lib/docker/volumes/" + name + "/_data");
+  }
+
+  private ImmutableList<String> changes(KeptPorts ports, List<String> supplied) {
     ImmutableList.Builder<String> changes = ImmutableList.builder();
     changes.add(
-        "The installation stops %s. It then runs only on the leader, from `understudy login` on. Do not start it by hand."
-            .formatted(place.service()),
-        "It gets a network of its own, and only the daemon reaches its API. Programs on this host connect to the relay at 127.0.0.1:%d."
-            .formatted(relay));
-    if (!place.others().isEmpty()) {
-      changes.add(
-          "The other services (%s) stop too, and follow the leader as its engine. For them, the name %s leads to the relay. Add their folders and volumes to engine.state."
-              .formatted(String.join(", ", place.others()), place.service()));
+        "Your containers run on until `understudy login`, which stops and recreates them. From then on they run only on the leader, without their restart policies. Do not start them by hand.",
+        "%s gets a network of its own, and only the daemon reaches its API. Programs on this host connect to the relay at 127.0.0.1:%d. Its screen stays published%s."
+            .formatted(
+                kept.gateway,
+                ports.relay,
+                ports.others.isEmpty() ? "" : ", as do its other ports " + ports.others));
+    if (!supplied.isEmpty()) {
+      changes.add("It gets these settings: " + String.join(", ", supplied) + ".");
     }
-    return changes.add("Your files and secrets stay as they are.").build();
+    if (!kept.engine().isEmpty()) {
+      changes.add(
+          "The other services (%s) follow the leader as its engine, and stop at a logout. For them, %s:%d leads to the relay."
+              .formatted(String.join(", ", kept.engine().keySet()), kept.gateway, ports.relay));
+    }
+    return changes
+        .add(
+            "Your files and secrets stay as they are. `understudy cluster remove` is the way back.")
+        .build();
   }
 }

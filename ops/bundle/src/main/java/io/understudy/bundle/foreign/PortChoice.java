@@ -10,6 +10,7 @@ import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Mode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -90,10 +91,27 @@ final class PortChoice {
     return published.isPresent() ? number(published.get()) : inside;
   }
 
-  /** The port on which the container offers the API to others. */
-  int offered(Mode mode) throws ConfigException {
-    boolean forwards = program.name().equals(ForeignProgram.DOCKER) && usual() != FORWARDED_TWS;
-    return inside(mode, forwards ? FORWARDED_GATEWAY : usual());
+  /** Ports that other programs have. */
+  void avoid(Collection<Integer> ports) {
+    taken.addAll(ports);
+  }
+
+  /**
+   * The port on which the container offers the API to others; empty if only a guess is possible.
+   */
+  Optional<Integer> offered(Mode mode, String image) throws ConfigException {
+    Optional<Setting> changed = setup.settings().first(program.port());
+    if (image.matches(".*(gnzsnz/|ibg-controller|ibctl).*")) {
+      return Optional.of(
+          (image.contains("/tws") ? FORWARDED_TWS : FORWARDED_GATEWAY)
+              + (mode == Mode.LIVE ? 0 : 1));
+    }
+    if (changed.isPresent() || program.ownPort().isPresent()) {
+      return Optional.of(
+          changed.isPresent() ? number(changed.get()) : program.ownPort().getAsInt());
+    }
+    return Optional.of(inside(mode, usual()))
+        .filter(setup.container().orElseThrow().ports()::containsKey);
   }
 
   /** The first port of the API that is published, or else the one that the program has. */
@@ -130,7 +148,7 @@ final class PortChoice {
     return images.contains("gnzsnz/ib-gateway") ? FORWARDED_GATEWAY : Mode.LIVE.ibGatewayPort();
   }
 
-  private static int number(Setting setting) throws ConfigException {
+  static int number(Setting setting) throws ConfigException {
     Integer port = Ints.tryParse(setting.withoutShell().word());
     if (port == null) {
       throw setting.refused("is not a port (expected: a number like 4001)");

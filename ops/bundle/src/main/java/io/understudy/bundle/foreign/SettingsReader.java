@@ -33,7 +33,7 @@ final class SettingsReader {
     this.shell = shell;
   }
 
-  static Setup read(List<Path> files, Map<String, String> shell) throws ConfigException {
+  static SettingsReader of(List<Path> files, Map<String, String> shell) throws ConfigException {
     SettingsReader reader = new SettingsReader(shell);
     for (Path file : files) {
       String text = SettingsFile.text(file, MISSING);
@@ -43,7 +43,27 @@ final class SettingsReader {
         (IbcFile.is(text) ? reader.ibcFiles : reader.envFiles).put(file, text);
       }
     }
+    return reader;
+  }
+
+  static Setup read(List<Path> files, Map<String, String> shell) throws ConfigException {
+    SettingsReader reader = of(files, shell);
     return reader.withIbc(reader.variables());
+  }
+
+  KeptProject project(List<Path> named, HostTools tools) throws ConfigException {
+    List<Path> compose = composeFiles.isEmpty() ? composeBeside() : composeFiles;
+    if (compose.isEmpty()) {
+      throw Refusal.of(
+          named,
+          "",
+          "only a gateway of a compose file can be kept: name that file" + KeptGateway.INSTEAD);
+    }
+    return new KeptProject(
+        compose.stream().map(SettingsReader::whole).toList(),
+        envFiles.keySet().stream().map(SettingsReader::whole).toList(),
+        shell,
+        tools);
   }
 
   /** For telling whether two paths name the same file. */
@@ -98,7 +118,7 @@ final class SettingsReader {
     return List.of();
   }
 
-  private Setup withIbc(Setup variables) throws ConfigException {
+  Setup withIbc(Setup variables) throws ConfigException {
     Optional<Setting> custom = variables.settings().get(CUSTOM_CONFIG);
     // The image knows only this spelling. It then writes none of its variables into IBC's file.
     boolean fileDecides = custom.isPresent() && custom.get().withoutShell().text().equals("yes");

@@ -88,7 +88,8 @@ final class Translation {
         missing.build(),
         ImmutableSortedMap.copyOf(checks),
         ImmutableSortedMap.copyOf(remarks),
-        ImmutableList.of());
+        ImmutableList.of(),
+        Optional.empty());
   }
 
   private GatewayDraft gateway(String name, Mode mode, int relayPort, int programPort)

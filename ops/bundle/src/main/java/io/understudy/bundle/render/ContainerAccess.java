@@ -60,13 +60,16 @@ record ContainerAccess(Place place, String bridge, int port) {
 
   /** For the input chain of a node's gate table, which holds whatever another firewall allows. */
   static String othersRefused(Place place) {
+    // Until the first login, a kept gateway may serve the same port on other addresses.
+    String only =
+        place.cluster().ownGateways().isEmpty() ? "" : " ip daddr " + place.host().address();
     return forEachRelay(
         place,
         (port, bridge) ->
             "    %s ip saddr != %s tcp dport %d drop comment \"other containers\"\n"
                 .formatted(
                     bridge
-                        .map("iifname != { \"lo\", \"%s\" }"::formatted)
+                        .map(name -> "iifname != { \"lo\", \"%s\" }%s".formatted(name, only))
                         .orElse("meta iifkind \"bridge\" ip daddr " + place.host().address()),
                     place.cluster().tunnel().subnet(),
                     port));

@@ -1,7 +1,9 @@
 package io.understudy.bundle.render;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.cluster.TradingEngine;
@@ -66,7 +68,7 @@ final class EngineUnits {
             place,
             own.agent(),
             "the program of gateway " + gateway.name(),
-            declared(place, gateway, own),
+            declared(place, gateway, own) + kept(gateway, own),
             stop,
             own.compose().isPresent());
     for (String unit : own.units()) {
@@ -130,6 +132,19 @@ final class EngineUnits {
                 run(own.agent()));
   }
 
+  private static String kept(Gateway gateway, OwnGateway own) {
+    return recorded(own)
+        + "unadopted=%s\nsupplied='%s'\nother_ports=%s\n"
+            .formatted(
+                GatewayKeys.UNADOPTED + gateway.name(),
+                String.join(",", gateway.values().get(GatewayKeys.EXTERNAL_ENVIRONMENT)),
+                Joiner.on(',').join(own.otherPorts()));
+  }
+
+  private static String recorded(OwnGateway own) {
+    return "recorded=(%s)\n".formatted(String.join(" ", own.composeVariables()));
+  }
+
   /** What an engine's agent must leave alone. */
   private static String besideGateway(Place place, Gateway gateway, TradingEngine engine) {
     String units =
@@ -140,8 +155,13 @@ final class EngineUnits {
         + gateway
             .own()
             .filter(own -> own.compose().isPresent() && own.compose().equals(engine.compose()))
-            .map(own -> "gateway_service=%s\n".formatted(own.service()))
-            .orElse("");
+            .map(own -> "gateway_service=%s\n".formatted(own.service()) + recorded(own))
+            .orElse("")
+        + "unadopted=%s\nlacks_state=%s\nno_state='%s'\n"
+            .formatted(
+                gateway.own().isEmpty() ? "" : GatewayKeys.UNADOPTED + gateway.name(),
+                gateway.lacksState(),
+                EnginePlace.NO_STATE);
   }
 
   private static String peers(Place place) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.bundle.cluster.Alerts.MonitoringPorts;
+import io.understudy.bundle.cluster.FirewallMode;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
@@ -161,7 +162,11 @@ final class Firewall {
         all.add(StateCopies.PORT);
       }
       for (Gateway gateway : place.cluster().gateways().values()) {
-        all.add(gateway.relayPort());
+        // A kept gateway has that port until the first login. The tunnel's address is closed
+        // anyway.
+        if (gateway.own().isEmpty()) {
+          all.add(gateway.relayPort());
+        }
         if (gateway.driver() == Driver.IB_GATEWAY) {
           all.addAll(IB_GATEWAY_PORTS);
         }
@@ -178,9 +183,13 @@ final class Firewall {
 
   /** Both variants, of which {@code install.sh} applies one, and what is loaded with either. */
   static ImmutableList<RenderedFile> of(Place place) {
-    return reachesRelays(place)
-        ? ImmutableList.of(NftablesRules.of(place), UfwRules.of(place), GateTable.of(place))
-        : ImmutableList.of(NftablesRules.of(place), UfwRules.of(place));
+    ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
+    files.add(NftablesRules.of(place), UfwRules.of(place));
+    place
+        .host()
+        .firewall()
+        .ifPresent(mode -> files.add(RenderedFile.open(FirewallMode.FILE, mode.word() + "\n")));
+    return (reachesRelays(place) ? files.add(GateTable.of(place)) : files).build();
   }
 
   private static ImmutableList<String> without(ImmutableList<String> addresses, String own) {

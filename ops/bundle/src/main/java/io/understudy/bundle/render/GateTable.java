@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.understudy.bundle.cluster.Gateway;
+import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.cluster.Ports;
 import io.understudy.settings.gateway.Driver;
 import java.util.Set;
@@ -112,8 +113,7 @@ final class GateTable {
   private static String ownGateways(Place place) {
     String rules =
         place.cluster().ownGateways().stream()
-            .flatMap(own -> own.bridge().stream())
-            .map("    oifname \"%s\" jump own_gateway\n"::formatted)
+            .flatMap(own -> own.bridge().map(bridge -> toGateway(own, bridge)).stream())
             .collect(Collectors.joining());
     return rules.isEmpty()
         ? ""
@@ -132,6 +132,15 @@ final class GateTable {
 
         """
             .formatted(rules);
+  }
+
+  private static String toGateway(OwnGateway own, String bridge) {
+    String match = "    oifname \"" + bridge + "\" ";
+    return (own.otherPorts().isEmpty()
+            ? ""
+            : match + "tcp dport { " + list(own.otherPorts()) + " } accept\n")
+        + match
+        + "jump own_gateway\n";
   }
 
   private static String viewers(Place place) {

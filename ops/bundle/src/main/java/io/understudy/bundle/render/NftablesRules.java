@@ -56,6 +56,7 @@ final class NftablesRules {
             iifname { %1$s } jump tunnel
             iifname { %1$s } drop
         %6$s    meta nfproto @own_firewall accept comment "left to the firewall of the host"
+            include "/etc/understudy/firewall-own-ports*.nft"
           }
 
           chain tunnel {

@@ -39,20 +39,23 @@ final class UfwRules {
 
             wanted() { # RULE
               local rule
-              for rule in "${rules[@]}"; do
+              for rule in "allow 22/tcp" "${rules[@]}"; do
                 [ "$rule" != "$1" ] || return 0
               done
               return 1
             }
 
             add_rules() {
-              local rule
-              ufw default deny incoming
-              ufw default allow outgoing
-              ufw default deny routed
+              local rule owners
+              # An active ufw keeps its defaults and its rules for ssh.
+              if [[ $(LC_ALL=C ufw status) != 'Status: active'* ]]; then
+                ufw default deny incoming && ufw default allow outgoing && ufw default deny routed
+                rules=("allow 22/tcp" "${rules[@]}")
+              fi
+              owners=$(ufw show added | sed "/ comment '$comment'/d; s/ comment .*//")
               for rule in "${rules[@]}"; do
                 # shellcheck disable=SC2086 # A rule is several words.
-                ufw $rule comment "$comment"
+                grep -qxF "ufw $rule" <<<"$owners" || ufw $rule comment "$comment"
               done
             }
 
@@ -103,7 +106,6 @@ final class UfwRules {
 
   private static ImmutableList<String> rules(Place place) {
     ImmutableList.Builder<String> rules = ImmutableList.builder();
-    rules.add("allow 22/tcp");
     place.tunnelPorts().forEach(port -> rules.add("allow " + port + "/udp"));
     for (Firewall.OpenPort opening : Firewall.openPorts(place)) {
       for (String address : opening.from()) {

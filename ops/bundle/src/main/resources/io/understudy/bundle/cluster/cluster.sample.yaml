@@ -29,6 +29,7 @@ hosts:
                                     # reach its WireGuard, a name or an address. Keep the next port
                                     # free as well: a rotation of keys uses it
     address: 10.77.0.1              # required; in the tunnel
+    # firewall: own-ports           # or nftables, ufw, none; default: what suits a new host
   beta: {role: standby, endpoint: "198.51.100.2:51820", address: 10.77.0.2}
   gamma: {role: witness, endpoint: "198.51.100.3:51820", address: 10.77.0.3}
   desk: {role: operator, address: 10.77.0.10}
@@ -275,6 +276,14 @@ gateways:
     #   # The port on which its container offers the API. Values: 1 to 65535. Default: 4003 with
     #   # mode live, 4004 with paper.
     #   api-port: 4003
+    #   # Variables for Compose that choose the project. The import records them.
+    #   compose-variables: [COMPOSE_PROFILES=broker]
+    #   # Settings that its container gets in place of your own. No secrets.
+    #   environment: [TWS_MASTER_CLIENT_ID=10007]
+    #   # Ports of its container that stay published, besides 3389, 5800 and 5900. Default: none.
+    #   other-ports: [6080]
+    #   # How long its container may run before it starts IB Gateway. Values: 1s to 1h.
+    #   install-timeout: 10m
     #   # Its systemd services. Their API must listen on program-port.
     #   units: []
     #   # Whether your tool makes the API refuse orders.

@@ -108,4 +108,54 @@ final class KeptGatewayTest {
 
     assertThat(taken.gateways().getFirst().region()).isEqualTo(region);
   }
+
+  private Import stack(String gateway, String trader, String... more) throws Exception {
+    return new Folder(root)
+        .file(".env", "TWS_USERID=trader01", "TRADING_MODE=paper")
+        .file(
+            "compose.yml",
+            "services:",
+            "  gw: {"
+                + (gateway.contains("image") ? "" : "image: gnzsnz/ib-gateway, env_file: .env, ")
+                + gateway
+                + "}",
+            "  bot: {image: ibkr-bot, " + trader + "}",
+            String.join("\n", more))
+        .kept("compose.yml");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          profiles: [broker]                         | env_file: .env                                   | 4004 | COMPOSE_PROFILES=broker
+          ports: ['6080:6080', '4001:4003']          | ports: ['5000:80']                               | 4004 | programPort=5001
+          ports: ['6080:6080', '4001:4003']          | tty: true                                        | 4004 | other-ports=[6080]
+          network_mode: host                         | network_mode: host, environment: {PORT: 4004}    | 4004 | port 4002=is no longer
+          ports: ['7497:4004']                       | network_mode: host                               | 7497 | other machines=
+          ports: ['4002:4004']                       | command: bot host.docker.internal:4002           | 4004 | service bot=may call
+          tty: true                                  | network_mode: 'service:gw'                       | 4004 | service bot=shares
+          tty: true                                  | command: novnc gw:5900                           | 4004 | service bot=names another port
+          networks: [shared]                         | networks: [shared, default]                      | 4004 | service bot=reaches the relay only
+          networks: [shared]                         | tty: true                                        | 4004 | network shared=containers of other
+          networks: {default: {ipv4_address: 1.2.3.4}} | tty: true                                      | 4004 | ipv4_address=
+          environment: {TWS_MASTER_CLIENT_ID: 1}     | tty: true                                        | 4004 | no longer the master client
+          image: extrange/ibkr, environment: {IBC_TradingMode: paper} | env_file: .env                  | 8888 | IBC_OverrideTwsMasterClientID=10007
+          image: heshiming/ibga, ports: ['4002:4002'], environment: {IB_USERNAME: a, IB_LOGINTYPE: paper} | tty: true | 4000 | /home/ibg=is no volume
+          image: own, ports: ['4003:4003'], environment: {TRADING_MODE: paper} | tty: true              | 4003 | api-port=is a guess
+          """)
+  void eachWayLeadsToTheRelayOrIsNamed(String gateway, String trader, int relay, String said)
+      throws Exception {
+    Import kept = stack(gateway, trader, "networks: {shared: {external: true}}");
+    assertThat(kept.gateways().getFirst().relayPort()).isEqualTo(relay);
+    assertThat(kept.gateways() + " " + kept.checks()).contains(said);
+  }
+
+  @Test
+  void aSecondGatewayNeverBecomesAPartOfTheEngine() {
+    assertThatThrownBy(() -> stack("", "", "  live: {image: heshiming/ibga}"))
+        .hasMessageContaining("each of [gw, live]");
+  }
 }

@@ -2,6 +2,7 @@ package io.understudy.bundle.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.bundle.doctor.check.AgentReport;
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,20 @@ class EngineAgentTest {
       PATH=$PWD/bin:$PATH RUN=run/understudy-engine/live
       agent() { INVOCATION_ID=$1 "$PWD/etc/understudy/engine-agent.sh" "${AGENT:-live}" "$2" 2>>journal; }
       ask() { agent "$1" serve <<<"${*:2}"; }
+      await() { until [ -e "$1" ]; do sleep 0.05; done; }
       start() { ask "$1" start "$2" "$3" && flock $RUN/lock true; }
+      """;
+
+  private static final String KEPT =
+      COMPOSE
+          + ", driver: external, external: {compose: /opt/engine/compose.yaml, other-ports: [6080], environment: [TWS_MASTER_CLIENT_ID=10007]}";
+
+  private static final String WITH_GATEWAY =
+      """
+      mv bin/docker bin/plain-docker; install "$2/docker-with-gateway.sh" bin/docker
+      trap 'rm -f bin/hung; docker kill --signal KILL ib-gateway 2>/dev/null' EXIT
+      project '.services["ib-gateway"] = {image: "a", ports: [{target: 4003}, {target: 6080}]}'
+      AGENT=live.gateway RUN=$RUN.gateway
       """;
 
   @TempDir private Path root;
@@ -158,10 +172,17 @@ class EngineAgentTest {
     assertThat(output)
         .contains(" migrate trader\n", "\"depends_on\":!override{\"migrate\":{}}")
         .contains("ib-gateway:10.77.0.1", "\"ib-gateway\":{\"profiles\":!override")
-        .contains("ToolUnsafe\tWith its EXISTING_SESSION_DETECTED_ACTION")
-        .contains("TWS_MASTER_CLIENT_ID=10007", "RELOGIN_AFTER_TWOFA_TIMEOUT=no")
-        .contains("publishes the API (4003) on all addresses")
-        .doesNotContain("hunter2");
+        .doesNotContain("hunter2", "TWS_USERID=trader");
+    assertThat(
+            output
+                .lines()
+                .filter(line -> line.startsWith("Tool\t"))
+                .flatMap(line -> AgentReport.findings("", line).stream())
+                .map(each -> each.symptom().word() + ": " + each.remedy()))
+        .containsExactly(
+            "ToolUnsafe: set EXISTING_SESSION_DETECTED_ACTION=primaryoverride for that service",
+            "ToolSetting: set TWS_MASTER_CLIENT_ID=10007 for that service",
+            "ToolSetting: set RELOGIN_AFTER_TWOFA_TIMEOUT=no for that service");
   }
 
   @Test
@@ -367,7 +388,7 @@ class EngineAgentTest {
                 project '.services.trader += {environment: {TOKEN: null}, volumes: [
                   {type: "volume", source: "ledger", target: "/a"}, {type: "volume", source: "cache", target: "/b"},
                   {type: "bind", source: "/srv/log", target: "/c"}, {type: "bind", source: "/srv/key", target: "/d", read_only: true}]}'
-                agent a preview | grep -v FormerGateway | cut -f 1,2 | cut -d, -f1
+                agent a preview | grep -vE 'FormerGateway|^Place' | cut -f 1,2 | cut -d, -f1
                 """))
         .isEqualTo(
             """
@@ -407,5 +428,122 @@ class EngineAgentTest {
             /migrate|exited|no
             /trader|exited|no
             """);
+  }
+
+  @Test
+  void aComposeGatewayInstallsLogsOutAndIsFencedWithoutDocker() throws IOException {
+    assertThat(
+            run(
+                KEPT,
+                WITH_GATEWAY
+                    + """
+                    start a 1 clean; await bin/installing; ask a look
+                    touch bin/installed; await bin/serving; ask a look; ask a log
+                    sed 's/!override//' $RUN/override.yaml | jq -c '.services[] | [.ports, .environment.TWS_MASTER_CLIENT_ID]'
+                    touch bin/hung; ask a stop 60000; cat bin/calls; rm bin/hung bin/calls
+                    start b 2 clean; await bin/serving; touch bin/hung bin/stubborn; ask a stop 100
+                    rm bin/hung; ask a look; [ -e bin/calls ] || echo no logout
+                    touch bin/hung; start c 3 clean; ask a look | sed 's/ .* / /'
+                    """))
+        .isEqualTo(
+            """
+            ok
+            running [Preparing]
+            running
+            ok docker logs ib-gateway
+            [[{"target":6080},"10.77.0.1:5000:4003"],"10007"]
+            ok
+            logged out
+            ok
+            ok killed
+            stopped
+            no logout
+            ok
+            failed [NotStarted]
+            """);
+  }
+
+  @Test
+  void theOwnersContainersAreLeftAloneUntilTheyAreAdopted() throws IOException {
+    assertThat(
+            run(
+                KEPT,
+                WITH_GATEWAY
+                    + """
+                    marker=var/lib/understudy-unadopted/live; install -D /dev/null $marker
+                    echo '/trader|running|0|always|trader|False|compose.yaml|1' >bin/containers
+                    touch bin/installed; POLICY=always docker compose up -d ib-gateway; await bin/serving
+                    for AGENT in live live.gateway; do ask a look; ask a stop; ask a start 1 clean; done | cut -d: -f1 | xargs
+                    cut -d'|' -f1,2,4 bin/containers
+                    touch bin/hung; ask a adopt | cut -d: -f1; ls $marker; rm bin/hung
+                    ask a adopt; cut -d'|' -f1,2,4 bin/containers; cat bin/calls; ls ${marker%/*}
+                    """))
+        .isEqualTo(
+            """
+            stopped ok error stopped ok error
+            /trader|running|always
+            /ib-gateway|running|always
+            error
+            var/lib/understudy-unadopted/live
+            ok
+            /trader|exited|no
+            /ib-gateway|exited|no
+            logged out
+            """);
+  }
+
+  @Test
+  void composeGetsExactlyTheRecordedProject() throws IOException {
+    assertThat(
+            run(
+                KEPT.replace(
+                    "other-ports",
+                    "compose-variables: ['COMPOSE_FILE=/opt/engine/compose.yaml:/paper.yaml', COMPOSE_ENV_FILES=/bob.env, HOME=/home/bob], other-ports"),
+                """
+                sed -i '2i [[ $* != *" up "* ]] || echo "$HOME $COMPOSE_ENV_FILES $*" >>"${0%/*}/asked"' bin/docker
+                touch opt/engine/compose.override.yaml; project '.services["ib-gateway"] = {image: "a"}'
+                start a 1 clean; AGENT=live.gateway; RUN=$RUN.gateway; start a 1 clean; agent a restore
+                sed "s|$PWD||g; s/ up .*//; s| -f /run/.*| and the override|" bin/asked
+                """))
+        .isEqualTo(
+            """
+            ok
+            ok
+            /home/bob /bob.env compose -f /opt/engine/compose.yaml -f /paper.yaml and the override
+            /home/bob /bob.env compose -f /opt/engine/compose.yaml -f /paper.yaml and the override
+            /home/bob /bob.env compose -f /opt/engine/compose.yaml -f /paper.yaml
+            """);
+  }
+
+  @Test
+  void undeclaredPlacesAreNamedUntilTheOwnerHasAnswered() throws IOException {
+    assertThat(
+            run(
+                COMPOSE,
+                """
+                printf '#!/bin/sh\\necho 0\\n' >bin/id; chmod +x bin/id
+                project '.services.trader.volumes = ["/srv/a:/a", "b:/b", "/srv/c:/c:ro", "/etc/localtime:/d", "/srv/.env:/e"]
+                  | .services.migrate = {image: "grafana/loki:3", volumes: ["logs:/loki"]}'
+                ask a undeclared; await $RUN/undeclared; ask a undeclared
+                """))
+        .isEqualTo("unknown\nok /srv/a,/var/lib/docker/volumes/engine_b/_data\n");
+    assertThat(run(COMPOSE.replace("}", ", state: []}"), "ask a undeclared")).isEqualTo("ok\n");
+  }
+
+  @Test
+  void theCheckNamesWritersThatThePauseCannotReach() throws IOException {
+    assertThat(
+            run(
+                UNITS.replace("}", ", state: [/opt/engine/state]}"),
+                """
+                unpaused() { agent a check | grep ^EngineUnpaused | cut -f2 | sed 's/ is not.*//; s/[0-9]\\+/N/'; }
+                mkdir opt/engine/state; mkfifo opened
+                echo '{ argv[]=/usr/bin/docker run --rm bot ; }' >bin/trader.service.command
+                { : >opened; exec sleep 120; } >opt/engine/state/orders 2>&1 & : <opened
+                unpaused | cut -d'(' -f1 | xargs; kill $!; wait
+                sed -i 's/--rm/--cgroup-parent=understudy_live.slice/' bin/trader.service.command
+                unpaused 3<opt/engine/state/orders
+                """))
+        .isEqualTo("The container of trader.service Process N\n");
   }
 }

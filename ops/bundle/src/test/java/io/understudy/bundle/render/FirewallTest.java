@@ -363,4 +363,54 @@ class FirewallTest {
         .contains("Wants=ufw.service")
         .doesNotContain("Requires=");
   }
+
+  @Test
+  @SystemTier
+  void withOwnPortsOnlyThoseOfTheClusterAreClosed() {
+    Tool.assumeInstalled("nft", "nftables");
+    Tool.assumeInstalled("nc", "netcat-openbsd");
+    Tool.assumeNamespaces();
+    Rendered.install(Rendered.bundle(Clusters.ALPHA), root);
+    Tool.Ended ended =
+        Tool.runIsolated(
+            """
+            mount -t tmpfs none /run
+            ip netns add outside
+            trap 'ip netns delete outside' EXIT
+            ip link add public up type veth peer name eth0 netns outside
+            ip address add 198.51.100.1/24 dev public
+            ip -n outside link set eth0 up
+            ip -n outside address add 198.51.100.9/24 dev eth0
+            echo accept >/run/firewall-own-ports.nft
+            sed 's|/etc/understudy/|/run/|' %s%s >/run/rules
+            nft -f /run/rules
+            for port in 2222 8050 7443 4001 5000 2281; do
+              { [[ $(ip netns exec outside nc -zv -w 4 198.51.100.1 $port 2>&1) != *refused* ]] || echo $port; } &
+            done | sort
+            """
+                .formatted(root, NftablesRules.TARGET));
+    assertThat(ended.output()).isEqualTo("2222\n8050\n");
+  }
+
+  @Test
+  @SystemTier
+  void anActiveUfwKeepsItsDefaultsAndItsOwnersRules() {
+    Tool.assumeInstalled("ufw", "ufw");
+    Tool.assumeNamespaces();
+    Rendered.install(Rendered.bundle(Clusters.GAMMA), root);
+    Tool.Ended ended =
+        Tool.runIsolated(
+            """
+            cp -a /etc/ufw /etc/default %1$s/etc
+            for folder in ufw default systemd/system; do mount --bind %1$s/etc/$folder /etc/$folder; done
+            mount -t tmpfs none /run
+            ufw default reject incoming; ufw limit 2222/tcp; ufw allow 51820/udp; ufw --force enable
+            ufw status verbose >/run/before
+            %1$s%2$s
+            ufw status verbose | grep -v ' on wg[01] .*# understudy' | diff -w /run/before -
+            ufw status | grep -q '^2888/tcp on wg0'
+            """
+                .formatted(root, UfwRules.TARGET));
+    assertThat(ended.status()).as(ended.output()).isZero();
+  }
 }

@@ -2,13 +2,11 @@ package io.understudy.bundle.doctor.check;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,21 +43,22 @@ final class EngineCheck implements Check {
             ? "program of " + gateway.replace(OwnGateway.SUFFIX, "")
             : "engine of " + gateway;
     return switch (machine.output(command(gateway))) {
-      case Answer.Known<String>(String lines) when lines.isBlank() ->
-          Stream.of(Finding.healthy(subject, "It is installed, and only the daemon starts it."));
-      case Answer.Known<String>(String lines) -> lines.lines().map(line -> finding(subject, line));
+      case Answer.Known<String>(String lines) -> judged(subject, lines).stream();
       case Answer.Unknown<String> unknown ->
           Stream.of(
               Unanswered.command(subject, unknown, "bash", String.join(" ", command(gateway))));
     };
   }
 
-  private static Finding finding(String subject, String line) {
-    List<String> fields = Splitter.on('\t').splitToList(line);
-    return Arrays.stream(Symptom.values())
-        .filter(symptom -> fields.size() == 3 && symptom.word().equals(fields.getFirst()))
-        .findFirst()
-        .map(symptom -> new Finding(symptom, subject, fields.get(1), fields.get(2)))
-        .orElseThrow(() -> new IllegalStateException("the engine's agent said: " + line));
+  private static List<Finding> judged(String subject, String lines) {
+    List<Finding> found =
+        lines
+            .strip()
+            .lines()
+            .flatMap(line -> AgentReport.findings(subject, line).stream())
+            .toList();
+    return found.isEmpty()
+        ? List.of(Finding.healthy(subject, "It is installed, and only the daemon starts it."))
+        : found;
   }
 }

@@ -2,6 +2,7 @@ package io.understudy.bundle.doctor.check;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.FirewallMode;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.Machine;
@@ -19,7 +20,8 @@ final class FirewallCheck implements Check {
       ImmutableList.of("bash", HostManifest.OWN_FIREWALL, "check", "/etc/understudy/firewall.nft");
   private static final Pattern INPUT_DROPS =
       Pattern.compile("hook input [^;]*;\\s*policy drop;", Pattern.CASE_INSENSITIVE);
-  private static final Pattern LEFT_TO_OWN = Pattern.compile("set own_firewall \\{[^}]*elements");
+  private static final Pattern LEFT_TO_OWN =
+      Pattern.compile("set own_firewall \\{[^}]*elements|accept comment \"own-ports\"");
   private static final Pattern BRIDGE = Pattern.compile("\tiifname \"(\\S+)\"");
   private static final String LOAD =
       "sudo systemctl reload understudy-firewall || sudo systemctl start understudy-firewall";
@@ -81,7 +83,7 @@ final class FirewallCheck implements Check {
             "firewall",
             LEFT_TO_OWN.matcher(rules).find()
                 ? "The table inet understudy guards the cluster's ports, and leaves the others to"
-                    + " the host's own firewall."
+                    + " the host's own firewall, if it has one."
                 : "The table inet understudy is loaded and drops by default.")
         : new Finding(
             Symptom.FIREWALL_OPEN,
@@ -92,6 +94,10 @@ final class FirewallCheck implements Check {
 
   private static Finding withoutTable(
       Answer.Unknown<String> unknown, HostManifest manifest, Machine machine) {
+    if (machine.text(FirewallMode.FILE).equals(Answer.known("none\n"))) {
+      return Finding.healthy(
+          "firewall", "The cluster file leaves this host to a firewall of its own.");
+    }
     if (machine.output(UFW) instanceof Answer.Known<String>(String status)
         && status.contains("Status: active")) {
       return judgeUfw(status, manifest);
@@ -133,10 +139,12 @@ final class FirewallCheck implements Check {
             .lines()
             .filter(line -> line.stripTrailing().endsWith(OURS))
             .collect(ImmutableList.toImmutableList());
-    return !ours.isEmpty()
+    // A single machine may need no rule.
+    return (!ours.isEmpty()
+            || manifest.tunnels().stream().allMatch(tunnel -> tunnel.peers().isEmpty()))
         && manifest.tunnels().stream()
             .filter(tunnel -> tunnel.listenPort() != 0)
             .allMatch(tunnel ->
-                ours.stream().anyMatch(rule -> rule.startsWith(tunnel.listenPort() + "/udp ")));
+                status.lines().anyMatch(rule -> rule.startsWith(tunnel.listenPort() + "/udp ")));
   }
 }

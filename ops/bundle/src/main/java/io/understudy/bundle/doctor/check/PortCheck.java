@@ -1,5 +1,7 @@
 package io.understudy.bundle.doctor.check;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.doctor.HostManifest;
@@ -8,6 +10,7 @@ import io.understudy.bundle.doctor.machine.Answer;
 import io.understudy.bundle.doctor.machine.ListeningSocket;
 import io.understudy.bundle.doctor.machine.Machine;
 import io.understudy.bundle.doctor.machine.TunnelFacts;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,10 +27,27 @@ final class PortCheck implements Check {
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     return switch (machine.output(COMMAND)) {
       case Answer.Known<String>(String output) ->
-          judge(manifest, ListeningSocket.parse(output), tunnelPorts(machine));
+          judge(
+              manifest,
+              withoutOwners(manifest, machine, ListeningSocket.parse(output)),
+              tunnelPorts(machine));
       case Answer.Unknown<String> unknown ->
           ImmutableList.of(Unanswered.command("ports", unknown, "iproute2", "ss -lntup"));
     };
+  }
+
+  /** Until the first login, the owner's gateway may still have the port of its relay. */
+  private static ImmutableList<ListeningSocket> withoutOwners(
+      HostManifest manifest, Machine machine, List<ListeningSocket> sockets) {
+    List<Integer> lent =
+        manifest.sockets().stream()
+            .filter(each -> each.program().startsWith(ExpectedSocket.RELAY))
+            .filter(each ->
+                machine.file(each.program().replace(ExpectedSocket.RELAY, GatewayKeys.UNADOPTED))
+                    instanceof Answer.Known<?>)
+            .map(ExpectedSocket::port)
+            .toList();
+    return sockets.stream().filter(each -> !lent.contains(each.port())).collect(toImmutableList());
   }
 
   /** A host that only connects to others has a port that its kernel chooses, and that changes. */
