@@ -306,6 +306,8 @@ gateways:
 
     # Your own IB Gateway, with a tool that logs it in. Only with driver external.
     # external:
+    #   # How long its container may run before it starts IB Gateway. Values: 1s to 1h.
+    #   install-timeout: 10m
     #   # Whether your tool makes the API refuse orders.
     #   read-only: false
     #   # Whether your tool logs in without a tap or a typed code.

@@ -2,9 +2,11 @@ package io.understudy.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.core.account.OrderIdEvent;
+import io.understudy.node.core.account.OrderIds;
 import io.understudy.node.core.gateway.RequestCount;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.clientportal.ClientPortalDriver;
@@ -34,11 +36,13 @@ import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.RelayedOrderStore;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 
 /**
@@ -53,6 +57,7 @@ final class GatewayDrivers implements AutoCloseable {
   private final Map<GatewayId, Endpoint> endpointOf = new HashMap<>();
   private final Map<GatewayId, OrderWatch> orders = new HashMap<>();
   private final Map<GatewayId, OrderIdKeeper> orderIds = new HashMap<>();
+  private final Map<GatewayId, Path> unadopted = new ConcurrentHashMap<>();
 
   /**
    * @param state the node's state directory; each driver keeps its files below it
@@ -132,6 +137,16 @@ final class GatewayDrivers implements AutoCloseable {
             orderIds, keeper -> keeper::counted));
   }
 
+  ImmutableMap<GatewayId, OrderIds> orderIds() {
+    return ImmutableMap.copyOf(Maps.transformValues(orderIds, OrderIdKeeper::ids));
+  }
+
+  /** That state never returns, so the disk is read only while it lasts. */
+  ImmutableSet<GatewayId> unadopted() {
+    unadopted.values().removeIf(Files::notExists);
+    return ImmutableSet.copyOf(unadopted.keySet());
+  }
+
   private OrderWatch orders(GatewayConfig gateway) {
     return orders.computeIfAbsent(gateway.id(), _ -> new OrderWatch());
   }
@@ -163,8 +178,10 @@ final class GatewayDrivers implements AutoCloseable {
               guard,
               endpoint(gateway),
               tls);
-      case EXTERNAL ->
-          new ExternalDriver(ExternalSettings.of(gateway), guard, limits, orders(gateway));
+      case EXTERNAL -> {
+        unadopted.put(gateway.id(), gateway.unadopted());
+        yield new ExternalDriver(ExternalSettings.of(gateway), guard, limits, orders(gateway));
+      }
     };
   }
 

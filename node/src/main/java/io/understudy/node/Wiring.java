@@ -432,7 +432,9 @@ final class Wiring {
   private Installation installation() {
     return new Installation(
         config.coordination().hosts(),
-        ImmutableMap.copyOf(Maps.transformValues(certificateEnds(), Supplier::get)));
+        ImmutableMap.copyOf(Maps.transformValues(certificateEnds(), Supplier::get)),
+        gatewayDrivers.unadopted(),
+        gatewayDrivers.orderIds());
   }
 
   /** When each certificate in effect expires, by name. */

@@ -62,7 +62,13 @@ final class ProhibitionGoal {
   /** Whether it is too early to call it accepted, even for a caller that does not wait. */
   boolean provisional(NodeStatus status) {
     Confirmations state = Confirmations.of(command, knowledge(status), members(status));
-    return !state.recorded() || state.awaited().stream().anyMatch(state.in(State.SILENT)::contains);
+    return isVain(status)
+        || !state.recorded()
+        || state.awaited().stream().anyMatch(state.in(State.SILENT)::contains);
+  }
+
+  private boolean isVain(NodeStatus status) {
+    return kind != Prohibition.Kind.PAUSE && status.installation().unadopted().contains(gateway);
   }
 
   private static Confirmations.Knowledge knowledge(NodeStatus status) {
@@ -79,6 +85,13 @@ final class ProhibitionGoal {
     Confirmations.Knowledge known = knowledge(status);
     Confirmations state = Confirmations.of(command, known, members(status));
     last = message(state, allKnown(status));
+    if (isVain(status)) {
+      return reached(
+          Outcome.OUTCOME_FAILED,
+          status,
+          "Your own containers of %s can still trade, because they are not under the cluster's control before the first login: stop them with `docker compose stop`. The cluster keeps the %s until `understudy %s`"
+              .formatted(gateway, kind.command(), kind.opposite()));
+    }
     if (state.recorded()) {
       endsAt = records(status).flatMap(all -> all.directives().value().endsAt(kind));
       recordedSince = recordedSince.or(() -> Optional.of(now));
@@ -177,17 +190,20 @@ final class ProhibitionGoal {
   }
 
   private String done(NodeStatus status) {
+    boolean doubted =
+        GatewayView.of(status, gateway)
+            .located()
+            .anyMatch(there -> there.cell().reason().is(ReasonCode.LOGOUT_DOUBTED));
     return switch (kind) {
       case HALT -> "Trading on " + gateway + " is halted: the gate is shut for orders";
       case PAUSE -> "Automation of " + gateway + " is paused: no automatic login or takeover";
       case LOGOUT ->
           gateway
-              + " is logged out everywhere, and no node logs in until "
+              + (doubted ? " is stopped" : " is logged out")
+              + " everywhere, and no node logs in until "
               + (endsAt.isPresent() ? "it expires or " : "")
               + "a login is requested"
-              + (GatewayView.of(status, gateway)
-                      .located()
-                      .anyMatch(there -> there.cell().reason().is(ReasonCode.LOGOUT_DOUBTED))
+              + (doubted
                   ? "; IBKR did not confirm it, so the session may stay open there for some minutes"
                   : "");
     };

@@ -172,4 +172,9 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
                 ImmutableSet.copyOf(each.days()), each.from(), each.to(), each.zone()))
         .collect(ImmutableList.toImmutableList());
   }
+
+  /** Exists until the first login, while a kept gateway runs as its owner started it. */
+  public Path unadopted() {
+    return Path.of(GatewayKeys.UNADOPTED + id());
+  }
 }

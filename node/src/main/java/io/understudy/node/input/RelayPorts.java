@@ -9,6 +9,7 @@ import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.program.LocalPort;
 import io.understudy.settings.gateway.GatewayKeys;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -33,7 +34,8 @@ public final class RelayPorts {
 
   static Optional<UnusableInput> taken(GatewayConfig gateway, BooleanSupplier own) {
     // Asked twice, because the relay may open it meanwhile.
-    return !own.getAsBoolean()
+    return !Files.exists(gateway.unadopted())
+            && !own.getAsBoolean()
             && isTaken(gateway.get(GatewayKeys.RELAY_LISTEN))
             && !own.getAsBoolean()
         ? Optional.of(problem(gateway))

@@ -260,6 +260,10 @@ public final class ClusterView {
     view.elected().map(NodeId::value).ifPresent(gateway::setLeader);
     view.located().forEach(located -> gateway.addCells(cell(status, view, located)));
     gateway.setEpoch(epoch(view).number());
+    gateway.setUnadopted(status.installation().unadopted().contains(view.gateway()));
+    Optional.ofNullable(status.installation().orderIds().get(view.gateway()))
+        .filter(ids -> ids.read() && ids.term().equals(epoch(view)))
+        .ifPresent(ids -> gateway.putAllUsedOrderIds(ids.used().clients()));
     // Before the first read of coordination, a node knows only what it holds itself.
     status
         .self()

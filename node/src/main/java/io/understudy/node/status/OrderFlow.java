@@ -43,6 +43,13 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   static final String DOCTOR = "`understudy cluster doctor` on its host finds the cause";
 
   static OrderFlow of(GatewayView view, NodeStatus status) {
+    if (status.installation().unadopted().contains(view.gateway())) {
+      return new OrderFlow(
+          Level.WARNING,
+          "Your own containers may trade",
+          "they are not under the cluster's control until the first login",
+          "");
+    }
     return status.connected() ? known(view, status) : lastKnown(view, status);
   }
 
@@ -314,6 +321,13 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
           "find out who it is; %s logs in when that session has ended, and %s takes it back now"
               .formatted(leading.node(), commands.command("login")));
     }
+    if (why.is(ReasonCode.TOOL_FAILED)) {
+      return new OrderFlow(
+          Level.CRITICAL,
+          STOPPED,
+          "your gateway on " + leading.node() + " has not logged in",
+          why.sentence());
+    }
     if (why.is(ReasonCode.IBKR_AWAY)) {
       return automatic(leading, "IBKR is not accepting logins from %s for now");
     }
@@ -363,6 +377,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             AUTOMATION_PAUSED,
             MAINTENANCE,
             IBKR_AWAY,
+            TOOL_FAILED,
             SHUT_OUT,
             RELAY_FAILED,
             READ_ONLY_DIFFERS,

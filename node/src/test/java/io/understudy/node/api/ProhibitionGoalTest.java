@@ -6,6 +6,8 @@ import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.leadership.Prohibition;
@@ -17,6 +19,8 @@ import io.understudy.node.core.peers.GatewaySight;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.loop.Installation;
+import io.understudy.node.status.ClusterView;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.v1.Result;
 import io.understudy.v1.Result.Outcome;
@@ -225,7 +229,27 @@ final class ProhibitionGoalTest {
     cluster.reason(A, ReasonCode.LOGOUT_DOUBTED.text(), "doubted");
 
     assertThat(ends(Duration.ofSeconds(11), Outcome.OUTCOME_DONE))
-        .startsWith("live is logged out everywhere")
+        .startsWith("live is stopped everywhere")
         .contains("IBKR did not confirm it");
+  }
+
+  @Test
+  void nothingIsDoneWhileTheOwnersContainersCanTrade() {
+    cluster.installed(
+        new Installation(
+            ImmutableMap.of(), ImmutableMap.of(), ImmutableSet.of(LIVE), ImmutableMap.of()));
+    recorded();
+    assertThat(goal.provisional(cluster.status())).isTrue();
+    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_FAILED))
+        .contains("can still trade", "docker compose stop");
+    isLogout();
+    recorded();
+    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_FAILED)).contains("can still trade");
+    assertThat(
+            ClusterView.of(cluster.status(), ImmutableMap.of())
+                .getGateways(0)
+                .getVerdict()
+                .getSentence())
+        .contains("not under the cluster's control");
   }
 }

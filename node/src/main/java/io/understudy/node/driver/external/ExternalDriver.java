@@ -27,6 +27,7 @@ import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,6 +55,9 @@ public final class ExternalDriver extends TwsGateway {
   private static final Duration CLOSING_MAX = Duration.ofSeconds(20);
 
   private static final Duration SETTLING = Duration.ofMinutes(1);
+
+  /** IB Gateway needs over 10 s from its start to a submission. */
+  private static final Duration TOO_SHORT_TO_SUBMIT = Duration.ofSeconds(5);
 
   /** For a gateway that has no session to end. */
   private static final Duration SHORT_STOP = Duration.ofSeconds(4);
@@ -198,7 +202,9 @@ public final class ExternalDriver extends TwsGateway {
   @Override
   public void trial() throws DriverException {
     for (InetSocketAddress port : agent.check()) {
-      if (LocalPort.isTaken(port) && agent.look().activity() == Activity.STOPPED) {
+      if (Files.notExists(settings.unadopted())
+          && LocalPort.isTaken(port)
+          && agent.look().activity() == Activity.STOPPED) {
         throw DriverException.transientError(
             "the gateway's port %s:%d is in use by another program: end that program"
                 .formatted(port.getHostString(), port.getPort()));
@@ -291,12 +297,18 @@ public final class ExternalDriver extends TwsGateway {
     AbortSignal.Work work = aborts.begin();
     if (failedByItself.getAndSet(false)) {
       return LoginResult.of(
-          Kind.NO_ANSWER, "The gateway did not get its session back by itself: its log says why");
+          Kind.NO_ANSWER,
+          "The gateway did not get its session back by itself: " + agent.log() + " says why");
     }
     if (reach().failed() && !objected.getAndSet(true)) {
       return LoginResult.of(Kind.IBKR_AWAY, "IBKR's Web API cannot be reached, or reports a fault");
     }
     try {
+      if (!Files.notExists(settings.unadopted())) {
+        conversation.checkEntitled();
+        conversation.progress("Stopping the containers that you have started");
+        agent.adopt();
+      }
       synchronized (starting) {
         conversation.checkEntitled();
         if (work.isAborted()) {
@@ -322,7 +334,11 @@ public final class ExternalDriver extends TwsGateway {
     // The login's connection has a limit that is too short for long lists.
     api.close();
     if (!result.reportsSuccess()) {
-      return failed(work, result);
+      LoginResult failure = failed(work, result);
+      // Only after the stop, because Docker may be slow to answer.
+      return work.isAborted() || result.kind() == Kind.WRONG_MODE
+          ? failure
+          : LoginResult.of(result.kind(), result.detail() + ": see " + agent.log());
     }
     proven = Countdown.of(LOGIN_PROVES_IBKR);
     settling = Countdown.of(SETTLING);
@@ -330,23 +346,34 @@ public final class ExternalDriver extends TwsGateway {
     return result;
   }
 
-  /** The time counts from when the gateway runs, since Docker may be slow to start it. */
+  /**
+   * The time counts from when IB Gateway may run: Docker may be slow, and the tool may install it
+   * first.
+   */
   private LoginResult awaitSession(AbortSignal.Work work) {
     Countdown deadline = Countdown.of(settings.restart());
+    Countdown installation = Countdown.of(settings.install());
+    Countdown nothingSubmitted = Countdown.of(Duration.ZERO);
     boolean runs = false;
     while (!deadline.isOver() && !work.isAborted()) {
       Seen seen = agent.look();
       if (seen.activity() == Activity.FAILED || seen.activity() == Activity.STOPPED) {
-        return seen.detail().startsWith("it could not be started")
+        return seen.notStarted()
             ? LoginResult.of(Kind.LOCAL_FAILURE, "The gateway: " + seen.detail())
             : LoginResult.of(
-                Kind.NO_ANSWER, "The gateway has ended without a session: its log says why");
+                nothingSubmitted.isOver() ? Kind.NO_ANSWER : Kind.LOCAL_FAILURE,
+                "The gateway has ended without a session");
       }
-      if (!runs && seen.activity() != Activity.STARTING) {
+      if (!runs && seen.preparing()) {
+        deadline = installation;
+        nothingSubmitted = Countdown.of(TOO_SHORT_TO_SUBMIT);
+      } else if (!runs && seen.activity() != Activity.STARTING) {
         runs = true;
         deadline = Countdown.of(settings.login());
+        nothingSubmitted = Countdown.of(Duration.ZERO);
       }
-      Optional<LoginResult> result = runs ? askForAccounts() : Optional.empty();
+      Optional<LoginResult> result =
+          seen.activity() == Activity.STARTING ? Optional.empty() : askForAccounts();
       if (result.isPresent()) {
         return result.get();
       }
@@ -354,10 +381,15 @@ public final class ExternalDriver extends TwsGateway {
         break;
       }
     }
-    return LoginResult.of(
-        Kind.NO_ANSWER,
-        "The gateway was stopped before it had a session: its log says why, and it has %d s for a login"
-            .formatted(settings.login().toSeconds()));
+    return nothingSubmitted.isOver()
+        ? LoginResult.of(
+            Kind.NO_ANSWER,
+            "The gateway was stopped before it had a session, for which it has %d s (timings.login-timeout)"
+                .formatted(settings.login().toSeconds()))
+        : LoginResult.of(
+            Kind.LOCAL_FAILURE,
+            "The container was stopped before it had started IB Gateway, for which it has %d s (external.install-timeout)"
+                .formatted(settings.install().toSeconds()));
   }
 
   private Optional<LoginResult> askForAccounts() {

@@ -14,8 +14,10 @@ import java.util.Optional;
  * The driver's settings.
  *
  * @param marker exists until the agent has seen the gateway's end
+ * @param unadopted exists while the gateway runs as its owner started it
  * @param account that must be among those of the login; empty if any will do
  * @param upstream shows whether IBKR is away
+ * @param install how long its container may run without IB Gateway
  * @param login from the start of the gateway until its API names the accounts
  * @param restart how long the API of a gateway that was logged in may be silent
  * @param fence how long before the lease's end the gateway must begin to stop
@@ -24,11 +26,13 @@ public record ExternalSettings(
     GatewayId gateway,
     Path socket,
     Path marker,
+    Path unadopted,
     InetSocketAddress api,
     Mode mode,
     boolean readOnly,
     Optional<String> account,
     URI upstream,
+    Duration install,
     Duration login,
     Duration restart,
     Duration fence) {
@@ -37,11 +41,13 @@ public record ExternalSettings(
         gateway.id(),
         gateway.path(GatewayKeys.EXTERNAL_SOCKET),
         gateway.path(GatewayKeys.EXTERNAL_MARKER),
+        gateway.unadopted(),
         new InetSocketAddress(gateway.get(GatewayKeys.EXTERNAL_ADDRESS), gateway.programPort()),
         gateway.get(GatewayKeys.MODE),
         gateway.get(GatewayKeys.EXTERNAL_READ_ONLY),
         gateway.find(GatewayKeys.EXTERNAL_ACCOUNT),
         gateway.get(GatewayKeys.EXTERNAL_UPSTREAM),
+        gateway.get(GatewayKeys.EXTERNAL_INSTALL_TIMEOUT),
         gateway.get(GatewayKeys.LOGIN_TIMEOUT),
         gateway.get(GatewayKeys.START_TIMEOUT),
         gateway.get(GatewayKeys.FENCE_TIMEOUT));

@@ -23,6 +23,9 @@ final class GatewayAgent implements AutoCloseable {
   /** Compose may take 20 s to read a project. */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
 
+  /** Longer than an engine and a gateway usually get to stop. */
+  private static final Duration ADOPT_TIMEOUT = Duration.ofMinutes(3);
+
   /** The time to kill a gateway, and to see its end. */
   private static final Duration KILL_TIME = Duration.ofMillis(500);
 
@@ -40,7 +43,17 @@ final class GatewayAgent implements AutoCloseable {
     UNKNOWN
   }
 
-  record Seen(Activity activity, String detail) {}
+  record Seen(Activity activity, String detail) {
+    /** Its container runs, and has no process that could be IB Gateway. */
+    boolean preparing() {
+      return detail.endsWith("[Preparing]");
+    }
+
+    /** The tool has certainly not run. A released agent says so only in words. */
+    boolean notStarted() {
+      return detail.endsWith("[NotStarted]") || detail.startsWith("it could not be started");
+    }
+  }
 
   private final Path socket;
 
@@ -68,6 +81,20 @@ final class GatewayAgent implements AutoCloseable {
             InetAddresses.isInetAddress(port.group(1)) && Integer.parseInt(port.group(2)) <= 0xffff)
         .map(port -> new InetSocketAddress(port.group(1), Integer.parseInt(port.group(2))))
         .toList();
+  }
+
+  /** Ends the containers that their owner has started. */
+  void adopt() throws DriverException {
+    var _ = ask(control, "adopt", ADOPT_TIMEOUT);
+  }
+
+  /** Where an operator finds the tool's log. A released agent does not say. */
+  String log() {
+    try {
+      return "`" + ask(watch, "log", TIMEOUT).replaceFirst("^ok ", "") + "`";
+    } catch (DriverException _) {
+      return "its log";
+    }
   }
 
   void start(Epoch epoch) throws DriverException {

@@ -41,7 +41,7 @@ public final class OrderIdKeeper implements AutoCloseable {
   private final OrderIdStore store;
   private final BooleanSupplier single;
   private final Multiset<OrderIdEvent> events = EnumMultiset.create(OrderIdEvent.class);
-  private OrderIds ids = OrderIds.NONE;
+  private volatile OrderIds ids = OrderIds.NONE;
 
   /** Completes when the store's next call has ended, however it ended. */
   private CompletableFuture<Void> progress = new CompletableFuture<>();
@@ -110,6 +110,10 @@ public final class OrderIdKeeper implements AutoCloseable {
 
   synchronized void count(OrderIdEvent event) {
     events.add(event);
+  }
+
+  public OrderIds ids() {
+    return ids;
   }
 
   /** How often that has happened since the daemon started. */

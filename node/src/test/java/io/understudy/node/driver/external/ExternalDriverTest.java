@@ -28,9 +28,11 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +51,8 @@ final class ExternalDriverTest implements LoginConversation {
   private Optional<ExternalDriver> made = Optional.empty();
   private volatile String look = "stopped";
   private volatile String ready = "ok";
+  private Duration install = LONG;
+  private volatile String started = "running";
   private volatile boolean entitled = true;
 
   ExternalDriverTest() throws IOException {}
@@ -75,11 +79,13 @@ final class ExternalDriverTest implements LoginConversation {
             new GatewayId("live"),
             folder.resolve("s"),
             folder.resolve("marker"),
+            folder.resolve("unadopted"),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), closed),
             Mode.LIVE,
             false,
             Optional.empty(),
             URI.create("http://127.0.0.1:" + closed),
+            install,
             login,
             LONG,
             Duration.ofSeconds(3));
@@ -148,6 +154,53 @@ final class ExternalDriverTest implements LoginConversation {
     assertThat(driver.probe().harmless()).isTrue();
   }
 
+  @Test
+  void anInstallationThatNeverEndsCostsNoAttempt() throws Exception {
+    install = Duration.ofMillis(500);
+    started = "running [Preparing]";
+    LoginResult result = driver(LONG).login(new LoginPermit("attempt", new Epoch(7), false), this);
+
+    assertThat(result.kind()).isEqualTo(LoginResult.Kind.LOCAL_FAILURE);
+    assertThat(result.detail()).contains("external.install-timeout", "`docker logs gw`");
+    assertThat(look).isEqualTo("stopped");
+  }
+
+  @Test
+  void theLimitOfALoginBeginsWhenIbGatewayRuns() throws Exception {
+    started = "running [Preparing]";
+    ExternalDriver driver = driver(Duration.ofMillis(1));
+    CompletableFuture<LoginResult> login =
+        CompletableFuture.supplyAsync(
+            () -> driver.login(new LoginPermit("attempt", new Epoch(7), false), this));
+    Waits.await().until(() -> Collections.frequency(requests, "look") > 3);
+    look = "running";
+
+    assertThat(login.get().kind()).isEqualTo(LoginResult.Kind.NO_ANSWER);
+    assertThat(login.get().detail()).contains("timings.login-timeout", "`docker logs gw`");
+  }
+
+  @Test
+  void aFailedStartIsFreeByItsCodeOrByTheWordsOfAReleasedAgent() throws Exception {
+    ExternalDriver driver = driver(LONG);
+    for (String answer :
+        List.of("failed in other words [NotStarted]", "failed it could not be started: no image")) {
+      started = answer;
+      assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.LOCAL_FAILURE);
+    }
+    started = "failed gw has ended";
+    assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.NO_ANSWER);
+  }
+
+  @Test
+  void nothingStartsBeforeTheOwnersGatewayHasEnded() throws Exception {
+    Files.createFile(folder.resolve("unadopted"));
+    ExternalDriver driver = driver(Duration.ofMillis(1));
+    assertThat(requests).as("while IBKR is away").doesNotContain("adopt");
+    ready = "error: it has not ended";
+    assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.LOCAL_FAILURE);
+    assertThat(requests).contains("adopt").doesNotContain("start 7 clean");
+  }
+
   private void accept() {
     try {
       while (true) {
@@ -164,11 +217,16 @@ final class ExternalDriverTest implements LoginConversation {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         requests.add(line);
         if (line.matches("(start|stop) .*")) {
-          look = line.startsWith("start") ? "running" : "stopped";
+          look = line.startsWith("start") ? started : "stopped";
         }
         connection.write(
             UTF_8.encode(
-                (line.equals("look") ? look : line.equals("ready") ? ready : "ok") + "\n"));
+                (line.equals("look")
+                        ? look
+                        : line.matches("ready|adopt")
+                            ? ready
+                            : line.equals("log") ? "ok docker logs gw" : "ok")
+                    + "\n"));
       }
     } catch (IOException _) {
       // The driver was closed.

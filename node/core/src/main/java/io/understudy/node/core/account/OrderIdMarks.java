@@ -3,6 +3,7 @@ package io.understudy.node.core.account;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.errorprone.annotations.Immutable;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,6 +14,7 @@ import java.util.TreeMap;
  * @param clients marks above {@code others}, by client id
  * @param others the mark of every client that is not listed
  */
+@Immutable
 public record OrderIdMarks(ImmutableSortedMap<Integer, Integer> clients, int others) {
   public static final int CLIENTS_MAX = 256;
   public static final OrderIdMarks NONE = new OrderIdMarks(ImmutableSortedMap.of(), 0);

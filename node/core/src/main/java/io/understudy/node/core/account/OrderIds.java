@@ -1,6 +1,7 @@
 package io.understudy.node.core.account;
 
 import com.google.common.collect.Maps;
+import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Epoch;
 
 /**
@@ -17,6 +18,7 @@ import io.understudy.node.core.model.Epoch;
  * @param wanted what the record should reserve
  * @param reserved what the record is known to reserve
  */
+@Immutable
 public record OrderIds(
     Epoch term, boolean read, OrderIdMarks used, OrderIdMarks wanted, OrderIdMarks reserved) {
   public static final OrderIds NONE =

@@ -36,6 +36,8 @@ public enum ReasonCode {
   MAINTENANCE("MaintenanceWindow"),
   /** IBKR's trouble keeps the login from succeeding; it is repeated without an operator. */
   IBKR_AWAY("IbkrAway"),
+  /** The user's own tool got no session, and nothing shows that IBKR is the cause. */
+  TOOL_FAILED("ToolFailed"),
   /** IBKR refuses requests from this node for some minutes. */
   SHUT_OUT("ShutOut"),
   /** The trading relay does not open. */

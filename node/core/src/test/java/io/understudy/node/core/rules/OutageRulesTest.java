@@ -68,10 +68,14 @@ final class OutageRulesTest {
 
   /** The driver ends the login so, and the program is ready for the next one. Returns its time. */
   private Instant failsAndAnnounces(Kind kind) {
+    return failsAndAnnounces(kind, "IbkrAway");
+  }
+
+  private Instant failsAndAnnounces(Kind kind, String code) {
     node.loginEnds(LoginResult.of(kind, "Server disconnected"));
     node.runsPrograms(Duration.ofSeconds(4));
     assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
-    assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
+    assertThat(node.record().reason().code()).isEqualTo(code);
     String sentence = node.record().reason().sentence();
     assertThat(sentence).startsWith("Server disconnected; ");
     return Instant.parse(sentence.substring(sentence.lastIndexOf(" by ") + 4));
@@ -143,12 +147,13 @@ final class OutageRulesTest {
     Instant first = node.lastAttempt();
 
     for (Duration pause : List.of(Duration.ofSeconds(90), Duration.ofMinutes(45))) {
-      Instant next = failsAndAnnounces(Kind.NO_ANSWER);
+      Instant next = failsAndAnnounces(Kind.NO_ANSWER, "ToolFailed");
       assertThat(next).isCloseTo(node.lastAttempt().plus(pause), within(1, ChronoUnit.SECONDS));
       logsInAt(next);
     }
 
-    assertThat(failsAndAnnounces(Kind.NO_ANSWER)).isAfter(first.plus(Duration.ofDays(1)));
+    assertThat(failsAndAnnounces(Kind.NO_ANSWER, "ToolFailed"))
+        .isAfter(first.plus(Duration.ofDays(1)));
     assertThat(LoginPauses.failuresOfTheDay(ledger(), node.now().wall())).hasSize(9);
   }
 
@@ -341,5 +346,20 @@ final class OutageRulesTest {
     }
 
     assertThat(ledger.attempts()).anyMatch(LoginAttempt::ibkrFault);
+  }
+
+  @Test
+  void aToolsFailureIsBlamedOnIbkrOnlyByTheProbe() throws DriverException {
+    node =
+        OneNode.begunWithTool(
+            new FakeEnsemble(ImmutableList.of(OneNode.LIVE)), SecondFactorKind.NONE);
+    node.logsIn();
+    node.loginEnds(LoginResult.of(Kind.NO_ANSWER, "No session"));
+    node.runsPrograms(Duration.ofSeconds(4));
+    assertThat(node.record().reason().code()).isEqualTo("ToolFailed");
+
+    node.ibkrIs(Reach.AWAY);
+    node.runsPrograms(Duration.ofSeconds(30));
+    assertThat(node.record().reason().code()).isEqualTo("IbkrAway");
   }
 }

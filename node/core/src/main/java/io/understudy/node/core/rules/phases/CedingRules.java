@@ -417,7 +417,7 @@ public final class CedingRules {
     return cell.logoutDoubted()
         ? new Reason(
             ReasonCode.LOGOUT_DOUBTED,
-            "logged out by an operator; IBKR did not confirm it, so the session may stay open there for"
+            "stopped by an operator's logout; IBKR did not confirm it, so the session may stay open there for"
                 + " some minutes")
         : new Reason("LoggedOutByOperator", "logged out by an operator");
   }
@@ -438,7 +438,10 @@ public final class CedingRules {
       return;
     }
     cell.needNewRecords();
-    ceded(cell, "Ceded", "no longer leading, the gateway is logged out");
+    ceded(
+        cell,
+        "Ceded",
+        "no longer leading, the gateway is " + (cell.logoutDoubted() ? "stopped" : "logged out"));
   }
 
   private static void ceded(CellPass cell, String code, String sentence) {

@@ -44,7 +44,8 @@ final class OutageRules {
     if (cell.stage() instanceof LoggingIn stage
         && !stage.tries().outage().words().isEmpty()
         && cell.reason().known() == ReasonCode.OTHER) {
-      cell.explain(ReasonCode.IBKR_AWAY, stage.tries().outage().words() + "; trying again");
+      cell.explain(
+          cause(cell, stage.tries().outage()), stage.tries().outage().words() + "; trying again");
     }
   }
 
@@ -54,7 +55,7 @@ final class OutageRules {
   static Optional<Reason> needTime(CellPass cell, LoggingIn.Tries tries) {
     Outage outage = tries.outage();
     return cell.cappedUntil(cell.ledger())
-        .map(end -> waiting(outage, CAPPED, end))
+        .map(end -> waiting(cell, outage, CAPPED, end))
         .or(() -> cell.loginOrdered() ? Optional.empty() : paused(cell, outage));
   }
 
@@ -68,7 +69,7 @@ final class OutageRules {
     if (!cell.reached(end)) {
       boolean away = outage.course() == Outage.Course.AWAY;
       return Optional.of(
-          waiting(outage, away ? "next login when IBKR is back, or" : "next login", end));
+          waiting(cell, outage, away ? "next login when IBKR is back, or" : "next login", end));
     }
     return Optional.empty();
   }
@@ -113,9 +114,16 @@ final class OutageRules {
     return LoginPauses.failuresOfTheDay(cell.ledger(), cell.now.wall());
   }
 
-  private static Reason waiting(Outage outage, String next, Instant end) {
+  /** The node does not see a tool's login, so only the probe can show that IBKR is to blame. */
+  private static ReasonCode cause(CellPass cell, Outage outage) {
+    return cell.settings.loginBudget().byTool() && outage.course() != Outage.Course.AWAY
+        ? ReasonCode.TOOL_FAILED
+        : ReasonCode.IBKR_AWAY;
+  }
+
+  private static Reason waiting(CellPass cell, Outage outage, String next, Instant end) {
     return LoginWaits.announce(
-        ReasonCode.IBKR_AWAY.text(),
+        cause(cell, outage).text(),
         outage.words().isEmpty() ? "the last login did not succeed" : outage.words(),
         next,
         end);
