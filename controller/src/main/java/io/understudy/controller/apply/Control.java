@@ -1,5 +1,6 @@
 package io.understudy.controller.apply;
 
+import io.understudy.controller.client.Failure;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.HistoryEntry;
 import java.util.List;
@@ -9,6 +10,15 @@ import java.util.Optional;
 public interface Control {
   /** Throws a {@link io.understudy.controller.client.Failure} if no node answers. */
   Cluster status();
+
+  /** Without gateways if no node answers. */
+  default Cluster statusIfAny() {
+    try {
+      return status();
+    } catch (Failure _) {
+      return Cluster.getDefaultInstance();
+    }
+  }
 
   /** As that node sees it; empty if it does not answer. Throws like {@link #status}. */
   Optional<Cluster> statusOn(String node);

@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.TradingEngine;
+import io.understudy.bundle.foreign.HostUse;
 import io.understudy.controller.apply.Rules.Server;
 import io.understudy.controller.apply.Rules.Verdict;
 import io.understudy.controller.apply.Target.Finding;
@@ -45,6 +46,7 @@ public final class Rollout {
   private final Pause pause;
   private final Map<String, Target> targets = new LinkedHashMap<>();
   private final Map<String, Survey> surveys = new LinkedHashMap<>();
+  private final Map<String, String> firewalls = new HashMap<>();
   private Optional<String> replaced = Optional.empty();
 
   /** The nodes that have the named download of IBKR's program. */
@@ -86,13 +88,16 @@ public final class Rollout {
   /** Finds out how the host differs. It installs nothing. */
   public void inspect(Target target) {
     target.stage(sources, about(target));
+    if (target.fresh()) {
+      meet(target);
+    }
     Survey survey = target.survey();
     if (!survey.lacksProgram().isEmpty() && sources.programs().isEmpty()) {
       throw Failure.usage(
           "%s: %s. Or name the download with --program. No host was changed."
               .formatted(target.id(), survey.lacksProgram()));
     }
-    if (survey.differences().stream().anyMatch(each -> each.startsWith("package understudy"))) {
+    if (survey.has("Differs NoPackage")) {
       throw Failure.usage(
           "%s lacks Understudy's packages: name their folder with --debs. No host was changed."
               .formatted(target.id()));
@@ -104,9 +109,32 @@ public final class Rollout {
     }
   }
 
+  /** A new host keeps what it serves. */
+  private void meet(Target target) {
+    Host host = requireNonNull(cluster.hosts().get(target.id()));
+    HostUse use = HostUse.of(target.shell().tools());
+    List<String> conflicts = use.conflicts(cluster, host);
+    if (!conflicts.isEmpty()) {
+      throw Failure.usage(
+          "No host was changed, because on %s %s."
+              .formatted(host.id(), String.join("; ", conflicts)));
+    }
+    target.choose(use.firewall(host));
+    firewalls.put(host.id(), ". " + use.change(host));
+  }
+
   /** A line for each host that has work, in their order. Refuses a run that could not end. */
   public ImmutableList<String> plan() {
     Cluster status = statusIfAny();
+    // A node that was left out may be the owner's machine, so only the cluster can tell.
+    boolean complete = cluster.nodes().stream().allMatch(node -> surveys.containsKey(node.id()));
+    Optional<String> early =
+        replaced.isPresent()
+            ? Optional.empty()
+            : GrowthRules.obstacle(cluster, surveys, complete ? status : control.statusIfAny());
+    if (early.isPresent()) {
+      throw Failure.usage("No host was changed. " + early.get());
+    }
     surveys.forEach((host, survey) -> refuseObstacles(host, survey, status));
     replaced.ifPresent(this::refuseWithoutQuorum);
     ImmutableList.Builder<String> plan = ImmutableList.builder();
@@ -117,8 +145,10 @@ public final class Rollout {
       plan.add(
           host
               + ": "
-              + (spared(host) ? work.replaceFirst("restart what.*", "restart nothing") : work));
-      for (String why : target(host).role().votes() ? survey.interruptions() : List.<String>of()) {
+              + (spared(host) ? work.replaceFirst("restart what.*", "restart nothing") : work)
+              + firewalls.getOrDefault(host, ""));
+      for (String why :
+          target(host).role().votes() ? survey.sentences("Interrupts") : List.<String>of()) {
         plan.add(
             "%s: %s, so it is cut off until the other hosts are changed too: orders can stop meanwhile"
                 .formatted(host, why));
@@ -194,7 +224,7 @@ public final class Rollout {
   }
 
   private void refuseObstacles(String host, Survey survey, Cluster status) {
-    if (survey.ahead()
+    if (survey.has("Ahead")
         && (sources.debsNamed() || surveys.values().stream().anyMatch(Survey::fresh))) {
       throw Failure.usage(
           "%s has newer packages than those to be installed: name its version with --debs. To roll back, see runbooks/procedures/upgrade.md. No host was changed."
@@ -309,8 +339,8 @@ public final class Rollout {
           target.install(
               seal ? "--seal" : "",
               line -> {
-                if (!running || !line.startsWith("note: a new cluster")) {
-                  tell.accept(line);
+                if (!running || !line.code().equals("FirstLogin")) {
+                  tell.accept(line.sentence());
                 }
               });
     }
@@ -344,7 +374,7 @@ public final class Rollout {
   /** Whether the running daemon knows fewer servers than the cluster has. */
   private boolean joining(Target target) {
     return cluster.voters().size() > 1
-        && survey(target.id()).differences().contains("file /etc/understudy-zookeeper/zoo.cfg")
+        && survey(target.id()).has("Differs File /etc/understudy-zookeeper/zoo.cfg")
         && statusIfAny().getServersCount() == 1;
   }
 
@@ -510,13 +540,9 @@ public final class Rollout {
 
   /** Only for the order and the plan. No restart relies on it. */
   private Cluster statusIfAny() {
-    try {
-      return surveys.values().stream().allMatch(survey -> survey.fresh() || survey.done())
-          ? Cluster.getDefaultInstance()
-          : control.status();
-    } catch (Failure unknown) {
-      return Cluster.getDefaultInstance();
-    }
+    return surveys.values().stream().allMatch(survey -> survey.fresh() || survey.done())
+        ? Cluster.getDefaultInstance()
+        : control.statusIfAny();
   }
 
   private Consumer<String> about(Target target) {

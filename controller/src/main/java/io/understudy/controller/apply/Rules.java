@@ -246,8 +246,7 @@ final class Rules {
     StringBuilder text = new StringBuilder();
     if (survey.differs()) {
       List<String> all =
-          survey.differences().stream()
-              .filter(each -> !each.startsWith("replacement for"))
+          survey.sentences("Differs (?!Replacement).*").stream()
               .map(each -> each.replaceFirst("^file /\\S*/", ""))
               .toList();
       text.append(survey.replacesProgram() ? "replace IBKR's program; " : "")

@@ -1,9 +1,14 @@
 package io.understudy.controller.apply;
 
+import static java.util.stream.Collectors.joining;
+
+import io.understudy.bundle.foreign.HostTools;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Root's shell on one host, which no other run uses until it is closed. */
 public interface Shell extends AutoCloseable {
@@ -24,6 +29,18 @@ public interface Shell extends AutoCloseable {
 
   default Reply run(String script) {
     return run(script, BRIEF, _ -> {}, _ -> {});
+  }
+
+  /** Its programs, for facts. A warning of sudo or ssh comes before the mark. */
+  default HostTools tools() {
+    return command ->
+        Optional.of(
+                run(
+                    "echo @@; "
+                        + Stream.of(command).map(Shell::quote).collect(joining(" "))
+                        + " 2>/dev/null"))
+            .filter(reply -> reply.status() == 0)
+            .map(reply -> reply.output().replaceFirst("(?s)^.*?@@", "").strip());
   }
 
   @Override

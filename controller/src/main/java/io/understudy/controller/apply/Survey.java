@@ -1,111 +1,143 @@
 package io.understudy.controller.apply;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
 import com.google.common.collect.ImmutableList;
+import io.understudy.bundle.cluster.EnginePlace;
+import io.understudy.bundle.doctor.check.AgentReport;
+import io.understudy.bundle.doctor.check.Finding;
+import io.understudy.bundle.doctor.check.Severity;
+import io.understudy.bundle.doctor.check.Symptom;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * How a host differs from its bundle.
+ * How a host differs from its bundle, by the codes of {@code install.sh --codes}. Its sentences are
+ * only shown.
  *
  * @param fresh no installation has been completed there
- * @param differences in the words of {@code install.sh --check}
- * @param lacksProgram how to get IBKR's program; empty if the host has it or needs none
- * @param interruptions why it will be cut off from other hosts for a while
- * @param ahead it has newer packages than those that it was offered
- * @param engine what the bundle's check of the engines has found: lines that begin with a kind
  */
-record Survey(
-    boolean fresh,
-    ImmutableList<String> differences,
-    String lacksProgram,
-    ImmutableList<String> interruptions,
-    boolean ahead,
-    boolean serverDue,
-    boolean daemonDue,
-    ImmutableList<String> engine) {
-
-  /** From the output of {@code install.sh}. */
-  static Survey of(boolean fresh, String output) {
-    return new Survey(
-        fresh,
-        after("differs: ", output.lines()),
-        output
-            .lines()
-            .filter(line -> line.startsWith("IBKR's gateway program is missing"))
-            .findFirst()
-            .orElse(""),
-        after("interrupts: ", output.lines()),
-        output.contains("kept: package "),
-        output.contains("restart due: understudy-zookeeper.service"),
-        output.contains("restart due: understudyd.service"),
-        after("engine ", output.lines()));
+public record Survey(boolean fresh, ImmutableList<Fact> facts) {
+  /** One line; a line without a code has an empty one. */
+  record Fact(String code, String sentence) {
+    static Fact of(String line) {
+      int tab = line.startsWith("@") ? line.indexOf('\t') : -1;
+      return new Fact(tab < 0 ? "" : line.substring(1, tab), line.substring(tab + 1));
+    }
   }
 
-  private static ImmutableList<String> after(String prefix, Stream<String> lines) {
-    return lines
-        .filter(line -> line.startsWith(prefix))
-        .map(line -> line.substring(prefix.length()))
-        .collect(ImmutableList.toImmutableList());
+  public static Survey of(boolean fresh, String output) {
+    return new Survey(fresh, output.lines().map(Fact::of).collect(toImmutableList()));
+  }
+
+  private Stream<Fact> with(String codes) {
+    return facts.stream().filter(fact -> fact.code().matches(codes));
+  }
+
+  /** Whether a code matches that regular expression. */
+  boolean has(String codes) {
+    return with(codes).findAny().isPresent();
+  }
+
+  /** The sentences of such codes, without labels like "differs: ". */
+  public List<String> sentences(String codes) {
+    return with(codes)
+        .map(fact -> fact.sentence().replaceFirst("^([a-z.]+( folder)?: )+", ""))
+        .toList();
+  }
+
+  /** How to get IBKR's program; empty if the host has it or needs none. */
+  String lacksProgram() {
+    return sentences("NoProgram").stream().findFirst().orElse("");
+  }
+
+  boolean serverDue() {
+    return has("Due understudy-zookeeper.service");
+  }
+
+  boolean daemonDue() {
+    return has("Due understudyd.service");
+  }
+
+  /** What the agents have found, each with its remedy. */
+  public List<String> findings(Predicate<Finding> wanted) {
+    return sentences("Agent .*").stream()
+        .filter(line -> !line.matches("(Place|State|Changes)\t.*"))
+        .flatMap(line -> AgentReport.findings("", line).stream())
+        .filter(wanted)
+        .map(finding -> finding.sentence() + " Remedy: " + finding.remedy())
+        .distinct()
+        .toList();
   }
 
   /** Why the daemon must not be restarted: that stops or starts the engine. */
   Optional<String> engineErrors() {
-    return Optional.of(String.join("\n  ", after("error: ", engine.stream())))
+    return Optional.of(String.join("\n  ", findings(Survey::isObstacle)))
         .filter(errors -> !errors.isEmpty() && restartsDaemon())
         .map(errors -> "the engine would not run as it does by hand:\n  " + errors);
   }
 
+  /** A way around the gate is none, because the installation may close it. */
+  public static boolean isObstacle(Finding finding) {
+    return finding.severity() == Severity.ERROR && finding.symptom() != Symptom.GATE_BYPASSED;
+  }
+
   /** What will change for an engine, and what will not move with it. */
-  ImmutableList<String> engineNotes() {
-    return after("note: ", engine.stream());
+  public List<String> engineNotes() {
+    return Stream.concat(
+            sentences("Agent .*").stream()
+                .filter(line -> line.startsWith("Changes\t"))
+                .map(line -> line.split("\t", -1)[1]),
+            findings(finding -> !isObstacle(finding)).stream())
+        .toList();
   }
 
   /** Whether that gateway's engine has files there that the cluster has never copied. */
   boolean hasUncopiedState(String gateway) {
-    return engine.contains("state: " + gateway);
+    return sentences("Agent " + gateway).stream().anyMatch(line -> line.startsWith("State\t"));
+  }
+
+  Stream<EnginePlace> places(String gateway) {
+    return sentences("Agent " + gateway).stream().flatMap(line -> EnginePlace.parse(line).stream());
   }
 
   boolean differs() {
-    return !differences.isEmpty() || !lacksProgram.isEmpty();
+    return has("Differs .*|NoProgram");
   }
 
   boolean done() {
-    return !differs() && !serverDue && !daemonDue;
+    return !differs() && !serverDue() && !daemonDue();
   }
 
   /** Whether the programs that a running daemon uses would be replaced. */
   boolean upgrades() {
-    return !fresh
-        && differences.stream()
-            .anyMatch(each -> each.matches("packages .*understudy-(node|runtime)_.*"));
+    return !fresh && has("Differs Packages .*understudy-(node|runtime)_.*");
   }
 
   /** Whether the agent of the user's own gateway goes, without which a leader cannot log out. */
   boolean retiresGateway() {
-    return differences.stream().anyMatch(each -> each.endsWith(".gateway.conf is gone"));
+    return has("Differs Gone .*\\.gateway\\.conf");
   }
 
   boolean replacesProgram() {
-    return !fresh
-        && differences.stream().anyMatch(each -> each.startsWith("replacement for IBKR's program"));
+    return !fresh && has("Differs Replacement");
   }
 
   /** A forecast for the plan; install.sh decides. */
   boolean restartsDaemon() {
     return !fresh
-        && (daemonDue
+        && (daemonDue()
             || upgrades()
             || replacesProgram()
             || retiresGateway()
-            || differences.stream()
-                .anyMatch(each ->
-                    each.matches("file .*/(understudyd\\.(yaml|service)|engine-[^/]*\\.conf)")));
+            || has("Differs File .*/(understudyd\\.(yaml|service)|engine-[^/]*\\.conf)"));
   }
 
-  ImmutableList<String> missingSecrets() {
-    return differences.stream()
-        .filter(each -> each.matches("secret [\\w.-]+"))
-        .map(each -> each.substring("secret ".length()))
-        .collect(ImmutableList.toImmutableList());
+  List<String> missingSecrets() {
+    return with("Differs Secret [\\w.-]+")
+        .map(fact -> fact.code().replaceFirst(".* ", ""))
+        .toList();
   }
 }

@@ -9,6 +9,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
+import io.understudy.bundle.cluster.FirewallMode;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.controller.apply.Shell.Reply;
 import io.understudy.controller.client.ExitCode;
@@ -28,12 +29,12 @@ import java.util.function.Consumer;
 public final class Target {
   private static final String CREDENTIALS = "/etc/understudy/credentials/";
   private static final int DIFFERS = 3;
-  private static final String WRONG_FOLDER = "install.sh: wrong folder: ";
 
   private final String id;
   private final HostRole role;
   private final String operator;
   private final Shell shell;
+  private String firewall = "";
 
   /**
    * A host that the shell leads to.
@@ -69,14 +70,22 @@ public final class Target {
     return role;
   }
 
+  Shell shell() {
+    return shell;
+  }
+
+  boolean fresh() {
+    return shell.run("test -e /etc/understudy/host.json").status() != 0;
+  }
+
+  /** For its first installation; the host remembers it. */
+  void choose(FirewallMode mode) {
+    firewall = "--firewall " + mode.word();
+  }
+
   /** Copies the bundle to the temporary folder, and the packages unless the host has them. */
   void stage(Sources sources, Consumer<String> progress) {
-    require(
-        shell.run(
-            "tar -x --no-same-owner -f - -C " + PRIVATE,
-            Shell.BRIEF,
-            stream -> pipe(stream, "tar", "-c", "-f", "-", "-C", "" + sources.bundles(), id),
-            _ -> {}));
+    require(sendBundle(shell, sources.bundles(), id));
     List<Path> needed =
         sources.debs().stream()
             .filter(deb -> role.votes() || !name(deb).startsWith("understudy-node_"))
@@ -106,6 +115,14 @@ public final class Target {
             .formatted(quote(name(deb)));
     Shell.Input sums = stream -> pipe(stream, "dpkg-deb", "--info", "" + deb, "md5sums");
     return shell.run(script, Shell.BRIEF, sums, _ -> {}).status() == 0;
+  }
+
+  static Reply sendBundle(Shell shell, Path bundles, String host) {
+    return shell.run(
+        "tar -x --no-same-owner -f - -C " + PRIVATE,
+        Shell.BRIEF,
+        stream -> pipe(stream, "tar", "-c", "-f", "-", "-C", "" + bundles, host),
+        _ -> {});
   }
 
   static void pipe(OutputStream stream, String... command) throws IOException {
@@ -139,23 +156,24 @@ public final class Target {
   }
 
   Survey survey() {
-    boolean fresh = shell.run("test -e /etc/understudy/host.json").status() != 0;
+
     Reply reply = shell.run(script("--check"));
-    if (reply.lastLine().startsWith(WRONG_FOLDER)) {
+    Survey survey = Survey.of(fresh(), reply.output());
+    if (survey.has("Failed WrongFolder")) {
       throw new Failure(
           ExitCode.REFUSED,
           "WRONG_FOLDER",
           "No host was changed. %s says: %s."
-              .formatted(id, reply.lastLine().substring(WRONG_FOLDER.length())));
+              .formatted(id, survey.sentences("Failed WrongFolder").getFirst()));
     }
     if (reply.status() != DIFFERS) {
       require(reply);
     }
-    return Survey.of(fresh, reply.output());
+    return survey;
   }
 
   /** Runs install.sh, and returns the restarts that it left due. */
-  Survey install(String options, Consumer<String> progress) {
+  Survey install(String options, Consumer<Survey.Fact> progress) {
     Reply reply =
         shell.run(
             script(options),
@@ -164,11 +182,8 @@ public final class Target {
             line -> {
               // Advice about restarts and the bundle's copy is for an installation by hand.
               if (!line.matches(
-                  "(changed|restart due|engine note|interrupts|install\\.sh): .*"
-                      + "|understudy-node: .*: systemctl restart .*|note: "
-                      + PRIVATE
-                      + ".*")) {
-                progress.accept(line);
+                  "@(?!FirstLogin|NoProgram|Ahead).*|understudy-node: .*: systemctl restart .*")) {
+                progress.accept(Survey.Fact.of(line));
               }
             });
     require(reply);
@@ -178,7 +193,7 @@ public final class Target {
   /** A host keeps its own name at the first installation, but no foreign tunnel is replaced. */
   private String script(String options) {
     return """
-    bundle=%1$s/%3$s options=() operator=%4$s
+    bundle=%1$s/%3$s options=(--codes %6$s) operator=%4$s
     if [ ! -e /etc/understudy/host.json ]; then
       for new in "$bundle"/files/etc/wireguard/*; do
         old=/etc/wireguard/${new##*/}
@@ -196,7 +211,7 @@ public final class Target {
     trap 'rm -rf %1$s/.secrets' EXIT
     bash "$bundle/install.sh" "${options[@]}" %5$s
     """
-        .formatted(PRIVATE, LARGE, quote(id), quote(operator), options);
+        .formatted(PRIVATE, LARGE, quote(id), quote(operator), options, firewall);
   }
 
   /** Runs a command on another node, with a secret of this one as its input; returns its status. */
@@ -273,7 +288,7 @@ public final class Target {
 
   private void require(Reply reply) {
     if (reply.status() != 0) {
-      throw stopped(id, reply.lastLine());
+      throw stopped(id, Survey.Fact.of(reply.lastLine()).sentence());
     }
   }
 

@@ -33,6 +33,11 @@ public record Environment(
     Pause pause,
     Interrupts interrupts) {
 
+  public Environment printingTo(PrintStream other) {
+    return new Environment(
+        variables, home, other, err, terminal, clock, zone, channels, pause, interrupts);
+  }
+
   /** Standard output for human readers. */
   public Canvas page() {
     return canvas(out, terminal.outIsScreen());

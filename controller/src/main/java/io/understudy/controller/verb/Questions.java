@@ -44,6 +44,11 @@ public final class Questions {
     }
   }
 
+  /** Whether the answer is yes. */
+  public boolean agrees(String question, String standard) {
+    return answer(question, standard, word -> "yes".startsWith(word.toLowerCase(Locale.ROOT)));
+  }
+
   /** The reason for the history. */
   public String reason() {
     String reason = ask("Reason, for the history: ");

@@ -64,22 +64,22 @@ final class RolloutTest implements Control {
       cd "$ROOT"; status=0 secret=etc/understudy/credentials/live-password
       case ${*: -1} in
         --check)
-          [ ! -e foreign ] || { echo 'install.sh: wrong folder: it trusts another authority'; exit 1; }
-          [ -e done ] || { echo 'differs: file /etc/understudy/understudyd.yaml'; status=3; }
-          [[ ! -e old || $* != *named/new.sh* ]] || { echo "differs: replacement for IBKR's program in /opt/x"; status=3; }
+          [ ! -e foreign ] || { echo '@Failed WrongFolder\tinstall.sh: wrong folder: it trusts another authority'; exit 1; }
+          [ -e done ] || { echo '@Differs File /etc/understudy/understudyd.yaml\tdiffers: file /etc/understudy/understudyd.yaml'; status=3; }
+          [[ ! -e old || $* != *named/new.sh* ]] || { echo "@Differs Replacement\tdiffers: replacement for IBKR's program in /opt/x"; status=3; }
           cat engine 2>/dev/null
-          [[ $HOST == c || -e $secret ]] || echo 'differs: secret live-password' ;;
+          [[ $HOST == c || -e $secret ]] || echo '@Differs Secret live-password\tdiffers: secret live-password' ;;
         --restart-zookeeper) echo "$HOST server" >>"$TOP/steps"; rm due/understudy-zookeeper ;;
         --restart) echo "$HOST daemon" >>"$TOP/steps"; rm due/understudyd ;;
         *)
-          [ ! -e full ] || { echo 'install.sh: the disk is full'; exit 4; }
-          echo "$HOST install" >>"$TOP/steps"
-          [ ! -e old ] || { rm old; touch due/understudyd; echo 'restart due: understudyd.service'; exit; }
+          [ ! -e full ] || { echo '@Failed Other\tinstall.sh: the disk is full'; exit 4; }
+          echo "$HOST install" >>"$TOP/steps"; echo "$*" >options
+          [ ! -e old ] || { rm old; touch due/understudyd; echo '@Due understudyd.service\trestart due: understudyd.service'; exit; }
           [[ $* != *--secrets* ]] || cp "${*: -1}/live-password" "$secret"
           [ ! -e etc/understudy/host.json ] || touch due/understudy-zookeeper due/understudyd
           touch done etc/understudy/host.json ;;
       esac
-      for unit in $(ls due); do echo "restart due: $unit.service still runs"; done
+      for unit in $(ls due); do echo "@Due $unit.service\trestart due: $unit.service still runs"; done
       exit $status
       """;
 
@@ -101,6 +101,8 @@ final class RolloutTest implements Control {
   void oneMachineAndTwoEmptyOnes() throws IOException {
     script("bin/ssh", SSH);
     script("bin/sudo", SUDO);
+    script("bin/ss", "cat $ROOT/sockets");
+    script("bin/ufw", "exit 1");
     script("bin/id", "echo 1000");
     script("bin/understudy", DOCTOR);
     for (String host : List.of("a", "b", "c")) {
@@ -135,7 +137,7 @@ final class RolloutTest implements Control {
     assertThat(steps()).containsExactly("b install");
 
     Files.delete(full);
-    Files.writeString(top.resolve("a/engine"), "engine note: It will run two files.\n");
+    Files.writeString(top.resolve("a/engine"), "@Agent live\tChanges\tIt will run two files.\t-\n");
     List<String> plan = apply();
     assertThat(plan).hasSize(3).endsWith("a: It will run two files.");
     assertThat(plan.get(1)).contains("switch live over");
@@ -186,7 +188,8 @@ final class RolloutTest implements Control {
 
   @Test
   void aPlanSaysWhenOrdersCanStop() throws Exception {
-    Files.writeString(top.resolve("a/engine"), "interrupts: it gets a new tunnel key\n");
+    Files.writeString(
+        top.resolve("a/engine"), "@Interrupts\tinterrupts: it gets a new tunnel key\n");
 
     assertThat(apply().getLast())
         .startsWith("a: it gets a new")
@@ -232,7 +235,9 @@ final class RolloutTest implements Control {
 
   @Test
   void anEngineThatWouldRunDifferentlyIsRefusedBeforeAnyChange() throws Exception {
-    Files.writeString(top.resolve("a/engine"), "engine error: It uses HOME.\n");
+    Files.writeString(
+        top.resolve("a/engine"),
+        "@Agent live\tEngineDependsOnCaller\tIt uses HOME.\twrite it in full\n");
 
     assertThatThrownBy(this::apply).hasMessageContainingAll("No host was changed", "It uses HOME.");
 
@@ -271,6 +276,45 @@ final class RolloutTest implements Control {
     assertThatThrownBy(this::apply).hasMessageContaining("must serve first");
 
     assertThat(steps()).containsExactly("b install", "b daemon");
+  }
+
+  @Test
+  void noSecondNodeComesBeforeTheOwnerHasSaidWhatMoves() throws Exception {
+    Path file = top.resolve("cluster.yaml");
+    String text =
+        Files.readString(file).replace("4001}", "4001, engine: {compose: /opt/t/compose.yaml}}");
+    Files.writeString(file, text);
+    Files.writeString(
+        top.resolve("a/engine"),
+        "@Agent live\tPlace\tbot bot\t/opt/t/state\n@Agent live\tPlace\tgraphs grafana/grafana\t/opt/t/graphs\n");
+    assertThatThrownBy(this::apply).hasMessageContaining("can write to /opt/t/state, and would");
+    assertThat(steps()).isEmpty();
+
+    Files.writeString(file, text.replace("yaml}", "yaml, state: []}"));
+    loggedOut = true;
+    assertThat(apply()).hasSize(3);
+  }
+
+  @Test
+  void noSecondNodeComesBesideTheOwnersGateway() throws Exception {
+    Files.writeString(
+        top.resolve("a/engine"), "@Agent live.gateway\tUnadopted\tIt runs.\tunderstudy login\n");
+    assertThatThrownBy(this::apply)
+        .hasMessageContainingAll("No host was changed", "understudy login");
+    assertThat(steps()).isEmpty();
+  }
+
+  @Test
+  void aNewHostKeepsWhatItServesAndAnInstalledOneItsFirewall() throws Exception {
+    Files.writeString(top.resolve("b/sockets"), "tcp LISTEN 0 9 *:5000 *:*\n");
+    assertThatThrownBy(this::apply)
+        .hasMessageContainingAll("on b tcp *:5000 is in use", "program-port");
+    Files.writeString(top.resolve("b/sockets"), "tcp LISTEN 0 9 *:2222 *:*\n");
+
+    assertThat(apply().getFirst()).contains("guards only the cluster's own ports", "tcp 2222");
+    assertThat(top.resolve("b/options")).content().contains("--firewall own-ports");
+    assertThat(top.resolve("c/options")).content().contains("--firewall nftables");
+    assertThat(top.resolve("a/options")).content().doesNotContain("--firewall");
   }
 
   private void bothNodesHaveAnOldProgram() throws IOException {

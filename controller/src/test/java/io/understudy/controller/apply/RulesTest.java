@@ -137,7 +137,7 @@ final class RulesTest {
     "/etc/understudy/engine-g1.conf,2,serving+engine,g1 over with its engine: no order passes during that login"
   })
   void thePlanSaysWhenNoOrderPasses(String file, int nodes, String states, String end) {
-    Survey survey = Survey.of(false, "differs: file " + file);
+    Survey survey = Survey.of(false, "@Differs File " + file + "\tdiffers: file " + file);
 
     assertThat(Rules.describe("a", survey, true, nodes, ledByA(states))).endsWith(end);
   }
@@ -154,7 +154,7 @@ final class RulesTest {
 
   @Test
   void newHostsComeFirstAndTheLeaderLast() {
-    Survey changed = Survey.of(false, "differs: file x");
+    Survey changed = Survey.of(false, "@Differs File x\tdiffers: file x");
     Map<String, Survey> hosts =
         Map.of(
             "a",
@@ -162,7 +162,7 @@ final class RulesTest {
             "b",
             changed,
             "c",
-            Survey.of(true, "differs: file x"),
+            Survey.of(true, "@Differs File x\tdiffers: file x"),
             "d",
             Survey.of(false, ""));
 

@@ -15,6 +15,7 @@ import io.understudy.bundle.render.Bundle;
 import io.understudy.bundle.render.BundleException;
 import io.understudy.bundle.render.BundleWriter;
 import io.understudy.controller.apply.NodeCopies;
+import io.understudy.controller.apply.RemovalRecord;
 import io.understudy.controller.apply.Rollout;
 import io.understudy.controller.apply.Shell;
 import io.understudy.controller.apply.Sources;
@@ -233,6 +234,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
       // For the run that continues this one, and for hosts that are added later.
       supplies.keepPackages(sources.debs());
     }
+    new RemovalRecord(options.cluster().file()).forget();
     // First, so that no host is ever ahead of the copies. New nodes get theirs afterwards.
     var _ = copies.keep();
     rollout.carryOut(this::secret);

@@ -1,5 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
+import com.google.common.io.MoreFiles;
+import io.understudy.controller.client.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +73,40 @@ public record ClusterFolder(Path path) {
   /** Secrets that wait for their installation. */
   Path secrets() {
     return path.resolve("secrets");
+  }
+
+  /**
+   * Takes the file and the secrets of a draft. A former file stays beside it.
+   *
+   * @param removed whether this folder is of a cluster that was removed, and moves aside as a whole
+   */
+  void take(ClusterFolder draft, boolean removed) throws IOException {
+    if (removed) {
+      Files.move(
+          path,
+          Files.createTempDirectory(path.resolveSibling(""), "understudy-removed-"),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+    Files.createDirectories(path, PRIVATE);
+    if (Files.exists(file()) && Files.mismatch(file(), draft.file()) >= 0) {
+      Files.move(file(), path.resolve("cluster.yaml.former"), StandardCopyOption.REPLACE_EXISTING);
+    }
+    Files.move(draft.file(), file(), StandardCopyOption.REPLACE_EXISTING);
+    if (Files.exists(draft.secrets())) {
+      if (Files.exists(secrets())) {
+        MoreFiles.deleteRecursively(secrets());
+      }
+      Files.move(draft.secrets(), secrets());
+    }
+  }
+
+  /** For a draft, which may hold secrets. */
+  void discard() {
+    try {
+      MoreFiles.deleteRecursively(path);
+    } catch (IOException _) {
+      throw Failure.usage(path + " could not be removed: remove it yourself.");
+    }
   }
 
   /** This folder's file for an argument that names the cluster file, unless there is one here. */

@@ -7,12 +7,20 @@ import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.ClusterGrowth;
+import io.understudy.bundle.cluster.EnginePlace;
+import io.understudy.bundle.cluster.Gateway;
+import io.understudy.bundle.doctor.HostManifest;
+import io.understudy.bundle.foreign.HostTools;
+import io.understudy.bundle.foreign.StateProposal;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
 import io.understudy.settings.SettingsFile;
+import io.understudy.settings.gateway.GatewayKeys;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +72,11 @@ final class ClusterGrowVerb implements Callable<Integer> {
       description = "Where devices reach the primary, if the file does not say it yet.")
   private Optional<String> address = Optional.empty();
 
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Accept the proposal for the engine's state.")
+  private boolean yes;
+
   ClusterGrowVerb(Understudy root) {
     this.root = root;
   }
@@ -101,12 +114,51 @@ final class ClusterGrowVerb implements Callable<Integer> {
     }
     ImmutableList<PublicHost> others = hosts("--standby", standbys);
     ImmutableList<PublicHost> votes = hosts("--witness", witnesses);
-    ClusterOptions.write(file, grown(cluster, others, votes));
+    ClusterOptions.write(file, withState(cluster, grown(cluster, others, votes)));
     String added =
         Stream.concat(others.stream(), votes.stream())
             .map(PublicHost::id)
             .collect(Collectors.joining(", "));
     return report("Added %s to %s.\nNext: understudy cluster apply".formatted(added, file), added);
+  }
+
+  /** Only root of the node sees what an engine can write to. Without that, apply asks for it. */
+  private String withState(ClusterFile cluster, String grown) {
+    String text = grown;
+    String node = cluster.nodes().getFirst().id();
+    try (HostAccess access = new HostAccess(root)) {
+      for (Gateway gateway : cluster.gateways().values()) {
+        if (gateway.engine().isPresent() && HostAccess.isThisMachine(cluster, node)) {
+          text = withState(text, gateway, access.local(node).tools());
+        }
+      }
+    } catch (IOException | Failure e) {
+      root.environment()
+          .tell("the engine's folders were not listed, and apply checks them: " + e.getMessage());
+    }
+    return text;
+  }
+
+  String withState(String text, Gateway gateway, HostTools tools) {
+    List<EnginePlace> places =
+        tools
+            .output(HostManifest.ENGINE_AGENT, gateway.name(), "preview")
+            .orElse("")
+            .lines()
+            .flatMap(line -> EnginePlace.parse(line).stream())
+            .toList();
+    StateProposal proposal =
+        new StateProposal(places, gateway.values().chosen(GatewayKeys.ENGINE_STATE), tools);
+    proposal.text().lines().forEach(root.environment().notes()::text);
+    Questions questions = new Questions(root.environment());
+    StateOffer offer = new StateOffer(root.environment(), !yes && questions.possible());
+    if (yes
+        || proposal.keys(false).isEmpty()
+        || (offer.asks() && questions.agrees("Declare that as engine.state", "yes"))) {
+      return offer.written(text, gateway.name(), proposal);
+    }
+    offer.show(gateway.name(), proposal.keys(false));
+    return text;
   }
 
   private int report(String text, String added) {

@@ -97,6 +97,9 @@ final class ClusterImportVerb implements Callable<Integer> {
   @Option(names = "--within-setup", hidden = true)
   private boolean withinSetup;
 
+  @Option(names = "--ask", hidden = true)
+  private boolean asks;
+
   ClusterImportVerb(Understudy root) {
     this.root = root;
   }
@@ -122,6 +125,13 @@ final class ClusterImportVerb implements Callable<Integer> {
       var _ = draft.check(out.toString());
       write(taken, draft);
       root.printer().fact(told(taken), data(taken));
+      taken
+          .state()
+          .ifPresent(state ->
+              ClusterOptions.write(
+                  out,
+                  new StateOffer(root.environment(), asks)
+                      .written(draft.text(), taken.gateways().getFirst().name(), state)));
       return ExitCode.DONE.number();
     } catch (ConfigException e) {
       throw Failure.usage("Nothing was written. " + ClusterOptions.sentence(e));
@@ -182,15 +192,15 @@ final class ClusterImportVerb implements Callable<Integer> {
   private String told(Import taken) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "Wrote %s with the settings of %s: %s.\n"
+        "%s the settings of %s: %s.\n"
             .formatted(
-                out,
+                withinSetup ? "Found" : "Wrote " + out + " with",
                 taken.program(),
                 taken.gateways().stream()
                     .map(ClusterImportVerb::described)
                     .collect(Collectors.joining("; "))));
     text.append("Read %s.\n".formatted(Words.visible(String.join(", ", names(taken.files())))));
-    if (!taken.secrets().isEmpty()) {
+    if (!taken.secrets().isEmpty() && !withinSetup) {
       text.append(
           "Wrote to %s, readable by you alone: %s.\n"
               .formatted(secrets, String.join(", ", taken.secrets().keySet())));
@@ -199,10 +209,16 @@ final class ClusterImportVerb implements Callable<Integer> {
         .missing()
         .forEach(name ->
             text.append(
-                "Missing: write %s yourself, on one line. Or let `setup` ask for it.\n"
-                    .formatted(secrets.resolve(name))));
+                withinSetup
+                    ? "Missing: setup will ask for " + name + ".\n"
+                    : "Missing: write %s yourself, on one line. Or let `setup` ask for it.\n"
+                        .formatted(secrets.resolve(name))));
     text.append(keep ? "What will change:\n" : "");
     taken.changes().forEach(change -> text.append("  %s\n".formatted(Words.visible(change))));
+    taken
+        .state()
+        .ifPresent(state ->
+            state.text().lines().forEach(line -> text.append(Words.visible(line)).append('\n')));
     list(text, "Imported, but check these", taken.checks());
     list(text, "Not imported", taken.remarks());
     if (withinSetup) {

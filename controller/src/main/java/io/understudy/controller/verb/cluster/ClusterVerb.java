@@ -25,6 +25,7 @@ public final class ClusterVerb implements Runnable {
         .addSubcommand(new ClusterApplyVerb(root))
         .addSubcommand(new ClusterRecoverVerb(root))
         .addSubcommand(new ClusterReplaceVerb(root))
+        .addSubcommand(new ClusterRemoveVerb(root))
         .addSubcommand(new ClusterRenderVerb(root))
         .addSubcommand(new ClusterDiffVerb(root))
         .addSubcommand(new ClusterQrVerb(root))

@@ -1,15 +1,14 @@
 package io.understudy.controller.verb.cluster;
 
+import com.google.common.collect.Lists;
 import io.understudy.controller.apply.Control;
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
-import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.HistoryEntry;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,43 +45,37 @@ record OperatorControl(Understudy root, String cluster) implements Control {
 
   @Override
   public boolean switchOver(String gateway, String to) throws InterruptedException {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "failover",
-                "--gateway",
-                gateway,
-                "--to",
-                to,
-                "--reason",
-                "cluster apply",
-                "--yes",
-                "--wait-timeout",
-                "10m",
-                "--config",
-                root.contextsFile().toString()));
-    root.contextName().ifPresent(name -> arguments.addAll(List.of("--context", name)));
-    Environment outer = root.environment();
-    // Its lines are progress here, so they go to standard error.
-    Environment inner =
-        new Environment(
-            outer.variables(),
-            outer.home(),
-            outer.err(),
-            outer.err(),
-            outer.terminal(),
-            outer.clock(),
-            outer.zone(),
-            outer.channels(),
-            outer.pause(),
-            outer.interrupts());
     // A standby loses its lease for a moment when a ZooKeeper server restarts.
     for (int tries = 1; ; tries++) {
-      int status = root.execute(inner, arguments.toArray(String[]::new));
+      int status =
+          execute("failover", "--gateway", gateway, "--to", to, "--reason", "cluster apply");
       if (status != ExitCode.REFUSED.number() || tries == 3) {
         return status == 0;
       }
-      outer.pause().take(Duration.ofSeconds(5));
+      root.environment().pause().take(Duration.ofSeconds(5));
     }
+  }
+
+  /** The status shows whether it has worked. */
+  void logOut(String gateway, String requestId) {
+    var _ =
+        execute(
+            "logout",
+            "--gateway",
+            gateway,
+            "--request-id",
+            requestId,
+            "--reason",
+            "cluster remove");
+  }
+
+  /** Its lines are progress here, so they go to standard error. */
+  private int execute(String... verb) {
+    List<String> arguments = Lists.newArrayList(verb);
+    arguments.addAll(
+        List.of("--yes", "--wait-timeout", "10m", "--config", root.contextsFile().toString()));
+    root.contextName().ifPresent(name -> arguments.addAll(List.of("--context", name)));
+    return root.execute(
+        root.environment().printingTo(root.environment().err()), arguments.toArray(String[]::new));
   }
 }

@@ -77,6 +77,10 @@ record SetupMachine(
     return Files.exists(top.resolve(path));
   }
 
+  boolean installed() {
+    return has("etc/understudy/host.json");
+  }
+
   boolean arm() {
     return architecture.equals("aarch64");
   }
@@ -148,16 +152,6 @@ record SetupMachine(
         .map(kib ->
             "note: this machine has %d MiB of memory; %d GB are advised for this driver"
                 .formatted(kib / 1024, gigabytes));
-  }
-
-  /** Before the installation, which stops the user's containers. */
-  void requireCompose() throws IOException, InterruptedException {
-    run(
-        "The driver external needs Docker Compose 2.24.4 or later: install it.",
-        List.of(
-            "sh",
-            "-c",
-            "{ echo 2.24.4; docker compose version --short || echo 0; } | tr -d v | sort -CV"));
   }
 
   /** Runs a program, which has to succeed. */

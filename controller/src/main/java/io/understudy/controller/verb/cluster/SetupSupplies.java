@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
@@ -130,19 +131,21 @@ record SetupSupplies(SetupMachine machine, ClusterFolder folder) {
     return folder.programs().resolve(address(driver).replaceFirst(".*/", ""));
   }
 
+  /** Debian's packages that setup itself needs. */
+  void install(String... packages) throws IOException, InterruptedException {
+    // It fails while the host updates the lists itself, and cannot wait for that.
+    var _ = machine.programs().run(List.of("apt-get", "-q", "update"));
+    machine.run(
+        packages[0] + " could not be installed; check the network and /etc/apt.",
+        Stream.concat(
+                Stream.of("apt-get", "-qy", "-oDPkg::Lock::Timeout=1200", "install"),
+                Stream.of(packages))
+            .toList());
+  }
+
   private void download(String address, Path file) throws IOException, InterruptedException {
     if (!machine.has("usr/bin/curl") || !machine.has("etc/ssl/certs/ca-certificates.crt")) {
-      // It fails while the host updates the lists itself, and cannot wait for that.
-      var _ = machine.programs().run(List.of("apt-get", "-q", "update"));
-      machine.run(
-          "curl could not be installed; check the network and /etc/apt.",
-          List.of(
-              "apt-get",
-              "-qy",
-              "-oDPkg::Lock::Timeout=1200",
-              "install",
-              "curl",
-              "ca-certificates"));
+      install("curl", "ca-certificates");
     }
     try (AtomicFile download = begin(file)) {
       machine.run(

@@ -1,18 +1,27 @@
 package io.understudy.controller.verb.cluster;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.io.MoreFiles;
 import com.google.common.net.InetAddresses;
 import io.understudy.bundle.GitIgnore;
 import io.understudy.bundle.authority.Authority;
+import io.understudy.bundle.cluster.ClusterDevices;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.ClusterFile;
+import io.understudy.bundle.cluster.FirewallMode;
 import io.understudy.bundle.cluster.Gateway;
+import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.bundle.foreign.HostTools;
+import io.understudy.bundle.foreign.HostUse;
 import io.understudy.bundle.foreign.Import;
+import io.understudy.controller.apply.RemovalRecord;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.output.Canvas;
+import io.understudy.controller.text.Words;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
@@ -20,7 +29,6 @@ import io.understudy.controller.webapi.KeyFolder;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
-import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
 import java.io.IOException;
@@ -29,6 +37,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +58,7 @@ import picocli.CommandLine.Option;
 public final class SetupVerb implements Callable<Integer> {
   private static final String NONE = "none";
   private static final int STEPS = 4;
+  private static final String IMPORTED = "# Imported from ";
 
   private final Understudy root;
   private final SetupMachine machine;
@@ -112,6 +122,18 @@ public final class SetupVerb implements Callable<Integer> {
       description = "Take the default for each question.")
   private boolean yes;
 
+  @Option(
+      names = "--firewall",
+      paramLabel = "MODE",
+      description =
+          "nftables, own-ports, ufw or none (default: the strictest that closes nothing in use).")
+  private Optional<String> firewall = Optional.empty();
+
+  @Option(
+      names = "--dry-run",
+      description = "Run all checks and say what would change; change nothing.")
+  private boolean dryRun;
+
   public SetupVerb(Understudy root) {
     this(root, SetupMachine.local());
   }
@@ -150,12 +172,11 @@ public final class SetupVerb implements Callable<Integer> {
     ClusterFile cluster;
     Optional<Path> download;
     try {
-      if (!Files.exists(folder.file())) {
-        describe(user, folder);
-      }
-      cluster = described(folder);
-      if (gatewayOf(cluster).values().find(GatewayKeys.EXTERNAL_COMPOSE).isPresent()) {
-        machine.requireCompose();
+      cluster =
+          agree(user, folder, supplies, packages.getFirst().toAbsolutePath().resolveSibling(""));
+      if (dryRun) {
+        root.environment().page().text("Dry run, nothing was changed.");
+        return ExitCode.DONE.number();
       }
       packKeys(folder, gatewayOf(cluster));
       step(1, "Making keys, certificates and services in " + folder.path());
@@ -164,7 +185,7 @@ public final class SetupVerb implements Callable<Integer> {
       supplies.keepPackages(packages);
       download = supplies.program(gatewayOf(cluster).driver(), program);
     } finally {
-      if (Files.exists(folder.path())) {
+      if (Files.exists(folder.path()) && !dryRun) {
         machine.run(
             "The owner of " + folder.path() + " could not be changed to " + user + ".",
             List.of("chown", "-hR", "--", user + ":", folder.path().toString()));
@@ -180,8 +201,105 @@ public final class SetupVerb implements Callable<Integer> {
     return (healthy ? ExitCode.DONE : ExitCode.DEGRADED).number();
   }
 
-  private void refuseMisuse(ClusterFolder folder) {
-    boolean installed = machine.has("etc/understudy/host.json");
+  /** Runs all checks on a draft, which becomes the cluster's folder unless the user declines. */
+  private ClusterFile agree(
+      String user, ClusterFolder folder, SetupSupplies supplies, Path packages)
+      throws IOException, InterruptedException {
+    ClusterFolder draft =
+        new ClusterFolder(
+            Files.createTempDirectory(folder.path().resolveSibling(""), ".understudy-setup-"));
+    try (var _ = root.environment().interrupts().onInterrupt(draft::discard)) {
+      boolean removed = new RemovalRecord(folder.file()).begun() && !machine.installed();
+      boolean fresh =
+          removed || !Files.exists(folder.file()) || (!imports.isEmpty() && !machine.installed());
+      if (fresh) {
+        describe(user, draft);
+      } else {
+        Files.copy(folder.file(), draft.file());
+      }
+      HostUse use = HostUse.of(HostTools.local(root.environment().variables()));
+      ClusterFile cluster = withFirewall(draft, described(fresh ? draft : folder), use);
+      boolean careful = dryRun || !imports.isEmpty() || !cluster.ownGateways().isEmpty();
+      if (cluster.ownGateways().stream().anyMatch(own -> own.compose().isPresent())
+          && !machine.has("usr/bin/jq")) {
+        if (asks()
+            ? !questions.agrees("The checks of your project need jq. Install it now", "yes")
+            : dryRun) {
+          throw Failure.usage("The checks of your project need jq: sudo apt-get install jq");
+        }
+        supplies.install("jq");
+      }
+      if (careful) {
+        if (!removed && Files.exists(folder.authority())) {
+          machine.run(
+              "The keys cannot be read.",
+              List.of("cp", "-rp", "" + folder.authority(), "" + draft.path()));
+        }
+        quietly("cluster", "render", "-f", "" + draft.file(), "--out", "" + draft.bundles());
+      }
+      List<String> obstacles =
+          new SetupPreview(machine, root.environment(), cluster, use)
+              .show(careful ? script(draft, packages, cluster) : List.of(), draft.path());
+      if (obstacles.isEmpty()
+          && careful
+          && !dryRun
+          && asks()
+          && !questions.agrees("Go on with that", "yes")) {
+        throw Failure.usage("Nothing was installed, and your gateway was not touched.");
+      }
+      // Also after an obstacle, whose remedy may be a key of that file.
+      if (!dryRun) {
+        folder.take(draft, removed);
+      }
+      if (!obstacles.isEmpty()) {
+        throw Failure.usage(
+            "Nothing was installed, and your gateway was not touched:\n  %s\nFix that, and run setup again. If you edit %s for it, leave --import out."
+                .formatted(String.join("\n  ", obstacles), folder.file()));
+      }
+      return cluster;
+    } finally {
+      draft.discard();
+    }
+  }
+
+  /** Writes the mode into the file, unless it is that of a bare machine, or the one installed. */
+  private ClusterFile withFirewall(ClusterFolder draft, ClusterFile cluster, HostUse use)
+      throws IOException {
+    Host host = cluster.nodes().getFirst();
+    Optional<FirewallMode> mode =
+        firewall
+            .map(word -> parsed(word, Format.oneOf(FirewallMode.class)))
+            .or(() ->
+                Optional.of(use.firewall(host))
+                    .filter(suits -> suits != FirewallMode.NFTABLES && !machine.installed()));
+    if (mode.isPresent() && !mode.equals(host.firewall())) {
+      ClusterOptions.write(
+          draft.file(),
+          ClusterDevices.withFirewall(Files.readString(draft.file()), host.id(), mode.get())
+              .filter(_ -> host.firewall().isEmpty())
+              .orElseThrow(() ->
+                  Failure.usage(
+                      "Write `firewall: %s` for %s into cluster.yaml, and run setup again."
+                          .formatted(mode.get().word(), host.id()))));
+    }
+    return ClusterOptions.read(draft.file());
+  }
+
+  private boolean asks() {
+    return !yes && questions.possible();
+  }
+
+  private String origin() {
+    return IMPORTED
+        + Words.visible(
+            imports.stream()
+                .map(file -> file.toAbsolutePath().normalize().toString())
+                .collect(joining(", ")))
+        + "\n";
+  }
+
+  private void refuseMisuse(ClusterFolder folder) throws IOException {
+    boolean installed = machine.installed();
     if (installed && !Authority.exists(folder.authority())) {
       throw Failure.usage(
           "This machine already belongs to a cluster whose keys are not in %s. Change it from the folder of its cluster.yaml, or rebuild that with `understudy cluster recover`."
@@ -191,6 +309,18 @@ public final class SetupVerb implements Callable<Integer> {
         && (machine.has("etc/wireguard/wg0.conf") || machine.has("etc/wireguard/wg1.conf"))) {
       throw Failure.usage(
           "The cluster needs the tunnels wg0 and wg1; rename yours in /etc/wireguard first.");
+    }
+    if (installed && !imports.isEmpty() && Files.exists(folder.file())) {
+      String advice =
+          "Edit %s, and run setup without --import; or begin again after `understudy cluster remove`."
+              .formatted(folder.file());
+      if (!Files.readString(folder.file()).contains(origin())) {
+        throw Failure.usage(
+            "This machine is installed already, so it imports no other file. " + advice);
+      }
+      root.environment()
+          .page()
+          .text("That was imported already, and is not read again. Has it changed? " + advice);
     }
     if (Files.isSymbolicLink(folder.path())) {
       throw Failure.usage(
@@ -233,7 +363,7 @@ public final class SetupVerb implements Callable<Integer> {
       }
     } else {
       verb.addAll(List.of("import", "--out=" + folder.file(), "--secrets=" + folder.secrets()));
-      verb.add("--within-setup");
+      verb.addAll(List.of("--within-setup", "--ask=" + (asks() && !dryRun)));
       verb.addAll(importChoices());
       mode.ifPresent(word -> verb.add("--mode=" + word));
       imports.forEach(file -> verb.add(file.toAbsolutePath().toString()));
@@ -247,21 +377,13 @@ public final class SetupVerb implements Callable<Integer> {
                 machine.publicAddress().orElse(NONE),
                 at -> hostAt(host, at)));
     verb.add("--operator=" + SetupMachine.fitted(user, "operator"));
-    Files.createDirectories(folder.path(), ClusterFolder.PRIVATE);
+
     if (imports.isEmpty()) {
       quietly(verb.toArray(String[]::new));
     } else {
       // Its report names the settings that have no equivalent.
       execute(root.environment(), verb.toArray(String[]::new));
-      if (verb.contains("--keep-gateway")
-          && !answer(
-              Optional.of("yes").filter(_ -> !questions.possible()),
-              "Go on with that",
-              "yes",
-              "yes"::startsWith)) {
-        Files.delete(folder.file());
-        throw Failure.usage("Nothing was installed, and your gateway was not touched.");
-      }
+      Files.writeString(folder.file(), origin(), StandardOpenOption.APPEND);
     }
   }
 
@@ -274,13 +396,13 @@ public final class SetupVerb implements Callable<Integer> {
             word -> Format.printConstant(parsed(word, Format.oneOf(SecondFactor.class))));
   }
 
-  /** A script that neither names a driver nor takes the defaults gets the node's own login. */
+  /** Only the user can choose another login than that of the tool. IBeam leaves no choice. */
   private List<String> importChoices() {
-    boolean offers = driver.isEmpty() && secondFactor.isEmpty() && (yes || questions.possible());
+    Optional<GatewayDraft> own = imported().map(taken -> taken.gateways().getFirst());
     boolean keeps =
-        (offers && imported(true).isPresent())
-            ? answer(
-                    Optional.empty(),
+        (driver.isPresent() || own.filter(gateway -> !gateway.driver().speaksTws()).isEmpty())
+            && answer(
+                    driver.or(() -> Optional.of("external").filter(_ -> !asks())),
                     "Driver: external to keep your gateway and its login, or ib-gateway for the node's own",
                     "external",
                     word ->
@@ -288,25 +410,23 @@ public final class SetupVerb implements Callable<Integer> {
                             word,
                             Format.oneOf(Driver.class)
                                 .within("external or ib-gateway", Driver::speaksTws)))
-                == Driver.EXTERNAL
-            : driver.map(SetupVerb::driverOf).equals(Optional.of(Driver.EXTERNAL));
+                == Driver.EXTERNAL;
     if (keeps) {
       return Stream.concat(
               Stream.of("--keep-gateway"), secondFactor.map("--second-factor="::concat).stream())
           .toList();
     }
-    return imported(false).stream()
-        .map(taken -> Format.printConstant(taken.gateways().getFirst().secondFactor()))
+    return own.stream()
+        .map(gateway -> Format.printConstant(gateway.secondFactor()))
         .map(this::secondFactorOption)
         .toList();
   }
 
   /** Empty if the import would fail, which it reports itself. */
-  private Optional<Import> imported(boolean keep) {
+  private Optional<Import> imported() {
     try {
-      Import.Choices choices =
-          new Import.Choices(mode.map(SetupVerb::modeOf), Optional.empty(), keep);
-      return Optional.of(Import.of(imports, choices, root.environment().variables()));
+      return Optional.of(
+          Import.of(imports, mode.map(SetupVerb::modeOf), root.environment().variables()));
     } catch (ConfigException _) {
       return Optional.empty();
     }
@@ -398,16 +518,22 @@ public final class SetupVerb implements Callable<Integer> {
     return source;
   }
 
-  private void install(
-      String user, ClusterFolder folder, ClusterFile cluster, Optional<Path> download)
-      throws IOException, InterruptedException {
+  private List<String> script(ClusterFolder folder, Path packages, ClusterFile cluster)
+      throws IOException {
     String host = cluster.nodes().getFirst().id();
     Path script = folder.bundles().resolve(host).resolve("install.sh");
-    List<String> command = new ArrayList<>(List.of("" + script, "--debs", "" + folder.debs()));
+    List<String> command = new ArrayList<>(List.of("" + script, "--debs", "" + packages));
     if (!host.equals(machine.hostName())
         && host.equals(SetupMachine.fitted(machine.hostName(), "alpha"))) {
       command.add("--adopt");
     }
+    return command;
+  }
+
+  private void install(
+      String user, ClusterFolder folder, ClusterFile cluster, Optional<Path> download)
+      throws IOException, InterruptedException {
+    List<String> command = script(folder, folder.debs(), cluster);
     String operator = SetupMachine.fitted(user, "operator");
     if (cluster.operators().containsKey(operator)) {
       command.addAll(List.of("--user", operator + "=" + user));
@@ -483,19 +609,10 @@ public final class SetupVerb implements Callable<Integer> {
 
   /** Without the verb's result, whose next step is that of an installation by hand. */
   private void quietly(String... verb) {
-    Environment own = root.environment();
     execute(
-        new Environment(
-            own.variables(),
-            own.home(),
-            new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
-            own.err(),
-            own.terminal(),
-            own.clock(),
-            own.zone(),
-            own.channels(),
-            own.pause(),
-            own.interrupts()),
+        root.environment()
+            .printingTo(
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)),
         verb);
   }
 

@@ -13,6 +13,7 @@ import io.understudy.v1.ControlPlaneGrpc.ControlPlaneBlockingV2Stub;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.LoginRequest;
 import io.understudy.v1.MutationRequest;
+import io.understudy.v1.Phase;
 import io.understudy.v1.Progress;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -38,7 +39,9 @@ public final class LoginVerb extends ChangeVerb {
     }
     return new Plan(
         gateway.getId()
-            + " is logged in on "
+            + (live.get().getPhase() == Phase.PHASE_LOGGING_IN
+                ? " is trying to log in on "
+                : " is logged in on ")
             + live.get().getNode()
             + " already; logging in again may interrupt it.",
         new Plan.YesNo(),

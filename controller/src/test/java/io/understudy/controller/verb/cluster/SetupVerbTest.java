@@ -3,9 +3,12 @@ package io.understudy.controller.verb.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.doctor.check.Finding;
 import io.understudy.bundle.doctor.check.Severity;
 import io.understudy.bundle.doctor.check.Symptom;
+import io.understudy.bundle.foreign.HostTools;
 import io.understudy.controller.Harness;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.simulator.InstallWebApiKeys;
@@ -17,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -35,6 +39,7 @@ class SetupVerbTest {
   private final Harness harness;
   private String failing = "nothing";
   private boolean portalAnswers;
+  private String checked = "";
   private List<String> addresses =
       List.of("127.0.0.1", "192.168.1.4", "100.100.1.2", "2001:db8::1");
 
@@ -258,6 +263,72 @@ class SetupVerbTest {
     assertThat(ran).isEmpty();
   }
 
+  private String project(String folder, String mode) throws IOException {
+    write("usr/bin/jq", "");
+    write(
+        folder + "/compose.yaml",
+        "services: {gw: {image: gnzsnz/ib-gateway, environment: {TWS_USERID: anna, TWS_PASSWORD: secret, TRADING_MODE: %s}}}"
+            .formatted(mode));
+    return "--import=" + top.resolve(folder + "/compose.yaml");
+  }
+
+  @Test
+  void aGatewayThatCannotBeKeptGetsNoOtherDriver() {
+    assertThatThrownBy(() -> setup("--yes", project("both", "both")))
+        .hasMessageContaining("Nothing was installed");
+    assertThat(ran).isEmpty();
+    assertThat(top.resolve("home").toFile().list()).containsExactly(".profile");
+  }
+
+  @Test
+  void aDryRunAndANoEndAfterTheChecks() throws Exception {
+    assertThat(setup("--yes", "--dry-run", project("a", "paper"))).isZero();
+    assertThat(harness.printed()).contains("TWS_MASTER_CLIENT_ID=10007", "The firewall closes");
+    harness.terminal.types("", "none", "no");
+    assertThatThrownBy(() -> setup(project("a", "paper"))).hasMessageContaining("was not touched");
+
+    assertThat(ran).hasSize(2).allMatch(line -> line.contains("--check"));
+    assertThat(top.resolve("home").toFile().list()).containsExactly(".profile");
+  }
+
+  @Test
+  void anObstacleStopsBeforeTheInstallationAndASecondImportIsNeverIgnored() throws Exception {
+    checked = "@Agent live.gateway\tTool\tservice=gw\tSSH_TUNNEL=yes\n";
+    assertThatThrownBy(() -> setup("--yes", project("a", "live")))
+        .hasMessageContaining("set SSH_TUNNEL=no");
+    assertThat(ran).allMatch(line -> line.contains("--check") || line.startsWith("chown"));
+
+    checked = "";
+    assertThat(setup("--yes", "--firewall=own-ports", project("b", "paper"))).isZero();
+    assertThat(folder.resolve("cluster.yaml"))
+        .content()
+        .contains("mode: paper", "firewall: own-ports");
+    assertThat(folder.resolve("bundles/vps-7/files/etc/understudy/firewall-mode"))
+        .hasContent("own-ports");
+    write("etc/understudy/host.json", "{}");
+    assertThatThrownBy(() -> setup("--yes", project("a", "live")))
+        .hasMessageContaining("imports no other file");
+  }
+
+  @Test
+  void growthProposesTheStateAndWritesItOnlyWithConsent() throws Exception {
+    assertThat(setup("--yes")).isZero();
+    String text =
+        Files.readString(folder.resolve("cluster.yaml"))
+            .replace("    on-halt", "    engine: {units: [bot.service]}\n    on-halt");
+    Gateway gateway = ClusterDevices.check(text, "").gateways().values().asList().getFirst();
+    HostTools node =
+        command ->
+            Optional.of("Place\tbot.service -\t/var/lib/bot")
+                .filter(_ -> command[0].endsWith("agent.sh"));
+    harness.terminal.types("no", "");
+    ClusterGrowVerb verb = new ClusterGrowVerb(harness.root());
+
+    assertThat(verb.withState(text, gateway, node)).isEqualTo(text);
+    assertThat(verb.withState(text, gateway, node))
+        .contains("engine: {state: [\"/var/lib/bot\"], units:");
+  }
+
   private int setup(String... options) throws InterruptedException {
     SetupVerb verb = new SetupVerb(harness.root(), machine());
     new CommandLine(verb).parseArgs(options);
@@ -293,6 +364,9 @@ class SetupVerbTest {
 
   private int record(List<String> command) throws IOException {
     ran.add(String.join(" ", command));
+    if (command.getFirst().equals("sh")) {
+      Files.writeString(Path.of(command.get(3)), checked);
+    }
     if (command.getFirst().equals("curl")) {
       Path file = Path.of(command.get(command.indexOf("--output") + 1));
       try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {

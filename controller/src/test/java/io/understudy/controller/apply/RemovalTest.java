@@ -1,0 +1,225 @@
+package io.understudy.controller.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
+import io.understudy.bundle.cluster.ClusterDevices;
+import io.understudy.controller.client.Failure;
+import io.understudy.v1.Cluster;
+import io.understudy.v1.EngineFolders;
+import io.understudy.v1.EngineSnapshot;
+import io.understudy.v1.Gateway;
+import io.understudy.v1.HistoryEntry;
+import io.understudy.v1.Node;
+import io.understudy.v1.Phase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The order of a removal from a, while the engine runs on b. The story first-day/external has real
+ * hosts.
+ */
+final class RemovalTest implements Control {
+  private static final EngineSnapshot LAST =
+      EngineSnapshot.newBuilder().setEpoch(2).setSequence(9).setLast(true).build();
+  private static final String FILE =
+      """
+      cluster: main
+      tunnel: {subnet: 10.77.0.0/24}
+      timings: {session-timeout: 12s}
+      hosts:
+        a: {role: primary, endpoint: "198.51.100.1:51820", address: 10.77.0.1}
+        b: {role: standby, endpoint: "198.51.100.2:51820", address: 10.77.0.2}
+        c: {role: witness, endpoint: "198.51.100.3:51820", address: 10.77.0.3}
+      gateways:
+        live: {mode: live, relay-port: 4001, engine: {compose: /opt/t/compose.yaml, state: [/opt/t/state]},
+          driver: external, external: {compose: /opt/t/compose.yaml}}
+      operators:
+        anna: {role: operator, host: a}
+      """;
+  private static final ImmutableList<String> ALL =
+      ImmutableList.of(
+          "logout",
+          "a place",
+          "b disable",
+          "c disable",
+          "a disable",
+          "b uninstall",
+          "c uninstall",
+          "a uninstall",
+          "a restore",
+          "a restore");
+
+  @TempDir private Path top;
+  private final Gateway.Builder gateway =
+      Gateway.newBuilder().setId("live").putUsedOrderIds(1, 398);
+  private final EngineFolders.Builder here = cell("a");
+  private final EngineFolders.Builder there = cell("b").setHolder(true);
+  private final List<String> steps = new ArrayList<>();
+  private String file = FILE;
+  private String failing = "";
+  private EngineSnapshot arrives = LAST;
+
+  private EngineFolders.Builder cell(String node) {
+    return gateway
+        .addCellsBuilder()
+        .setNode(node)
+        .setPhase(Phase.PHASE_STANDBY)
+        .getEngineBuilder()
+        .setActivity("stopped")
+        .getFoldersBuilder()
+        .setObserved(true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a place", "b disable", "a disable", "c uninstall", "a uninstall", "a restore"})
+  void itContinuesAfterAFailureOfAnyStep(String step) throws Exception {
+    failing = step;
+    assertThatThrownBy(() -> remove("a", "b", "c")).hasMessageContaining("continues from here");
+    failing = "";
+    assertThat(remove("a", "b", "c"))
+        .contains("was started on a", "client 1 up to 398", "What remains");
+    assertThat(remove("a")).contains("an earlier run has started");
+    assertThat(steps).isEqualTo(ALL);
+  }
+
+  @Test
+  void nothingIsUninstalledWithoutTheLastState() {
+    arrives = LAST.toBuilder().setSequence(8).build();
+    assertThatThrownBy(() -> remove("a", "b", "c")).hasMessageContaining("nothing was uninstalled");
+    assertThat(steps).containsExactly("logout");
+  }
+
+  @Test
+  void tradingGoesOnIfTheStateCannotCome() {
+    here.setFailure("the disk is full");
+    assertThatThrownBy(() -> remove("a", "b", "c")).hasMessageContaining("the disk is full");
+    here.clearFailure();
+    gateway.removeCells(1);
+    assertThatThrownBy(() -> remove("a", "c")).hasMessageContaining("does not report on its state");
+    assertThat(steps).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOperatorsHaltOrLogoutHoldsEvenIfItComesBetweenTwoRuns(boolean halt) throws Exception {
+    failing = "b disable";
+    assertThatThrownBy(() -> remove("a", "b", "c")).isInstanceOf(Failure.class);
+    if (halt) {
+      gateway.getDirectivesBuilder().setTradingHalted(true);
+    } else {
+      logOut("by-anna");
+    }
+    failing = "a uninstall";
+    assertThatThrownBy(() -> remove("a", "b", "c")).isInstanceOf(Failure.class);
+    failing = "";
+    assertThat(remove("a"))
+        .contains("Nothing was started", "`cd /opt/t && sudo docker compose up -d`");
+    assertThat(steps).endsWith("a uninstall");
+  }
+
+  @Test
+  void nothingStartsWhileAnotherNodeCouldLogIn() throws Exception {
+    assertThat(remove("a", "c")).contains("b could still log in");
+    assertThat(steps).endsWith("a uninstall");
+    assertThat(remove("a", "b")).contains("was started on a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "web-api",
+        "ib-gateway, second-factor: totp",
+        "client-portal, second-factor: totp"
+      })
+  void withTheClustersOwnGatewayTheStateComesAndNothingStarts(String driver) throws Exception {
+    file = FILE.replace("external, external: {compose: /opt/t/compose.yaml}", driver);
+    assertThat(remove("a", "b", "c")).contains("start a gateway of your own");
+    assertThat(steps).isEqualTo(ALL.subList(0, ALL.indexOf("a restore")));
+  }
+
+  private String remove(String... reached) throws Exception {
+    Removal removal =
+        new Removal(
+            ClusterDevices.check(file, ""),
+            "a",
+            Maps.toMap(List.of(reached), Played::new),
+            new RemovalRecord(top.resolve("cluster.yaml")),
+            this,
+            _ -> {});
+    assertThat(removal.plan()).isNotEmpty();
+    removal.settle((_, id) -> logOut(id), _ -> {});
+    return String.join("\n", removal.uninstall(top));
+  }
+
+  private void logOut(String requestId) {
+    steps.add("logout");
+    gateway.getDirectivesBuilder().setLoggedOut(true);
+    gateway.getCellsBuilder(0).getComplianceBuilder().addKnown(requestId);
+    there.setOffer(LAST);
+    here.setCopy(arrives);
+  }
+
+  private final class Played implements Shell {
+    private final String host;
+
+    Played(String host) {
+      this.host = host;
+    }
+
+    @Override
+    public Reply run(String script, Duration limit, Input input, Consumer<String> lines) {
+      Optional<String> step =
+          Stream.of("place", "disable", "uninstall", "restore")
+              .filter(script::contains)
+              .findFirst()
+              .map(word -> host + " " + word);
+      if (step.equals(Optional.of(failing)) || script.contains("unadopted")) {
+        return new Reply(1, "no");
+      }
+      step.ifPresent(steps::add);
+      if (script.endsWith("live.socket 2 9 0")) {
+        here.setLive(LAST);
+      }
+      return new Reply(0, "");
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  @Override
+  public Cluster status() {
+    if (steps.contains("a disable")) {
+      throw Failure.usage("No node answers.");
+    }
+    return Cluster.newBuilder().addGateways(gateway).addNodes(Node.newBuilder().setId("b")).build();
+  }
+
+  @Override
+  public Optional<Cluster> statusOn(String node) {
+    return Optional.of(status());
+  }
+
+  @Override
+  public List<HistoryEntry> history(String id) {
+    return List.of();
+  }
+
+  @Override
+  public boolean switchOver(String id, String to) {
+    throw new AssertionError("that would cost a login");
+  }
+}

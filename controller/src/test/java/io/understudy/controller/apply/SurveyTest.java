@@ -1,0 +1,129 @@
+package io.understudy.controller.apply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.controller.Harness;
+import io.understudy.testing.SystemTier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The real install.sh, in namespaces of its own with an empty /etc and /run, and beside a played
+ * systemd.
+ */
+@SystemTier
+final class SurveyTest {
+  private static final String HOST =
+      """
+      cd "$1" && mkdir etc bin && mount -t tmpfs none etc && cp -aL /etc/{passwd,group,os-release} etc && cp -a /etc/alternatives etc
+      printf '#!/bin/sh\\n[ "$3" != ActiveEnterTimestamp ] || echo 2020-01-01\\n' >bin/systemctl
+      printf '#!/bin/sh\\nexit 1\\n' | tee bin/docker >bin/docker-compose; chmod +x bin/*
+      mount --bind etc /etc && mount --bind bin /usr/local/sbin && mount -t tmpfs none /run || exit
+      mkdir -p /run/systemd/system
+      check() { bash "$1/alpha/install.sh" --check --codes --adopt --force-ssh "${@:2}"; }
+      """;
+
+  @TempDir private Path top;
+
+  private void render(String name, String authority, String gateway) throws IOException {
+    Path file =
+        Files.writeString(
+            top.resolve("cluster.yaml"),
+            """
+            cluster: main
+            tunnel: {subnet: 10.77.0.0/24}
+            timings: {session-timeout: 12s}
+            hosts: {alpha: {role: primary, address: 10.77.0.1}}
+            gateways: {live: {mode: live, relay-port: 4001, %s}}
+            operators: {anna: {role: operator, host: alpha}}
+            """
+                .formatted(gateway));
+    try (Harness harness = new Harness(top)) {
+      Harness.Run run =
+          harness.runAsIs(
+              "cluster",
+              "render",
+              "--file=" + file,
+              "--authority=" + top.resolve(authority),
+              "--out=" + top.resolve(name));
+      assertThat(run.exitCode()).as(run.err()).isZero();
+    }
+  }
+
+  private Survey survey(String script) throws IOException {
+    Process shell =
+        new ProcessBuilder(
+                "unshare",
+                "--map-root-user",
+                "--mount",
+                "--net",
+                "bash",
+                "-c",
+                HOST + script,
+                "test",
+                top.toString())
+            .redirectErrorStream(true)
+            .start();
+    return Survey.of(false, new String(shell.getInputStream().readAllBytes(), UTF_8));
+  }
+
+  @Test
+  void anotherDriverAndNewPackagesAreKnownByTheirCodes() throws IOException {
+    render("old", "keys", "driver: external, external: {compose: /missing/compose.yaml}");
+    render(
+        "new",
+        "keys",
+        "driver: client-portal, second-factor: push, engine: {compose: /missing/compose.yaml}");
+    Survey survey =
+        survey(
+            """
+            cp -r old/alpha/files/etc /; mkdir -p debs p/DEBIAN; chmod 755 p/DEBIAN
+            printf 'Package: understudy-runtime\\nVersion: 99\\nArchitecture: all\\n' >p/DEBIAN/control
+            dpkg-deb --build p debs >/dev/null 2>&1
+            sed -i 's/differs: /now in other words /; s/ is gone/ goes/; s/restart due/later/' new/alpha/*.sh
+            check new --debs debs
+            """);
+
+    assertThat(survey)
+        .matches(Survey::upgrades)
+        .matches(Survey::retiresGateway)
+        .matches(Survey::daemonDue)
+        .matches(Survey::serverDue)
+        .matches(each -> each.has("Differs File /etc/understudy/understudyd.yaml"));
+    assertThat(survey.missingSecrets()).containsExactlyInAnyOrder("live-username", "live-password");
+    assertThat(survey.lacksProgram()).contains("IBKR's gateway program is missing");
+    assertThat(survey.engineErrors().orElseThrow()).contains("/missing/compose.yaml is missing");
+  }
+
+  @Test
+  void aForeignFolderHasItsCode() throws IOException {
+    render("old", "keys", "driver: web-api");
+    render("new", "others", "driver: web-api");
+    assertThat(survey("cp -r old/alpha/files/etc /; check new").sentences("Failed WrongFolder"))
+        .singleElement()
+        .asString()
+        .startsWith("this host trusts another authority");
+  }
+
+  @Test
+  void onlyTheFirstInstallationLeavesTheGatewayToItsOwnerAndAHostKeepsItsFirewall()
+      throws IOException {
+    render("new", "keys", "driver: external, external: {compose: /missing/compose.yaml}");
+    Survey twice =
+        survey(
+            """
+            check new --firewall own-ports; cp -r new/alpha/files/etc /
+            echo 'accept comment "own-ports"' >/etc/understudy/firewall-own-ports.nft; check new
+            """);
+    assertThat(twice.sentences("ByHand")).as("both have ended").hasSize(2);
+    assertThat(twice.sentences("Differs .*"))
+        .filteredOn(line -> line.matches(".*(unadopted|own-ports).*"))
+        .containsExactly(
+            "file /var/lib/understudy-unadopted/live",
+            "file /etc/understudy/firewall-own-ports.nft");
+  }
+}
