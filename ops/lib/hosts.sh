@@ -87,7 +87,7 @@ with_updates() { ROOT_PACKAGES+=,$UPDATE_PACKAGES; }
 with_windows() { ROOT_PACKAGES+=,$WINDOW_PACKAGES; }
 with_programs() { ROOT_PACKAGES+=,$WINDOW_PACKAGES,unzip; }
 with_engine() { ROOT_PACKAGES+=,$ENGINE_PACKAGES; }
-with_own_gateway() { ROOT_PACKAGES+=,curl,sudo,dpkg-dev,docker.io,docker-cli,docker-compose,nodejs MIRRORED="$FIRST_DAY_MIRRORED jq"; }
+with_own_gateway() { ROOT_PACKAGES+=,curl,sudo,dpkg-dev,docker.io,docker-cli,docker-compose,nodejs,postgresql,ufw MIRRORED="$FIRST_DAY_MIRRORED jq"; }
 with_first_day() { ROOT_PACKAGES+=,$FIRST_DAY_PACKAGES MIRRORED=$FIRST_DAY_MIRRORED; }
 
 # shellcheck disable=SC2016 # mmdebstrap's shell expands the root's folder

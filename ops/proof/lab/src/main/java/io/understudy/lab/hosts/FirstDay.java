@@ -258,6 +258,8 @@ final class FirstDay {
         .put("[Y/n]", "")
         .put("Driver: ", "")
         .put("Go on with that", "")
+        .put("Exclude these logs", "yes")
+        .put("need jq", "")
         .put("Second factor: ", "")
         .put("paper or live", "live")
         .put("Public address", first().publicAddress())

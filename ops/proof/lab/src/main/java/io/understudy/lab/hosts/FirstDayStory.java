@@ -95,12 +95,14 @@ final class FirstDayStory {
         Stream.of(
             kept(
                 "by-hand",
-                "one compose file with a gateway and an engine trades",
+                "a stack trades, beside a dashboard, ufw and ssh on port 2222",
                 KeptGateway::byHand),
             kept(
-                "serve",
-                "setup --import keeps that gateway, and asks for no secret",
-                KeptGateway::serve),
+                "setup",
+                "setup --import needs no edit, and the stack trades on",
+                KeptGateway::setUp),
+            kept("serve", "the login takes the stack over", KeptGateway::serve),
+            kept("deploy", "a new version of the engine costs no login", KeptGateway::deploy),
             kept("grow", "the README's lines to a cluster of three", KeptGateway::grow),
             kept(
                 "halt",
@@ -115,12 +117,16 @@ final class FirstDayStory {
             kept(
                 "hung-docker",
                 "no order passes on a former leader whose Docker hangs",
-                KeptGateway::hungDocker)));
+                KeptGateway::hungDocker),
+            kept(
+                "remove",
+                "one command gives the stack back, with its newest state",
+                KeptGateway::remove)));
   }
 
   private static HostStory kept(
       String name, String purpose, Function<KeptGateway, String> telling) {
-    return step(NAME + "/external/" + name, purpose, day -> telling.apply(new KeptGateway(day)));
+    return step(NAME + "/external/" + name, purpose, day -> KeptGateway.tell(day, telling));
   }
 
   private static Stream<HostStory> losses() {

@@ -1,6 +1,6 @@
 package io.understudy.lab.hosts;
 
-import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.io.Resources;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.process.LabException;
@@ -12,60 +12,203 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The story first-day/external: a user trades with one compose file that holds a gateway and an
- * engine, and keeps both.
+ * engine, keeps both, and leaves again.
  */
-record KeptGateway(FirstDay day) {
+record KeptGateway(FirstDay day, Dashboards dashboards) {
   private static final String HOME = "/opt/trading";
   private static final String GATEWAY = "algo-trader-ib-gateway-1";
   private static final String ENGINE = "algo-trader-engine-1";
   private static final String TOOL_RUNS = "pgrep -f 'desktop[.]LoginTool'";
   private static final String BYPASS = "bypass";
-  private static final ImmutableList<String> REMEDIES =
-      ImmutableList.of(
-          "EXISTING_SESSION_DETECTED_ACTION=primaryoverride", "TWS_MASTER_CLIENT_ID=10007");
   private static final Duration CODE_STEP = Duration.ofSeconds(30);
+  private static final Duration ADOPTION_MAX = Duration.ofSeconds(15);
+  private static final String SQL =
+      "docker exec algo-trader-db-1 sh -c '/usr/lib/postgresql/*/bin/psql -h /tmp -Atc \"$0\"' ";
+
+  /** What the owner has: restart policies, ports, commands and files. */
+  private static final String STACK =
+      """
+      docker inspect -f '{{.Name}} {{.State.Status}} {{.HostConfig.RestartPolicy.Name}} {{.HostConfig.PortBindings}} {{.HostConfig.ExtraHosts}} {{.HostConfig.CgroupParent}}' $(docker ps -aq) | sort
+      cd /opt/trading; ls -A; sha256sum compose.yaml .env
+      """;
+
+  private static final String FIREWALL =
+      "ufw status verbose; cat /etc/ufw/user*.rules /etc/default/ufw | sha256sum; nft list tables | sort";
+
+  /** In each step, the dashboards must answer, and the broker must see no number twice. */
+  static String tell(FirstDay day, Function<KeptGateway, String> step) {
+    try (Dashboards dashboards = new Dashboards(day)) {
+      KeptGateway story = new KeptGateway(day, dashboards);
+      String note = step.apply(story);
+      Set<String> numbers = new HashSet<>();
+      for (String order : story.orders("engine", Instant.EPOCH)) {
+        require(
+            numbers.add(order.split("-", -1)[2]),
+            "The broker has seen the number of " + order + " twice");
+      }
+      return note;
+    }
+  }
 
   String byHand() {
     DebianHost first = day.first();
-    prepare(first);
-    var _ = first.shell("cd %s && docker compose up --detach".formatted(HOME));
+    world().nodes().parallelStream().forEach(this::prepare);
+    var _ =
+        first.shell(
+            """
+            printf 'Host %s\\n  Port 2222\\n' >/home/anna/.ssh/config
+            ufw logging off; ufw allow 2222/tcp; ufw allow 8050/tcp; ufw --force enable
+            cd /opt/trading; mkdir logs; yes 'a tick of last month' | head -c 20M >logs/trader.log
+            docker compose up --detach
+            """
+                .formatted(world().host("standby").publicAddress()));
     awaitOrders(first, Instant.now());
-    return "played: the images, and a tool that needs 8 s for its login";
+    Duration start = Duration.between(Instant.parse(startOf(first, GATEWAY)), times().first());
+    var _ = first.shell("(%s) >/root/stack; (%s) >/root/firewall".formatted(STACK, FIREWALL));
+    return "played: the images, and a tool that needs %s to install and log in"
+        .formatted(Narrator.seconds(start));
+  }
+
+  String setUp() {
+    DebianHost first = day.first();
+    String started = startOf(first, GATEWAY + " " + ENGINE);
+    String setup =
+        Readme.withOwnGateway(world().installation().root())
+            .get(1)
+            .replace("compose.yaml", HOME + "/compose.yaml");
+    var _ = day.types("cd ~/debs");
+    EngineSights.expect(day.types(setup + " --dry-run"), "ufw gets the cluster's rules");
+    require(!Files.exists(first.disk(FirstDay.FOLDER)), "The dry run has left a folder");
+    expectAsBefore("firewall", FIREWALL);
+    require(!day.types(setup).contains("at IBKR:"), "setup has asked for a secret");
+    for (String[] line :
+        List.of(
+            new String[] {"status"}, new String[] {"logout", "--reason", "too early", "--yes"})) {
+      EngineSights.expect(
+          day.operatorOn(first).types(3, FirstDay.LIMIT, line).output(),
+          "not under the cluster's control");
+    }
+    awaitOrders(first, Instant.now());
+    expectAsBefore("stack", STACK);
+    require(
+        startOf(first, GATEWAY + " " + ENGINE).equals(started), "setup has restarted a container");
+    return "its containers, their policies and their ports are untouched";
   }
 
   String serve() {
     DebianHost first = day.first();
-    ImmutableList<String> lines = Readme.withOwnGateway(world().installation().root());
-    var _ = day.types("cd ~/debs");
-    String setup = lines.get(1).replace("compose.yaml", HOME + "/compose.yaml");
-    String shown = day.terminal().typesAnyhow(FirstDay.LIMIT, setup).output();
-    EngineSights.expect(shown, "What will change");
-    EngineSights.expect(shown, "follow the doctor's remedies");
-    REMEDIES.forEach(remedy -> EngineSights.expect(shown, "remedy: set " + remedy));
-    if (shown.contains("at IBKR:") || first.succeeds("sh", "-c", TOOL_RUNS)) {
-      throw new LabException("setup has asked for a secret, or has left the gateway running");
-    }
-    followRemedies(first);
-    var _ = day.types(setup);
-    lines.subList(2, lines.size()).forEach(day::types);
+    CompletableFuture<Instant> loggedIn =
+        CompletableFuture.supplyAsync(() -> {
+          require(
+              Waiting.until(FirstDay.LIMIT, Duration.ofMillis(200), () -> day.scene().logins() > 1),
+              "No login");
+          return Instant.now();
+        });
+    var _ = day.types(Readme.withOwnGateway(world().installation().root()).getLast());
     awaitOrders(first, Instant.now());
+    Instant recreated = Instant.parse(startOf(first, GATEWAY));
+    Duration gap =
+        Duration.between(times().headSet(recreated).last(), times().tailSet(recreated).first());
+    Duration tool = Duration.between(recreated, loggedIn.join());
+    String note =
+        "no order for %s, of which the tool's start takes %s"
+            .formatted(Narrator.seconds(gap), Narrator.seconds(tool));
+    require(gap.compareTo(tool.plus(ADOPTION_MAX)) <= 0, note);
+    require(
+        day.scene().logins() == 2 && day.scene().logouts() == 1,
+        "The adoption must cost one logout and one login");
+    EngineCluster.await("the service on port 5000", () -> dashboards.answers(first, 5000));
+    var _ = first.says("curl", "--silent", "--fail", "--max-time", "30", "http://127.0.0.1:6080");
     day.expectHealth(List.of(first));
-    return "the unchanged engine trades through the relay; the doctor has named two settings";
+    return note;
+  }
+
+  /** As docs/connect/engine.md says. Afterwards both nodes have the same image again. */
+  String deploy() {
+    DebianHost first = day.first();
+    String started = startOf(first, GATEWAY);
+    for (String build :
+        List.of(
+            "docker commit -c 'ENV VERSION=2' algo-trader-web-1 trader",
+            "docker tag played trader")) {
+      var _ = first.shell("%s && cd %s && docker compose stop engine".formatted(build, HOME));
+      awaitOrders(first, Instant.now());
+      require(
+          first
+              .shell("docker inspect -f '{{.Image}}' " + ENGINE)
+              .equals(first.shell("docker image inspect -f '{{.Id}}' trader")),
+          "The engine runs its former image");
+    }
+    require(startOf(first, GATEWAY).equals(started), "The gateway was started again");
+    return "the new image trades through the same session";
   }
 
   String grow() {
-    prepare(world().host("standby"));
-    followRemedies(world().host("standby"));
+    int logouts = day.scene().logouts();
     Readme.in(world().installation().root()).toThree().forEach(day::types);
     DebianHost leader = leader();
     awaitOrders(leader, Instant.now());
+    require(day.scene().logouts() == logouts + 1, "The former leader's gateway has not logged out");
+    require(
+        !world().host("witness").shell("nft list table inet understudy").contains("own-ports"),
+        "The bare witness was left open");
     day.expectHealth(world().hosts());
     return leader.id() + " serves";
+  }
+
+  String remove() {
+    DebianHost first = day.first();
+    DebianHost leader = leader();
+    require(!leader.equals(first), "The newest state must be on the other node");
+    var _ = leader.shell(SQL + "'create table last_word as select 4711'");
+    int logins = day.scene().logins();
+    String line = Readme.toLeave(world().installation().root()).getFirst();
+    EngineSights.expect(day.types(line), "client 1 up to");
+    EngineSights.expect(day.types(line), "an earlier run has started");
+    awaitOrders(first, Instant.now());
+    expectAsBefore("stack", STACK);
+    expectAsBefore("firewall", FIREWALL);
+    EngineSights.expect(first.shell(SQL + "'table last_word'"), "4711");
+    EngineSights.expect(first.shell("head -n 1 /opt/trading/logs/trader.log"), "last month");
+    require(day.scene().logins() == logins + 1, "Leaving must cost one login");
+    String others =
+        leader.shell(
+            "docker inspect -f '{{.State.Running}} {{.HostConfig.RestartPolicy.Name}}' $(docker ps -aq) | sort -u");
+    require(others.equals("false no"), "A container of the other node could run: " + others);
+    for (DebianHost host : world().hosts()) {
+      String left =
+          host.shell(
+              "systemctl list-units --no-legend -t service,socket --state active 'understudy*'; wg show; nft list tables | sed '/understudy/!d'");
+      require(left.isEmpty(), host.id() + " still has " + left);
+    }
+    return "the stack trades as before; %d orders, and no number twice".formatted(times().size());
+  }
+
+  private void expectAsBefore(String name, String script) {
+    var _ = day.first().shell("(%s) | diff /root/%s -".formatted(script, name));
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new LabException(otherwise);
+    }
+  }
+
+  private ImmutableSortedSet<Instant> times() {
+    return ImmutableSortedSet.copyOf(
+        orders("engine", Instant.EPOCH).stream()
+            .map(
+                order -> Instant.ofEpochMilli(Long.parseLong(order.substring(order.length() - 13))))
+            .toList());
   }
 
   /** The daemon's user shows that the attempt itself is sound. */
@@ -79,24 +222,24 @@ record KeptGateway(FirstDay day) {
                 "docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "
                     + GATEWAY)
             .strip();
-    String published = leader.tunnelAddress() + ":5000";
-    String trader = "node %s/trader.cjs".formatted(HOME);
+    String published = leader.tunnelAddress() + ":5001";
+    String trader = "node %s/played/trader.cjs".formatted(HOME);
     List<String> attempts = new ArrayList<>();
     for (String target :
         List.of(
             published,
-            inside + ":4003",
-            "127.0.0.1:5000",
-            "127.0.0.1:4001",
-            "127.0.0.1:4003",
-            "ib-gateway:4003")) {
+            inside + ":4000",
+            "127.0.0.1:5001",
+            leader.publicAddress() + ":4000",
+            "127.0.0.1:4000",
+            "ib-gateway:4000")) {
       for (String caller :
           List.of(
               trader,
               "runuser -u nobody -- " + trader,
-              "docker exec %s node /trader.cjs".formatted(ENGINE),
-              "docker run --rm engine node /trader.cjs",
-              "docker run --rm --network host engine node /trader.cjs")) {
+              "docker exec %s node /opt/trader.cjs".formatted(ENGINE),
+              "docker run --rm --volumes-from algo-trader-web-1 played node /opt/trader.cjs",
+              "docker run --rm --network host --volumes-from algo-trader-web-1 played node /opt/trader.cjs")) {
         attempts.add("%s %s %s-%d".formatted(caller, target, BYPASS, attempts.size()));
       }
     }
@@ -142,7 +285,8 @@ record KeptGateway(FirstDay day) {
     int logins = day.scene().logins();
     var _ = standby.shell("cd %s && docker compose up --detach ib-gateway".formatted(HOME));
     EngineCluster.await(
-        "the end of the standby's gateway", () -> !standby.succeeds("sh", "-c", TOOL_RUNS));
+        "the end of the standby's gateway",
+        () -> standby.says("docker", "ps", "--quiet").isEmpty());
     EngineSights.expect(
         day.operatorOn(standby).types(0, FirstDay.LIMIT, "history").output(), "StraySession");
     return "it was stopped after %d logins".formatted(day.scene().logins() - logins);
@@ -153,12 +297,14 @@ record KeptGateway(FirstDay day) {
     awaitNextCode();
     int logins = day.scene().logins();
     Instant cut = Instant.now();
+    dashboards.leave(from);
     var _ = world().plumbing("power_off", from.id());
     awaitOrders(world().other(from), cut);
     Duration gap = Duration.between(cut, Instant.now());
     var _ = world().plumbing("power_on", from.id());
+    dashboards.watch(from);
     var _ = leader();
-    if (from.succeeds("sh", "-c", TOOL_RUNS) || day.scene().logins() != logins + 1) {
+    if (!from.says("docker", "ps", "--quiet").isEmpty() || day.scene().logins() != logins + 1) {
       throw new LabException("The former leader has started its gateway at boot");
     }
     return "orders pass again after " + Narrator.seconds(gap);
@@ -188,18 +334,19 @@ record KeptGateway(FirstDay day) {
 
   /** What the user has on each node. */
   private void prepare(DebianHost node) {
-    Path home = node.disk(HOME);
+    Path home = node.disk(HOME + "/played");
     Path secrets = HostsSecrets.credentials(world());
     try {
       Files.createDirectories(home);
-      for (String name : List.of("compose.yaml", "set-up.sh", "trader.cjs")) {
+      for (String name :
+          List.of("compose.yaml", "set-up.sh", "trader.cjs", "gateway.sh", "page.cjs")) {
         Files.write(
             home.resolve(name),
             Resources.toByteArray(Resources.getResource(KeptGateway.class, "trading/" + name)));
       }
       Files.writeString(
-          home.resolve(".env"),
-          "NODE=%s\nTRADING_MODE=live\nTWS_USERID=%s\nTWS_PASSWORD=%sTWOFACTOR_CODE=%s"
+          home.resolveSibling(".env"),
+          "NODE=%s\nNAME=%s\nPASSWORD=%sCODE=%s"
               .formatted(
                   node.id(),
                   LabCluster.USER,
@@ -213,7 +360,7 @@ record KeptGateway(FirstDay day) {
       throw new LabException("Cannot write " + home, e);
     }
     world().simulates("InstallIbGateway", home.resolve("tool").toString());
-    var _ = node.shell("cd %s && chmod -R a+rX . && sh set-up.sh runtime.deb".formatted(HOME));
+    var _ = node.shell("cd %s && chmod -R a+rX . && cd played && sh set-up.sh".formatted(HOME));
   }
 
   /** The tool does not know which one-time code was used last. */
@@ -224,12 +371,6 @@ record KeptGateway(FirstDay day) {
   private DebianHost leader() {
     EngineCluster.awaitWhole(world());
     return EngineCluster.leader(world());
-  }
-
-  private static void followRemedies(DebianHost node) {
-    REMEDIES.forEach(line -> {
-      var _ = node.shell("echo %s >>%s/.env".formatted(line, HOME));
-    });
   }
 
   private static String startOf(DebianHost node, String container) {

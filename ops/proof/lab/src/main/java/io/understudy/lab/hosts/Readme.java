@@ -31,14 +31,22 @@ record Readme(ImmutableList<String> toOne, ImmutableList<String> toThree, String
 
   /** The lines to a node that serves, for a user of a gateway image. */
   static ImmutableList<String> withOwnGateway(Path checkout) {
+    return blockWith(IMPORT, checkout);
+  }
+
+  static ImmutableList<String> toLeave(Path checkout) {
+    return blockWith("cluster remove", checkout);
+  }
+
+  private static ImmutableList<String> blockWith(String words, Path checkout) {
     return BLOCK
         .matcher(read(checkout))
         .results()
         .map(MatchResult::group)
-        .filter(block -> block.contains(IMPORT))
+        .filter(block -> block.contains(words))
         .findFirst()
         .map(block -> lines(block, TO_ONE_MAX))
-        .orElseThrow(() -> new LabException("The README has no commands with " + IMPORT));
+        .orElseThrow(() -> new LabException("The README has no commands with " + words));
   }
 
   private static String read(Path checkout) {

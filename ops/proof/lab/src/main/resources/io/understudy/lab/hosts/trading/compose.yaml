@@ -1,30 +1,37 @@
-# As ib-gateway-docker's own file, with an engine beside it. Only the image, the command and what they need are played.
+# A stack as its owner runs it with IBGA. The one image is nearly empty, and takes its programs from the host.
 name: algo-trader
 services:
   ib-gateway:
     restart: always
-    image: ib-gateway
-    command: /opt/java/bin/java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m -cp '/opt/tool/jars/*' io.understudy.simulator.desktop.LoginTool
+    image: played
+    command: bash /opt/gateway.sh
     environment:
-      TWS_USERID: ${TWS_USERID}
-      TWS_PASSWORD: ${TWS_PASSWORD}
-      TWOFACTOR_CODE: ${TWOFACTOR_CODE}
-      TRADING_MODE: ${TRADING_MODE:-paper}
-      TWS_MASTER_CLIENT_ID: ${TWS_MASTER_CLIENT_ID:-}
-      EXISTING_SESSION_DETECTED_ACTION: ${EXISTING_SESSION_DETECTED_ACTION:-primary}
-      SIMULATOR_BROKER: http://198.51.100.100:8080
+      IB_USERNAME: ${NAME}
+      IB_PASSWORD: ${PASSWORD}
+      TOTP_KEY: ${CODE}
+      IB_LOGINTYPE: Live Trading
       SIMULATOR_NAME: ${NODE}
-      SIMULATOR_PORT: 4003
-      SIMULATOR_START_SECONDS: 8
-    volumes:
-      - ./java:/opt/java:ro
-      - ./tool:/opt/tool:ro
-    ports:
-      - "127.0.0.1:4001:4003"
-      - "127.0.0.1:5900:5900"
+    volumes: ["/usr:/usr:ro", "./played:/opt:ro"]
+    ports: ["4000:4000", "127.0.0.1:6080:6080"]
   engine:
     restart: always
-    image: engine
+    image: trader
+    command: node /opt/trader.cjs ib-gateway:4000 engine-${NODE} forever
+    depends_on: [ib-gateway, db]
+    volumes: ["/usr:/usr:ro", "./played:/opt:ro", "./state:/state", "./logs:/logs"]
+  db:
+    restart: unless-stopped
+    image: played
+    user: postgres
+    stop_signal: SIGINT
+    command: sh -c 'cd /usr/lib/postgresql/*/bin; [ -e /data/PG_VERSION ] || ./initdb --no-sync -D /data; exec ./postgres -D /data -k /tmp'
+    volumes: ["/usr:/usr:ro", "db:/data"]
+  web:
+    restart: always
+    image: played
     init: true
-    command: node /trader.cjs ib-gateway:4003 engine-${NODE} forever
-    depends_on: [ib-gateway]
+    command: node /opt/page.cjs 5000
+    volumes: ["/usr:/usr:ro", "./played:/opt:ro"]
+    ports: ["5000:5000"]
+volumes:
+  db:

@@ -1,10 +1,20 @@
 #!/bin/sh
-# Makes the two images in /opt/trading from this host's own files, since no registry is in reach: set-up.sh RUNTIME-PACKAGE
+# In /opt/trading/played: makes the images, since no registry is in reach, starts a dashboard, and moves ssh to port 2222.
 set -eu
-dpkg-deb --extract "$1" unpacked
+dpkg-deb --extract runtime.deb unpacked
 mv unpacked/opt/understudy/runtime java
-rm -r unpacked "$1"
+mv compose.yaml ..
+mkdir -p image/etc image/sbin
+install -d -m 1777 image/tmp
+install -d -m 700 -o postgres -g postgres image/data
+grep -E '^(root|postgres):' /etc/passwd >image/etc/passwd
+ln -s usr/bin usr/lib usr/lib64 image
 systemctl --quiet enable --now docker
-libraries() { ldd "$@" 2>/dev/null | grep -o '[[:space:]]/\(usr/\)\?lib[^ ]*' | tr -d '[:blank:]' | sort -u; }
-libraries java/bin/java java/lib/*.so java/lib/server/*.so | tar -chP -T - /etc/passwd | docker import - ib-gateway
-libraries /usr/bin/node | tar -chP --mtime=@0 --sort=name -T - /usr/bin/node /usr/share/nodejs trader.cjs | docker import - engine
+tar -c --mtime=@0 --sort=name -C image . | docker import -c 'ENV PATH=/usr/bin' - played
+docker tag played trader
+rm -r unpacked runtime.deb image
+
+printf '[Service]\nExecStart=node %s/page.cjs 8050\n[Install]\nWantedBy=multi-user.target\n' "$PWD" >/etc/systemd/system/dashboard.service
+systemctl --quiet enable --now dashboard
+echo 'Port 2222' >/etc/ssh/sshd_config.d/port.conf
+systemctl restart ssh

@@ -1,6 +1,8 @@
 // trader.cjs HOST:PORT NAME [forever]: places an order with the reference NAME-TIME over the TWS API.
-// With "forever" it places one each second, and connects again whenever it has to.
+// With "forever" it places one each second, and connects again whenever it has to. It then numbers
+// its orders as NAME-nNUMBER-TIME, keeps their count and its highest order id in /state, and writes a log.
 'use strict';
+const fs = require('node:fs');
 const net = require('node:net');
 
 const [host, port] = process.argv[2].split(':');
@@ -14,14 +16,28 @@ function frame(text) {
 }
 const message = (fields) => frame(`${fields.replaceAll(',', '\0')}\0`);
 
+// Records an order before it is sent, and returns its id and its name.
+function next(offered) {
+  if (!forever) return [offered, name];
+  const last = fs.existsSync('/state/last') ? JSON.parse(fs.readFileSync('/state/last', 'utf8')) : { count: 0, id: 0 };
+  const order = { count: last.count + 1, id: Math.max(offered, last.id + 1) };
+  fs.writeFileSync('/state/next', JSON.stringify(order));
+  fs.renameSync('/state/next', '/state/last');
+  return [order.id, `${name}-n${order.count}`];
+}
+if (forever) setInterval(() => fs.appendFileSync('/logs/trader.log', `${new Date().toISOString()} a tick\n`), 50);
+process.on('SIGTERM', () => process.exit(0));
+
 function connect() {
   const socket = net.connect({ host, port, timeout: 4000 });
   let received = Buffer.alloc(0);
   let greeted = false;
   let id = 0;
   let timer;
-  const place = () =>
-    socket.write(message(`3,${id++},265598,AAPL,STK,,0,,,SMART,,USD,,,,,BUY,1,LMT,1.5,,DAY,,,,0,${name}-${Date.now()},1`));
+  const place = () => {
+    const [own, reference] = next(id);
+    socket.write(message(`3,${own},265598,AAPL,STK,,0,,,SMART,,USD,,,,,BUY,1,LMT,1.5,,DAY,,,,0,${reference}-${Date.now()},1`));
+  };
   const take = (fields) => {
     if (!greeted) {
       greeted = true;
