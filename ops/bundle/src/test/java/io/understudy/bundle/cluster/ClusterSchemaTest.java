@@ -30,6 +30,7 @@ final class ClusterSchemaTest {
   private static final ImmutableMap<String, Class<? extends Enum<?>>> ENUMS =
       ImmutableMap.<String, Class<? extends Enum<?>>>builder()
           .put("hosts.*.role", HostRole.class)
+          .put("hosts.*.firewall", FirewallMode.class)
           .put("log.format", Log.Format.class)
           .put("log.level", Log.Level.class)
           .put("drills.unattended", Drills.Unattended.class)
