@@ -196,7 +196,7 @@ check_beside_gateway() {
     | select((.value.network_mode | IN("service:\($name)", "container:\($container)")) or (.value.volumes_from // [] | any(split(":")[0] == $name))).key' \
     --arg name "$gateway_service" | xargs)
   [ -z "$names" ] || finding EngineStartsOthers "$names shares the network or the volumes of $gateway_service, and would bypass the relay or start the gateway." \
-    "remove network_mode or volumes_from, and connect to the host $gateway_service"
+    "remove network_mode or volumes_from, and connect to $gateway_service:$relay_port"
 }
 # The containers that the owner has made say how the project was started.
 check_containers() { # INVENTORY
@@ -251,7 +251,8 @@ check_network() {
     for network in $(query "$PROJECT" '.networks[]? | select(.external).name // empty'); do
       [[ $(containers 4 network inspect "$network" 2>/dev/null) != *\""$bridge"\"* ]] || return 0
     done
-    finding EngineCutOff "No network of $compose is the bridge $bridge." "give one the driver_opts {$BRIDGE_OPTION: $bridge}"
+    finding EngineCutOff "No network of $compose is the bridge $bridge." \
+      "give that of your trader the driver_opts {$BRIDGE_OPTION: $bridge}; create an external one again with that option"
   elif [ -n "$names" ]; then
     finding EngineCutOff "$names cannot reach the relay, which only the network $network does." "add that network to the service"
   elif ! $PREVIEW && [[ -e $run/wanted && ! -e $run/starting ]] && network=$(other_bridge); then

@@ -35,6 +35,12 @@ report_tool() {
     | ["Tool", (to_entries[] | select(.value != "") | "\(.key)=\(.value)")] | @tsv' --arg peers "${peers[*]}"
 }
 
+# Without jq, which a new host may lack.
+check_former_gateways() {
+  ! { is_unadopted || { $PREVIEW && has_compose && [[ ${#peers[@]} -gt 0 && ! -e /etc/understudy/engine-$GATEWAY.conf && -n $(living 2>/dev/null) ]]; }; } ||
+    finding Unadopted "$own_service is not under the cluster's control yet." "$(is_unadopted && echo understudy login || echo "stop it with docker compose stop")"
+}
+
 # Root may not connect either.
 check_closed() {
   local name target
@@ -57,8 +63,5 @@ check_network() {
   open=$(query "$PROJECT" 'services.value.ports[]?.host_ip // empty' | grep -vE '^(127\.|0\.|::1?$)' | grep -vxFf <(hostname -I | tr ' ' '\n') | sort -u | xargs)
   [ -z "$open" ] || finding ToolUnchecked "This host lacks the address $open, so $own_service starts without its ports there." "name an address of this host in $compose"
   report_tool
-  if is_unadopted || { $PREVIEW && [[ ${#peers[@]} -gt 0 && ! -e /etc/understudy/engine-$GATEWAY.conf && -n $(living) ]]; }; then
-    finding Unadopted "$own_service is not under the cluster's control yet." "$(is_unadopted && echo understudy login || echo "${COMPOSE[*]} stop")"
-  fi
   if ! $PREVIEW && [[ -e $run/wanted && ! -e $run/starting ]]; then check_closed; fi
 }

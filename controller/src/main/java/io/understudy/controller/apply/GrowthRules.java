@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.EnginePlace;
+import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.bundle.doctor.check.Symptom;
 import io.understudy.v1.Cluster;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,21 +42,25 @@ final class GrowthRules {
         .or(() ->
             cluster.gateways().values().stream()
                 .filter(gateway -> adds && gateway.lacksState())
-                .flatMap(gateway -> undeclared(gateway.name(), surveys).stream())
+                .flatMap(gateway -> undeclared(gateway.engine().orElseThrow(), surveys).stream())
                 .findFirst());
   }
 
-  private static Optional<String> undeclared(String gateway, Map<String, Survey> surveys) {
+  private static Optional<String> undeclared(TradingEngine engine, Map<String, Survey> surveys) {
+    List<EnginePlace> all =
+        surveys.values().stream().flatMap(survey -> survey.places(engine.gateway())).toList();
+    // A project that was read has at least its own file.
     String places =
-        surveys.values().stream()
-            .flatMap(survey -> survey.places(gateway))
-            .filter(EnginePlace::mayHoldState)
-            .map(place -> EnginePlace.written(place.path()))
-            .distinct()
-            .collect(joining(", "));
+        all.isEmpty() && engine.compose().isPresent()
+            ? "folders that no host could list"
+            : all.stream()
+                .filter(EnginePlace::mayHoldState)
+                .map(place -> EnginePlace.written(place.path()))
+                .distinct()
+                .collect(joining(", "));
     return Optional.of(
             "The engine of %s can write to %s, and would start without that on another node. List what it needs as engine.state in cluster.yaml, or write `state: []` if nothing shall move."
-                .formatted(gateway, places))
+                .formatted(engine.gateway(), places))
         .filter(_ -> !places.isEmpty());
   }
 }

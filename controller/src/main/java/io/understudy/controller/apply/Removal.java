@@ -8,7 +8,6 @@ import com.google.common.collect.Maps;
 import com.google.protobuf.util.Timestamps;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
-import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.cluster.StateCopies;
 import io.understudy.bundle.cluster.TradingEngine;
@@ -42,7 +41,6 @@ import java.util.stream.Stream;
  */
 public final class Removal {
   private static final int WAIT_SECONDS_MAX = 300;
-  private static final String KEPT = "/var/lib/understudy-removed";
 
   /** Every Debian has this part of Perl, and the copier of a released version knows the request. */
   private static final String PLACE =
@@ -64,16 +62,20 @@ public final class Removal {
       done
       """;
 
-  /** A later cluster must not take these records and copies for its own. */
-  private static final String SET_ASIDE =
-      "kept="
-          + KEPT
-          + """
-          /$(date +%F-%H%M%S)
-          for folder in /var/lib/understudy{,-state,-zookeeper,-folder}; do
-            [ ! -e "$folder" ] || { install -d -m 700 "$kept" && mv "$folder" "$kept"; } || exit
-          done
-          """;
+  /**
+   * A host that was never installed may have a tunnel of its own with our name. A later cluster
+   * must not take the records and copies for its own.
+   */
+  private static final String UNINSTALL =
+      """
+
+      [[ -d /etc/understudy || -d /var/lib/understudy-zookeeper ]] || exit 0
+      bash "$1/uninstall.sh" "${@:2}" || exit
+      kept=/var/lib/understudy-removed/$(date +%F-%H%M%S)
+      for folder in /var/lib/understudy{,-state,-folder,-zookeeper}; do
+        [ ! -e "$folder" ] || { install -d -m 700 "$kept" && mv "$folder" "$kept"; } || exit
+      done
+      """;
 
   private final ClusterFile cluster;
   private final String home;
@@ -156,19 +158,12 @@ public final class Removal {
     shells.forEach((host, shell) -> require(host, Target.sendBundle(shell, bundles, host)));
     for (String host : hosts()) {
       progress.accept(host + ": uninstalling");
-      // A host that was never installed may have a tunnel of its own with the same name.
+      // This command may run from those packages, and again.
+      boolean keeps =
+          host.equals(home) || cluster.voters().stream().map(Host::id).noneMatch(host::equals);
       run(
           host,
-          "[[ -d /etc/understudy || -d /var/lib/understudy-zookeeper ]] || exit 0\nbash %s/%s/uninstall.sh %s || exit\n"
-                  .formatted(
-                      Shell.PRIVATE,
-                      host,
-                      host.equals(home)
-                              || HostRole.OPERATOR
-                                  == requireNonNull(cluster.hosts().get(host)).role()
-                          ? "--keep-packages"
-                          : "")
-              + SET_ASIDE);
+          "set -- " + Shell.PRIVATE + "/" + host + (keeps ? " --keep-packages" : "") + UNINSTALL);
       cluster.ownGateways().stream()
           .flatMap(own -> own.bridge().stream())
           .forEach(bridge -> run(host, "docker network rm " + bridge + " || true"));
@@ -183,8 +178,7 @@ public final class Removal {
                 host
                     + " was not reached: run this command again when it is, or remove its files there."));
     report.add(
-        "What remains on the hosts: your files, volumes and containers; records, keys and state that was set aside, in %s; secrets in /etc/understudy; IBKR's programs, Debian's packages and the users understudy*. On the other nodes, no container of the project starts by itself."
-            .formatted(KEPT));
+        "What remains on the hosts: your files, volumes and containers; records, keys and state that was set aside, in /var/lib/understudy-removed; secrets in /etc/understudy; IBKR's programs, Debian's packages and the users understudy*. On the other nodes, no container of the project starts by itself.");
     report.add(
         "Here, the cluster's folder and the packages remain too: `sudo apt-get remove understudy-runtime` removes those.");
     return report;

@@ -66,13 +66,13 @@ final class RemovalRules {
         .filter(failure -> !failure.isEmpty() && !here.getFolders().getHolder());
   }
 
-  /** Whether it is logged out, and no engine writes any longer. */
+  /** Whether it is logged out, and no engine is seen to run. */
   static boolean rests(Gateway gateway) {
     return gateway.getDirectives().getLoggedOut()
         && gateway.getCellsList().stream()
             .allMatch(cell ->
                 cell.getPhase() == Phase.PHASE_STANDBY
-                    && (!cell.hasEngine() || cell.getEngine().getActivity().equals("stopped")));
+                    && !cell.getEngine().getActivity().matches("starting|running|stopping"));
   }
 
   static boolean hasState(String home, Gateway gateway) {

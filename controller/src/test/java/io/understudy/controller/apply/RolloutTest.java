@@ -284,6 +284,7 @@ final class RolloutTest implements Control {
     String text =
         Files.readString(file).replace("4001}", "4001, engine: {compose: /opt/t/compose.yaml}}");
     Files.writeString(file, text);
+    assertThatThrownBy(this::apply).hasMessageContaining("no host could list");
     Files.writeString(
         top.resolve("a/engine"),
         "@Agent live\tPlace\tbot bot\t/opt/t/state\n@Agent live\tPlace\tgraphs grafana/grafana\t/opt/t/graphs\n");

@@ -1,6 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
@@ -58,7 +59,11 @@ record SetupPreview(
         .forEach(each -> lines.add("To be installed or changed: " + each));
     if (survey.fresh() && cluster.ownGateways().isEmpty()) {
       lines.add(
-          "A gateway that you run yourself is not stopped: stop it before `understudy login`.");
+          "The relay takes port %s, also from a gateway that you run yourself. That is not stopped: stop it before `understudy login`."
+              .formatted(
+                  cluster.gateways().values().stream()
+                      .map(each -> "" + each.relayPort())
+                      .collect(joining(", "))));
     }
     Stream.concat(survey.sentences("").stream(), survey.engineNotes().stream())
         .forEach(note -> lines.add("Note: " + note));

@@ -1,13 +1,14 @@
 package io.understudy.bundle.foreign;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.net.HostAndPort;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.FirewallMode;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Ports;
 import io.understudy.bundle.doctor.machine.ListeningSocket;
 import java.util.HashMap;
@@ -28,18 +29,19 @@ public record HostUse(ImmutableList<ListeningSocket> sockets, String ufw) {
       "wireguard-go|dhclient|dhcpcd|chronyd|avahi-daemon|systemd-(resolve|timesyn|network)";
 
   public static HostUse of(HostTools tools) {
+    // The kernel's sockets have no program. With this file, they are those of our own tunnel.
+    boolean begun = tools.output("test", "-e", "/etc/wireguard/wg0.conf").isPresent();
     return new HostUse(
-        ListeningSocket.parse(tools.output("ss", "-lntupH").orElse("")),
+        ListeningSocket.parse(tools.output("ss", "-lntupH").orElse("")).stream()
+            .filter(each -> !(begun && each.protocol().equals("udp") && each.program().isEmpty()))
+            .collect(toImmutableList()),
         tools.output("env", "LC_ALL=C", "ufw", "status", "verbose").orElse(""));
   }
 
-  /** An interrupted installation has left the tunnel, and services on its address. */
+  /** An interrupted installation has left services on the tunnel's address. */
   private Stream<ListeningSocket> foreign(Host host) {
     return sockets.stream()
-        .filter(each -> !each.address().equals(host.address()) && !each.program().matches(CLIENTS))
-        .filter(each ->
-            !each.protocol().equals("udp")
-                || each.port() != host.endpoint().map(HostAndPort::getPort).orElse(0));
+        .filter(each -> !each.address().equals(host.address()) && !each.program().matches(CLIENTS));
   }
 
   private String served(Host host) {
@@ -89,6 +91,7 @@ public record HostUse(ImmutableList<ListeningSocket> sockets, String ufw) {
   public List<String> conflicts(ClusterFile cluster, Host host) {
     Map<Integer, String> keys = new HashMap<>();
     Ports ports = cluster.ports();
+    host.endpoint().ifPresent(at -> keys.put(at.getPort(), "hosts." + host.id() + ".endpoint"));
     if (host.role().votes()) {
       keys.putAll(
           Map.of(
@@ -102,13 +105,17 @@ public record HostUse(ImmutableList<ListeningSocket> sockets, String ufw) {
     for (Gateway gateway : host.role().node() ? cluster.gateways().values() : List.<Gateway>of()) {
       keys.putAll(
           Map.of(ports.api(), "ports.api", ports.http(), "ports.http", ports.page(), "ports.page"));
-      // The owner's units have this port by design, as a former gateway has that of the relay.
+      // On the first machine, the owner's gateway has this port until the login.
+      if (host.role() == HostRole.STANDBY) {
+        keys.put(gateway.relayPort(), "gateways." + gateway.name() + ".relay-port");
+      }
+      // The owner's units have this one by design.
       if (gateway.own().filter(own -> own.compose().isEmpty()).isEmpty()) {
         keys.put(gateway.programPort(), "gateways." + gateway.name() + ".program-port");
       }
     }
     return foreign(host)
-        .filter(each -> each.protocol().equals("tcp") && keys.containsKey(each.port()))
+        .filter(each -> keys.containsKey(each.port()))
         .map(each ->
             "%s is in use. Remedy: set %s in cluster.yaml to a free port"
                 .formatted(each, keys.get(each.port())))

@@ -168,7 +168,9 @@ final class KeptPorts {
         checks.put(
             "network " + name,
             "containers of other projects%s lose the gateway: before the login, move them into this project, or to the host's network and 127.0.0.1:%d"
-                .formatted(guests.isEmpty() ? "" : " " + guests, relay));
+                .formatted(
+                    guests.isEmpty() ? "" : " " + guests + " keep your engine from the relay, and",
+                    relay));
       }
       if (!kept.project
           .attribute("services", kept.gateway, "networks", key, "ipv4_address")
