@@ -293,10 +293,11 @@ serve() {
   done
 }
 
+# A container that was stopped and never recreated has lost its restart policy too.
 # shellcheck disable=SC2086 # One word for each.
 restore() {
   run=$HERE slice=''
-  { ! has_compose || { find_compose && resolve && { [ -z "$SERVICES" ] || "${COMPOSE[@]}" up --detach --no-build "${NO_PULL[@]}" $SERVICES; }; }; } && { ! has_units || units_start; }
+  { ! has_compose || { find_compose && unset "${!UNDERSTUDY_@}" && resolve && { [ -z "$SERVICES" ] || "${COMPOSE[@]}" up --detach --force-recreate --no-build "${NO_PULL[@]}" $SERVICES; }; }; } && { ! has_units || units_start; }
 }
 
 ours() { [ "$(cat "$run/wanted" 2>/dev/null)" = "$CONNECTION" ]; }

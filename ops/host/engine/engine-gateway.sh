@@ -46,7 +46,7 @@ look() {
     report_unwanted "$parts"
     ! alive "$parts" || (lock 0 && [ ! -e "$run/started.conf" ] && end_gateway "$fence_millis") </dev/null >&2 &
   elif alive "$parts" && [[ $parts != *down\ * ]]; then
-    if parts=$(gateways_below "$(own_process)") && [ -z "$parts" ]; then answer 'running [Preparing]'; else answer running; fi
+    if grep -qsE ' (runc|crun)$' "$run/process" && parts=$(gateways_below "$(own_process)") && [ -z "$parts" ]; then answer 'running [Preparing]'; else answer running; fi
   else
     answer "failed $(first down "$parts")"
   fi
@@ -95,8 +95,8 @@ write_override() {
     networks: {understudy: {name: $bridge, driver_opts: {($option): $bridge}}}}' --arg published "$published" --arg api "$api_port" --argjson kept "$(kept_ports)") &&
     keep_override <<<"${text//\"!reset\"/!reset null}"
 }
-# Prints PID ID SIGNAL of each container that runs.
-processes() { living | while read -r name; do containers 4 inspect "$name"; done | jq -r '.[] | "\(.State.Pid) \(.Id) \(.Config.StopSignal // "TERM")"'; }
+# Prints PID ID SIGNAL RUNTIME of each container that runs. Only a plain runc or crun has all its processes below that one.
+processes() { living | while read -r name; do containers 4 inspect "$name"; done | jq -r '.[] | "\(.State.Pid) \(.Id) \(.Config.StopSignal // "TERM") \(.HostConfig.Runtime)\(.HostConfig.PidMode)"'; }
 starts() { inventory | awk '$2 != "created" { print $7 }'; }
 compose_start() (
   local before after
@@ -114,7 +114,7 @@ signal_gateway() { # TERM|KILL
   if has_units; then
     if [ "$1" = TERM ]; then ask_systemd stop --no-block "${units[@]}"; else units_kill; fi
   elif has_process; then
-    read -r _ _ usual <"$run/process"
+    read -r _ _ usual _ <"$run/process"
     ! pid=$(own_process) || kill -s "${1/TERM/$usual}" "$pid"
   else
     living | while read -r name; do containers 4 kill --signal "$1" "$name"; done
@@ -176,5 +176,5 @@ adopt() (
   [ ! -e "$unadopted" ] || { end_gateway $((stop_seconds * 1000)) && rm "$unadopted" && sync "${unadopted%/*}"; } || unready "the gateway that you had started has not ended"
   answer ok
 )
-log() { if has_units; then answer "ok journalctl -u ${units[0]}"; else answer "ok docker logs $(inventory | awk 'NR == 1 { print $1 }')"; fi; }
+log() { if has_units; then answer "ok journalctl -u ${units[0]}"; else answer "ok $(inventory | awk 'END { print NR ? "docker logs " $1 : "journalctl -t understudy-engine" }')"; fi; }
 release() { ! ours || stop "$fence_millis"; }

@@ -72,7 +72,7 @@ leave_gateways_to_owner() {
 # Reads what an agent has found. With --codes, the caller judges it.
 tell_findings() { # GATEWAY LEVEL-OF-ERRORS OF-WARNINGS OF-NOTES
   awk -F'\t' -v codes="$CODES" -v gateway="$1" -v error="$2" -v warning="$3" -v note="$4" 'codes == "true" { print "@Agent " gateway "\t" $0; next }
-    $1 == "State" { print "engine state: " gateway } $1 ~ /^(State|Place|Tool)$/ { next }
+    $1 == "State" { print "engine state: " gateway } $1 == "Tool" { print note ": understudy cluster doctor checks the settings of your gateway." } $1 ~ /^(State|Place|Tool)$/ { next }
     { level = $1 ~ /Missing|Unguarded|CutOff|OnCaller|StartsOthers|Unsafe/ ? error : $1 ~ /Changes|LeftBehind|Timer|Unchecked|Unset|Unadopted/ ? note : warning
       print level ": " $2 ($3 == "-" ? "" : " Remedy: " $3) }'
 }

@@ -250,7 +250,7 @@ check_daemon_reads_bundle() {
   else
     return 0
   fi
-  [[ $provides == *understudy-bundles-2* ]] ||
+  [[ $provides == *understudy-bundles-2* && ($provides == *understudy-bundles-3* || ! -e $BUNDLE/files/etc/understudy/engine-gateway.sh) ]] ||
     fail "the packages are older than the command line that has rendered this bundle; name those of its version with --debs"
 }
 # Without a runtime of their version, dpkg would leave the other packages unconfigured, and apt broken.
@@ -398,7 +398,7 @@ place_files() {
     ensure_folder_of "$target" "$owner"
     [ "$target" = "$INSTALLED" ] || place "${MODES[i]}" "$owner" "$target"
   done
-  [ ! -e "$BUNDLE/files$UNITS/understudyd.service" ] || ensure_folder 0700 understudy:understudy /var/lib/understudy
+  [ ! -e "$BUNDLE/files$UNITS/understudyd.service" ] || CODE=Node ensure_folder 0700 understudy:understudy /var/lib/understudy
   ensure_folder 0755 root:root /etc/understudy/firewall.d
 }
 stop_unit() { systemctl disable --quiet "$1" && { ! $START || systemctl stop "$1"; }; } # UNIT

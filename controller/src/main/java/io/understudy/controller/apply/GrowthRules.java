@@ -35,7 +35,7 @@ final class GrowthRules {
     boolean adds =
         cluster.nodes().stream()
             .map(node -> surveys.get(node.id()))
-            .anyMatch(survey -> survey != null && survey.fresh());
+            .anyMatch(survey -> survey != null && (survey.fresh() || survey.has("Differs Node")));
     return unadopted
         .map("Another node could log in beside your gateway. "::concat)
         .findFirst()

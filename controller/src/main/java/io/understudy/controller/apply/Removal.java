@@ -12,6 +12,7 @@ import io.understudy.bundle.cluster.OwnGateway;
 import io.understudy.bundle.cluster.StateCopies;
 import io.understudy.bundle.cluster.TradingEngine;
 import io.understudy.bundle.doctor.HostManifest;
+import io.understudy.bundle.foreign.HostTools;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.client.Pause;
@@ -20,6 +21,7 @@ import io.understudy.v1.Cluster;
 import io.understudy.v1.EngineSnapshot;
 import io.understudy.v1.Gateway;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +43,9 @@ import java.util.stream.Stream;
  */
 public final class Removal {
   private static final int WAIT_SECONDS_MAX = 300;
+  private static final String UNTOUCHED = "your containers were never stopped";
+  private static final String STARTED = "an earlier run has started your project";
+  private static final String REVISIONS = "/etc/understudy/revisions";
 
   /** Every Debian has this part of Perl, and the copier of a released version knows the request. */
   private static final String PLACE =
@@ -106,19 +111,18 @@ public final class Removal {
   }
 
   /** Refuses a run that could not end. */
-  public List<String> plan() {
-    shells.forEach((host, shell) -> {
-      String manifest = shell.tools().output("cat", HostManifest.TARGET).orElse("");
-      if (!manifest.isEmpty()
-          && !(manifest.contains("\n  \"host\" : \"" + host + '"')
-              && manifest.contains("\"cluster\" : \"" + cluster.name() + '"'))) {
-        throw Failure.usage(
-            "Nothing was changed, because ssh leads to another machine than "
-                + host
-                + ": name it with --ssh.");
-      }
-    });
+  public List<String> plan(Path bundles) throws IOException {
+    for (String host : hosts()) {
+      requireKnown(host, bundles);
+    }
     Cluster status = status();
+    if (status.getGatewaysList().stream()
+            .filter(each -> Rules.cell(home, each).getEngine().hasFolders())
+            .count()
+        > withState().size()) {
+      throw Failure.usage(
+          "Nothing was changed, because an engine has state that the cluster file does not name: put engine.state back.");
+    }
     List<String> plan = new ArrayList<>();
     if (!isSettled(status)) {
       for (TradingEngine engine : withState()) {
@@ -137,7 +141,11 @@ public final class Removal {
     hosts()
         .forEach(host ->
             plan.add(host + ": remove services, tunnel and firewall rules; keep data and secrets"));
-    List<String> held = held(isSettled(status) ? record.every("held") : forbidden(status));
+    List<String> held =
+        held(
+            isSettled(status)
+                ? Stream.concat(record.every("held").stream(), ordered(status)).toList()
+                : forbidden(status));
     plan.add(
         home
             + ": "
@@ -151,6 +159,8 @@ public final class Removal {
   public List<String> uninstall(Path bundles) throws IOException {
     for (String host : hosts()) {
       if (!record.every("stopped").contains(host)) {
+        // An operator may halt for as long as a daemon answers.
+        record.add(ordered(status()).map("held "::concat).toList());
         run(host, STOP);
         record.add(List.of("stopped " + host));
       }
@@ -184,6 +194,29 @@ public final class Removal {
     return report;
   }
 
+  /** An outdated folder may lack the node that has the newest state. */
+  private void requireKnown(String host, Path bundles) throws IOException {
+    HostTools there = shell(host).tools();
+    if (there
+        .output("cat", HostManifest.TARGET)
+        .filter(text -> !text.contains("\n  \"host\" : \"" + host + '"'))
+        .isPresent()) {
+      throw Failure.usage(
+          "Nothing was changed, because ssh leads to another machine than "
+              + host
+              + ": name it with --ssh.");
+    }
+    Optional<String> revision = there.output("tail", "-n1", REVISIONS);
+    if (revision.isPresent()
+        && !Files.readAllLines(bundles.resolve(host + "/files" + REVISIONS))
+            .contains(revision.get())) {
+      throw Failure.usage(
+          "Nothing was changed, because "
+              + host
+              + " has changes that this folder lacks. Use the folder that was applied last, or rebuild it with `understudy cluster recover`.");
+    }
+  }
+
   /**
    * Ends when all is logged out, and the newest state is at home.
    *
@@ -201,7 +234,10 @@ public final class Removal {
         .forEach(each -> logOut.accept(each.getId(), RemovalRules.REQUEST + UUID.randomUUID()));
     Set<EngineSnapshot> placed = new HashSet<>();
     List<TradingEngine> engines = nodes().size() == 1 ? List.of() : withState();
-    for (int seconds = 0; !hasArrived(engines, status, placed); seconds++) {
+    int gateways = status.getGatewaysCount();
+    for (int seconds = 0;
+        status.getGatewaysCount() < gateways || !hasArrived(engines, status, placed);
+        seconds++) {
       if (seconds == WAIT_SECONDS_MAX) {
         throw stopped(
             home,
@@ -265,6 +301,9 @@ public final class Removal {
 
   private String start() throws IOException {
     List<String> held = held(record.every("held"));
+    if (held.contains(UNTOUCHED) || held.contains(STARTED)) {
+      return "Nothing was started, because " + held.getFirst() + ".";
+    }
     List<String> agents = new ArrayList<>();
     Set<String> commands = new LinkedHashSet<>();
     List<String> units = new ArrayList<>();
@@ -280,7 +319,7 @@ public final class Removal {
       Stream.concat(own.compose().stream(), engine.flatMap(TradingEngine::compose).stream())
           .forEach(file ->
               commands.add(
-                  "`cd %s && sudo %s compose up -d`"
+                  "`cd %s && sudo %s compose up -d --force-recreate`"
                       .formatted(
                           Path.of(file).getParent(),
                           String.join(
@@ -306,7 +345,7 @@ public final class Removal {
             home,
             "bash %s/%s/files%s %s restore"
                 .formatted(Shell.PRIVATE, home, HostManifest.ENGINE_AGENT, agent)));
-    record.add(List.of("held an earlier run has started your project"));
+    record.add(List.of("held " + STARTED));
     return "Your project was started on "
         + home
         + "."
@@ -317,22 +356,30 @@ public final class Removal {
     if (cluster.ownGateways().isEmpty()) {
       return List.of("the gateway was the cluster's own");
     }
-    if (cluster.ownGateways().stream()
-        .allMatch(own ->
-            shell(home).run("test -e " + GatewayKeys.UNADOPTED + own.gateway()).status() == 0)) {
-      return List.of("your containers were never stopped");
+    if (status.getGatewaysList().stream().allMatch(each -> each.getEpoch() == 0)
+        && cluster.ownGateways().stream()
+            .allMatch(own ->
+                shell(home).run("test -e " + GatewayKeys.UNADOPTED + own.gateway()).status()
+                    == 0)) {
+      return List.of(UNTOUCHED);
     }
     if (status.getGatewaysCount() == 0) {
       return List.of("no node says whether trading is halted");
     }
     return Stream.concat(
+            ordered(status),
             status.getGatewaysList().stream()
-                .flatMap(each -> RemovalRules.forbidden(each).stream()),
-            cluster.gateways().values().stream()
-                .filter(each -> each.lacksState() && nodes().size() > 1)
+                .filter(each ->
+                    nodes().size() > 1
+                        && each.getCellsList().stream()
+                            .anyMatch(cell -> !cell.getEngine().getUndeclared().isEmpty()))
                 .map(each ->
-                    each.name() + " has no engine.state, so another node may have newer files"))
+                    each.getId() + " has no engine.state, so another node may have newer files"))
         .toList();
+  }
+
+  private static Stream<String> ordered(Cluster status) {
+    return status.getGatewaysList().stream().flatMap(each -> RemovalRules.forbidden(each).stream());
   }
 
   private List<String> held(List<String> forbidden) {
@@ -342,6 +389,7 @@ public final class Removal {
                 .map(Host::id)
                 .filter(node -> !shells.containsKey(node) && !record.removed(node))
                 .map(node -> node + " could still log in"))
+        .distinct()
         .toList();
   }
 
@@ -368,10 +416,12 @@ public final class Removal {
     return StateCopies.engines(cluster);
   }
 
+  /** A daemon that is only silent may have traded since the record was written. */
   private boolean isSettled(Cluster status) {
     return record.begun()
         && (status.getGatewaysCount() == 0
-            || record.every("settled").contains(RemovalRules.mark(status)));
+            ? shell(home).run("! systemctl is-enabled --quiet understudyd.service").status() == 0
+            : record.every("settled").contains(RemovalRules.mark(status)));
   }
 
   /** Without gateways unless a node with a quorum answers. */

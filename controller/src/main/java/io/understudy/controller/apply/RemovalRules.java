@@ -106,15 +106,10 @@ final class RemovalRules {
         .findFirst();
   }
 
-  /** Changes when a node logs in, or an operator orders something. */
+  /** Changes when a node may log in, or has. */
   static String mark(Cluster status) {
     return status.getGatewaysList().stream()
-        .map(each ->
-            each.getEpoch()
-                + " "
-                + each.getDirectives().getLoggedOut()
-                + " "
-                + forbidden(each).orElse("-"))
+        .map(each -> each.getEpoch() + " " + each.getDirectives().getLoggedOut())
         .collect(joining(" "));
   }
 }

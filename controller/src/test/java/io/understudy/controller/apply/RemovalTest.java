@@ -14,6 +14,8 @@ import io.understudy.v1.Gateway;
 import io.understudy.v1.HistoryEntry;
 import io.understudy.v1.Node;
 import io.understudy.v1.Phase;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,6 +70,8 @@ final class RemovalTest implements Control {
   private final EngineFolders.Builder there = cell("b").setHolder(true);
   private final List<String> steps = new ArrayList<>();
   private String file = FILE;
+  private boolean silent;
+  private boolean outdated;
   private String failing = "";
   private EngineSnapshot arrives = LAST;
 
@@ -115,8 +119,9 @@ final class RemovalTest implements Control {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anOperatorsHaltOrLogoutHoldsEvenIfItComesBetweenTwoRuns(boolean halt) throws Exception {
-    failing = "b disable";
+    failing = "c disable";
     assertThatThrownBy(() -> remove("a", "b", "c")).isInstanceOf(Failure.class);
+    gateway.removeCells(1);
     if (halt) {
       gateway.getDirectivesBuilder().setTradingHalted(true);
     } else {
@@ -126,7 +131,8 @@ final class RemovalTest implements Control {
     assertThatThrownBy(() -> remove("a", "b", "c")).isInstanceOf(Failure.class);
     failing = "";
     assertThat(remove("a"))
-        .contains("Nothing was started", "`cd /opt/t && sudo docker compose up -d`");
+        .contains(
+            "Nothing was started", "`cd /opt/t && sudo docker compose up -d --force-recreate`");
     assertThat(steps).endsWith("a uninstall");
   }
 
@@ -150,6 +156,27 @@ final class RemovalTest implements Control {
     assertThat(steps).isEqualTo(ALL.subList(0, ALL.indexOf("a restore")));
   }
 
+  @Test
+  void anOldRecordCountsForNothingWhileTheDaemonMayRun() {
+    failing = "b disable";
+    assertThatThrownBy(() -> remove("a", "b", "c")).hasMessageContaining("continues from here");
+    failing = "";
+    silent = true;
+    assertThatThrownBy(() -> remove("a", "b", "c")).hasMessageContaining("cannot be brought here");
+  }
+
+  @Test
+  void anOutdatedFolderIsRefused() throws IOException {
+    file = FILE.replace(", state: [/opt/t/state]", "");
+    assertThatThrownBy(() -> remove("a")).hasMessageContaining("put engine.state back");
+    outdated = true;
+    Files.writeString(
+        Files.createDirectories(top.resolve("a/files/etc/understudy")).resolve("revisions"),
+        "older");
+    assertThatThrownBy(() -> remove("a")).hasMessageContaining("this folder lacks");
+    assertThat(steps).isEmpty();
+  }
+
   private String remove(String... reached) throws Exception {
     Removal removal =
         new Removal(
@@ -159,7 +186,7 @@ final class RemovalTest implements Control {
             new RemovalRecord(top.resolve("cluster.yaml")),
             this,
             _ -> {});
-    assertThat(removal.plan()).isNotEmpty();
+    assertThat(removal.plan(top)).isNotEmpty();
     removal.settle((_, id) -> logOut(id), _ -> {});
     return String.join("\n", removal.uninstall(top));
   }
@@ -186,7 +213,12 @@ final class RemovalTest implements Control {
               .filter(script::contains)
               .findFirst()
               .map(word -> host + " " + word);
-      if (step.equals(Optional.of(failing)) || script.contains("unadopted")) {
+      if (script.contains("revisions") && outdated) {
+        return new Reply(0, "newer");
+      }
+      if (step.equals(Optional.of(failing))
+          || script.matches(".*(unadopted|revisions|host.json).*")
+          || (script.contains("is-enabled") && !steps.contains("a disable"))) {
         return new Reply(1, "no");
       }
       step.ifPresent(steps::add);
@@ -202,7 +234,7 @@ final class RemovalTest implements Control {
 
   @Override
   public Cluster status() {
-    if (steps.contains("a disable")) {
+    if (silent || steps.contains("a disable")) {
       throw Failure.usage("No node answers.");
     }
     return Cluster.newBuilder().addGateways(gateway).addNodes(Node.newBuilder().setId("b")).build();

@@ -83,7 +83,7 @@ final class ClusterRemoveVerb implements Callable<Integer> {
     OperatorControl control = new OperatorControl(root, cluster.name());
     Removal removal =
         new Removal(cluster, home, shells, record, control, root.environment().notes()::println);
-    String plan = "Plan, in this order:\n  " + String.join("\n  ", removal.plan());
+    String plan = "Plan, in this order:\n  " + String.join("\n  ", removal.plan(bundles));
     if (options.dryRun()) {
       return plan + "\nDry run, nothing was changed.";
     }

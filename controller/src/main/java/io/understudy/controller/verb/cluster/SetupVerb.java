@@ -58,6 +58,7 @@ import picocli.CommandLine.Option;
 public final class SetupVerb implements Callable<Integer> {
   private static final String NONE = "none";
   private static final int STEPS = 4;
+  private static final String JQ = "usr/bin/jq";
   private static final String IMPORTED = "# Imported from ";
 
   private final Understudy root;
@@ -171,11 +172,15 @@ public final class SetupVerb implements Callable<Integer> {
     List<Path> packages = supplies.findPackages(debs);
     ClusterFile cluster;
     Optional<Path> download;
+    boolean hadJq = machine.has(JQ);
     try {
       cluster =
           agree(user, folder, supplies, packages.getFirst().toAbsolutePath().resolveSibling(""));
       if (dryRun) {
-        root.environment().page().text("Dry run, nothing was changed.");
+        root.environment()
+            .page()
+            .text(
+                "Dry run, nothing " + (hadJq == machine.has(JQ) ? "" : "but jq ") + "was changed.");
         return ExitCode.DONE.number();
       }
       packKeys(folder, gatewayOf(cluster));
@@ -221,7 +226,7 @@ public final class SetupVerb implements Callable<Integer> {
       ClusterFile cluster = withFirewall(draft, described(fresh ? draft : folder), use);
       boolean careful = dryRun || !imports.isEmpty() || !cluster.ownGateways().isEmpty();
       if (cluster.ownGateways().stream().anyMatch(own -> own.compose().isPresent())
-          && !machine.has("usr/bin/jq")) {
+          && !machine.has(JQ)) {
         if (asks()
             ? !questions.agrees("The checks of your project need jq. Install it now", "yes")
             : dryRun) {

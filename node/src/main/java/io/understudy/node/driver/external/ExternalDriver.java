@@ -329,8 +329,8 @@ public final class ExternalDriver extends TwsGateway {
         settings.gateway(),
         permit.attemptId(),
         permit.epoch());
-    conversation.progress("Waiting for the gateway's own login");
-    LoginResult result = awaitSession(work);
+
+    LoginResult result = awaitSession(work, conversation);
     // The login's connection has a limit that is too short for long lists.
     api.close();
     if (!result.reportsSuccess()) {
@@ -350,7 +350,7 @@ public final class ExternalDriver extends TwsGateway {
    * The time counts from when IB Gateway may run: Docker may be slow, and the tool may install it
    * first.
    */
-  private LoginResult awaitSession(AbortSignal.Work work) {
+  private LoginResult awaitSession(AbortSignal.Work work, LoginConversation conversation) {
     Countdown deadline = Countdown.of(settings.restart());
     Countdown installation = Countdown.of(settings.install());
     Countdown nothingSubmitted = Countdown.of(Duration.ZERO);
@@ -359,16 +359,21 @@ public final class ExternalDriver extends TwsGateway {
       Seen seen = agent.look();
       if (seen.activity() == Activity.FAILED || seen.activity() == Activity.STOPPED) {
         return seen.notStarted()
-            ? LoginResult.of(Kind.LOCAL_FAILURE, "The gateway: " + seen.detail())
+            ? LoginResult.of(
+                Kind.LOCAL_FAILURE, "The gateway: " + seen.detail().replace(" [NotStarted]", ""))
             : LoginResult.of(
                 nothingSubmitted.isOver() ? Kind.NO_ANSWER : Kind.LOCAL_FAILURE,
                 "The gateway has ended without a session");
       }
       if (!runs && seen.preparing()) {
+        if (nothingSubmitted.isOver()) {
+          conversation.progress("Waiting for the container to install or start IB Gateway");
+        }
         deadline = installation;
         nothingSubmitted = Countdown.of(TOO_SHORT_TO_SUBMIT);
       } else if (!runs && seen.activity() != Activity.STARTING) {
         runs = true;
+        conversation.progress("Waiting for the gateway's own login");
         deadline = Countdown.of(settings.login());
         nothingSubmitted = Countdown.of(Duration.ZERO);
       }

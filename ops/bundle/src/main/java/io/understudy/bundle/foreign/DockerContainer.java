@@ -22,7 +22,10 @@ final class DockerContainer {
     this.shown = shown;
   }
 
-  /** Those that run first, and among them the newest. Empty if Docker does not answer. */
+  /**
+   * Those that run first, and among them those with the most files, then the newest. Empty if
+   * Docker does not answer.
+   */
   static Optional<List<DockerContainer>> all(HostTools tools) {
     // One by one, because a container may be removed meanwhile.
     return tools
@@ -32,7 +35,9 @@ final class DockerContainer {
                 .flatMap(id ->
                     tools.output("docker", "inspect", id).flatMap(DockerContainer::json).stream())
                 .map(list -> new DockerContainer(list.path(0)))
-                .sorted(Comparator.comparing(each -> !each.runs()))
+                .sorted(
+                    Comparator.comparing((DockerContainer each) -> !each.runs())
+                        .thenComparingInt(each -> -each.files().size()))
                 .toList());
   }
 
@@ -66,6 +71,16 @@ final class DockerContainer {
         .splitToStream(label("project." + label))
         .map(path -> folder().resolve(path).normalize())
         .toList();
+  }
+
+  /** The compose files and the files of variables that it was started from. */
+  List<Path> files() {
+    return Stream.concat(paths("config_files").stream(), paths("environment_file").stream())
+        .toList();
+  }
+
+  String image() {
+    return shown.at("/Config/Image").asText();
   }
 
   boolean isOn(String network) {

@@ -190,16 +190,25 @@ final class KeptGateway {
           "stop_grace_period",
           "no longer counts: the engine has 10 s to stop (engine.stop-timeout), and the gateway 30 s (timings.logout-timeout)");
     }
-    Optional<Setting> user = program.userIn(settings);
+    Settings received = service.settings();
+    Optional<Setting> user = program.userIn(settings).or(() -> received.get("USERNAME"));
     for (DockerContainer container : kept.containers.orElse(List.of())) {
       String name = container.label("service");
       String subject = "container " + container.name();
       if (!kept.own.contains(container)) {
-        user.filter(own -> container.runs() && container.has(own.name(), own.text()))
-            .ifPresent(_ ->
-                checks.put(
-                    subject,
-                    "has the same IBKR user name, and is not of this project: if it logs in, stop it before the login"));
+        boolean isGateway =
+            container.image().matches(KeptProject.IMAGES)
+                || container.image().equals(service.image())
+                || name.equals(kept.gateway);
+        if (container.runs()
+            && isGateway
+            && user.filter(own -> container.has(own.name(), own.text())).isPresent()) {
+          throw Refusal.of(
+              kept.files,
+              subject,
+              "logs the same user in, and was not started from this file, so the node would not stop it: import its own files %s, or remove it"
+                  .formatted(container.files()));
+        }
       } else if (container.runs() && !kept.services.containsKey(name)) {
         checks.put(
             subject,

@@ -31,6 +31,8 @@ final class KeptPorts {
           + EnginePlace.MONITORING
           + "|(postgres|timescaledb|mysql|mariadb|mongo|redis|valkey|influxdb)([:@]|$)).*";
 
+  private static final int NO_VNC = 6080;
+
   final int api;
   final int relay;
   final int program;
@@ -79,6 +81,12 @@ final class KeptPorts {
             Sets.difference(
                 published.keySet(), Sets.union(OwnGateway.API_PORTS, OwnGateway.SCREENS)));
     others.remove(api);
+    others.stream()
+        .filter(port -> port != NO_VNC)
+        .forEach(port ->
+            checks.put(
+                "port " + port,
+                "stays open, also during a halt: if orders can pass there, remove it from external.other-ports"));
     Collection<Integer> closed =
         gateway.ownNetwork()
             ? Maps.filterKeys(published, port -> port == api || OwnGateway.API_PORTS.contains(port))
@@ -162,15 +170,19 @@ final class KeptPorts {
               .filter(each -> each.runs() && each.isOn(name) && !kept.own.contains(each))
               .map(DockerContainer::name)
               .toList();
-      if (!guests.isEmpty()
-          || kept.project.attribute("networks", key, "external").equals("true")
-          || name.equals(key)) {
+      boolean external = kept.project.attribute("networks", key, "external").equals("true");
+      if (!guests.isEmpty() && !external && !traders.isEmpty()) {
+        throw Refusal.of(
+            kept.files,
+            "network " + name,
+            "must be made again for the engine to reach the relay, which %s prevent: run `docker network disconnect %s` for each, and connect them again after the login. They then find the relay at 10.77.0.1:%d"
+                .formatted(guests, name, relay));
+      }
+      if (!guests.isEmpty() || external || name.equals(key)) {
         checks.put(
             "network " + name,
             "containers of other projects%s lose the gateway: before the login, move them into this project, or to the host's network and 127.0.0.1:%d"
-                .formatted(
-                    guests.isEmpty() ? "" : " " + guests + " keep your engine from the relay, and",
-                    relay));
+                .formatted(guests.isEmpty() ? "" : " " + guests, relay));
       }
       if (!kept.project
           .attribute("services", kept.gateway, "networks", key, "ipv4_address")

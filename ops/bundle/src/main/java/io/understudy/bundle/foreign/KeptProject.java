@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * {@link #variables}.
  */
 final class KeptProject {
-  private static final String IMAGES =
+  static final String IMAGES =
       "(?i)(.*/)?(ib(kr)?[-_]?gateway(-docker)?|tws-rdesktop|ibga|ibg-controller|ibctl|ibeam|extrange/ibkr)([:@].*)?";
 
   private static final String NAMES =
@@ -160,6 +160,12 @@ final class KeptProject {
           named,
           "",
           "has containers of several projects, or was started with --project-directory: give each project a folder with its compose file, and start it there");
+    }
+    if (running().anyMatch(each -> !last.files().containsAll(each.files()))) {
+      throw Refusal.of(
+          named,
+          "",
+          "its containers were started from different files: run one `docker compose up -d --force-recreate` with all that they need");
     }
     return used;
   }

@@ -30,8 +30,9 @@ final class KeptProjectTest {
         #!/bin/sh
         case "$*" in
           *json) echo "$COMPOSE_PROJECT_NAME $COMPOSE_ENV_FILES $*" >@/asked; cat @/resolved ;;
-          inspect*) cat @/inspected ;;
-          ps* | *version) echo 1 ;;
+          inspect?1) cat @/inspected ;;
+          inspect*) sed -f @/second @/inspected ;;
+          ps* | *version) echo 2; echo 1 ;;
         esac
         """);
     Files.setPosixFilePermissions(
@@ -112,5 +113,26 @@ final class KeptProjectTest {
             "desk_graphs (graphs) stays",
             "only folders move",
             "Mount a named volume");
+  }
+
+  @Test
+  void aNewerContainerWithFewerFilesDropsNoOverlay() throws Exception {
+    write("second", "s|,[^,]*paper.yaml||");
+    assertThat(kept("paper", "compose.yaml").files()).contains(root.resolve("p/paper.yaml"));
+    write("second", "s|paper.yaml|other.yaml|");
+    assertThatThrownBy(() -> kept("paper", "compose.yaml"))
+        .hasMessageContaining("from different files");
+  }
+
+  @Test
+  void aGatewayOrAGuestOfAnotherProjectIsRefused() throws Exception {
+    write("second", "s|/p/|/elsewhere/|g");
+    assertThatThrownBy(() -> kept("paper", "compose.yaml"))
+        .hasMessageContainingAll("logs the same user in", "elsewhere/compose.yaml");
+    write(
+        "second",
+        "s|/p/|/elsewhere/|g; s|=bob|=|; s|\"State|\"NetworkSettings\": {\"Networks\": {\"desk_default\": {}}}, &|");
+    assertThatThrownBy(() -> kept("paper", "compose.yaml"))
+        .hasMessageContaining("docker network disconnect desk_default");
   }
 }

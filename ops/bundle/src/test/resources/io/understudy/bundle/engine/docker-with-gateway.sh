@@ -19,7 +19,7 @@ case " $* " in
     until first >/dev/null; do [ -e "/proc/$!" ] || exit; done
     sed -i '/^.ib-gateway/d' containers
     echo "/ib-gateway|running|0|${POLICY:-no}|ib-gateway|False|compose.yaml|$!" >>containers ;;
-  ' inspect ib-gateway ') echo "[{\"Id\": \":\", \"State\": {\"Pid\": $(first)}}]" ;;
+  ' inspect ib-gateway ') echo "[{\"Id\": \":\", \"HostConfig\": {\"Runtime\": \"runc\", \"PidMode\": \"\"}, \"State\": {\"Pid\": $(first)}}]" ;;
   ' kill --signal '*' ib-gateway ') kill -s "$3" "$(first)" ;;
   *) exec ./plain-docker "$@" ;;
 esac
