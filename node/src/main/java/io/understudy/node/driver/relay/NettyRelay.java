@@ -87,8 +87,8 @@ final class NettyRelay implements TradingRelay {
 
   private volatile @Nullable Opening opening;
 
-  /** While it opens, the port is taken before there is an opening. */
-  private volatile boolean binding;
+  /** Held while it opens, when it is not known yet who has the port. */
+  private final Object binding = new Object();
 
   private volatile boolean peersMissed;
 
@@ -218,11 +218,8 @@ final class NettyRelay implements TradingRelay {
               + gate.epoch()
               + ", so it stays shut");
     }
-    binding = true;
-    try {
+    synchronized (binding) {
       bind(gate, way, shutsSeen);
-    } finally {
-      binding = false;
     }
   }
 
@@ -303,7 +300,9 @@ final class NettyRelay implements TradingRelay {
 
   @Override
   public boolean listens() {
-    return binding || opening != null;
+    synchronized (binding) {
+      return opening != null;
+    }
   }
 
   @Override

@@ -667,4 +667,19 @@ final class NettyRelayTest {
     new Random(size).nextBytes(bytes);
     return bytes;
   }
+
+  @Test
+  void aBusyPortDoesNotCountAsItsOwnWhileItTriesToOpen() throws Exception {
+    relay = relay(CHECK_SOON);
+    try (ServerSocket _ =
+        new ServerSocket(listen.getPort(), 1, InetAddress.getByName(listen.getHost()))) {
+      Thread opening =
+          Thread.ofPlatform()
+              .start(
+                  () -> assertThatThrownBy(() -> relay.open(SEVEN)).hasMessageContaining("in use"));
+      while (!opening.join(Duration.ofMillis(10))) {
+        assertThat(relay.listens()).isFalse();
+      }
+    }
+  }
 }
