@@ -73,6 +73,13 @@ class ContainerAccessTest {
       }
       """;
 
+  private static final String DOCTOR =
+      "doctor() { '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' %s; }\n"
+          .formatted(
+              System.getProperty("java.home"),
+              System.getProperty("java.class.path"),
+              RelayReach.class.getName());
+
   @TempDir private Path root;
 
   /** All processes end with the script. */
@@ -215,7 +222,6 @@ class ContainerAccessTest {
     Tool.assumeInstalled("ufw", "ufw");
     String script =
         """
-        doctor() { '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' %s; }
         nft -f /etc/understudy/firewall.nft
         container br-engine 172.18.0
         container br-other 172.19.0
@@ -227,14 +233,31 @@ class ContainerAccessTest {
         echo "$said"
         ${said#*sudo } >/dev/null
         doctor
-        """
-            .formatted(
-                System.getProperty("java.home"),
-                System.getProperty("java.class.path"),
-                RelayReach.class.getName());
+        """;
 
-    assertThat(run(Clusters.ALPHA, script))
+    assertThat(run(Clusters.ALPHA, DOCTOR + script))
         .matches("RelayNotTried .*\nEngineCutOff .*br-engine.*\nHealthy \n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @LongTier
+  void onATradingHostTheDoctorTriesTheRelayOfEachNode(boolean bridge) {
+    String script =
+        """
+        ip -n beta address add 10.77.0.1/24 dev wg0
+        listen beta 10.77.0.1 4001
+        container br-engine 172.18.0
+        listen br-engine 172.18.0.2 80
+        nft 'add table ip own; add chain ip own out { type filter hook %s priority 0; }
+          add rule ip own out ip daddr 10.77.0.2 drop'
+        doctor
+        """
+            .formatted(bridge ? "forward" : "output");
+    ClusterFile cluster = bridge ? CLUSTER : Clusters.withGateway(Clusters.WEB_API);
+
+    assertThat(run(cluster, Clusters.ENGINE, DOCTOR + script))
+        .matches("Healthy \nEngineCutOff .*" + (bridge ? "ufw route allow.*10.77.0.2.*\n" : "\n"));
   }
 
   @Test
