@@ -182,7 +182,7 @@ supervise() { # PARTS
 images() {
   read_declared
   answer "ok $(cat "$run/images" 2>/dev/null)"
-  if has_compose && mkdir -p "$run" && [ -z "$(find "$run/images" -mmin -1 2>/dev/null)" ]; then
+  if has_compose && mkdir -p "$run" && { [ -z "$(find "$run/images" -mmin -1 2>/dev/null)" ] || grep -q =missing "$run/images"; }; then
     touch "$run/images"
     { find_compose && resolve && image_digests >"$run/images.next" && mv "$run/images.next" "$run/images"; } >/dev/null 2>&1 &
   fi

@@ -234,7 +234,7 @@ check_images() {
   digests=$(image_digests)
   for peer in "${peers[@]}"; do
     there=" $(images_at "${peer#*=}") "
-    service=$(for own in $digests; do [[ $there != *" ${own%=*}="* || $there == *" $own "* ]] || echo "${own%=*}"; done | xargs)
+    service=$(for own in $digests; do [[ $own == *=missing || $there != *" ${own%=*}="* || $there == *" $own "* ]] || echo "${own%=*}"; done | xargs)
     [ -z "$service" ] || finding EngineImagesDiffer "Node ${peer%%=*} has another image for $service." "pull the same version on both, or copy it with docker save and docker load"
   done
 }

@@ -158,9 +158,8 @@ image_digests() {
   local service image shown
   images_used | while read -r service image; do
     shown=$(containers 4 image inspect --format '{{.RootFS.Layers}}{{.Config.Entrypoint}}{{.Config.Cmd}}{{.Config.Env}}' "$image" 2>/dev/null) &&
-      printf '%s=%.8s ' "$service" "$(sha256sum <<<"$shown")"
+      printf '%s=%.8s ' "$service" "$(sha256sum <<<"$shown")" || [ $? != 1 ] || printf '%s=missing ' "$service"
   done
-  echo
 }
 
 # Prints NAME STATUS EXIT-CODE RESTART-POLICY SERVICE ONE-OFF STARTED-AT of each container of the project, whoever made it. It needs no valid compose file.

@@ -2,7 +2,7 @@
 # For engine-agent.sh beside it, as GATEWAY.gateway: runs the user's own IB Gateway. Sourced, not run; it replaces functions of the agent.
 #
 # Each start is a login, so nothing is ever restarted. The daemon also sends:
-#   ready          ok if a start could succeed, and then ADDRESS:PORT of each TCP port that it would take
+#   ready          ok if a start could succeed, and then ADDRESS:PORT of each TCP port that it would take; or "ok, but DOUBT"
 #   adopt          ok once the containers that their owner had started have ended; from then on they are the node's
 #   log            ok, and the command that shows the tool's log
 #   hold MILLIS    ok; the gateway is stopped if no request follows within that time
@@ -65,8 +65,8 @@ ready() (
   read_declared
   for unit in "${units[@]}"; do
     [ "$(ask_systemd show -p LoadState --value "$unit")" = loaded ] || unready "systemd cannot load $unit"
-    [[ ! $(ask_systemd show -p ExecStart,RootDirectory,RootImage --value "$unit") =~ ^[[:space:]]*\{\ path=(/[^ ]+)\ \;.*\}$ || -x ${BASH_REMATCH[1]} ]] ||
-      unready "$unit cannot run ${BASH_REMATCH[1]}"
+    [[ ! $(ask_systemd show -p ExecStart,ExecStartPre,BindPaths,BindReadOnlyPaths,RootDirectory,RootImage --value "$unit") =~ ^[[:space:]]*\{\ path=(/[^ ]+)\ \;[[:print:]]*\}$ || -x ${BASH_REMATCH[1]} ]] ||
+      { answer "ok, but $unit cannot run ${BASH_REMATCH[1]}"; exit; }
   done
   has_compose || { answer "ok $published"; exit; }
   [ -f "$compose" ] || unready "$compose is missing"

@@ -201,7 +201,7 @@ public final class ExternalDriver extends TwsGateway {
   /** The image may be pruned and the ports taken, since nothing uses them. */
   @Override
   public void trial() throws DriverException {
-    for (InetSocketAddress port : agent.check()) {
+    for (InetSocketAddress port : agent.trial()) {
       if (Files.notExists(settings.unadopted())
           && LocalPort.isTaken(port)
           && agent.look().activity() == Activity.STOPPED) {

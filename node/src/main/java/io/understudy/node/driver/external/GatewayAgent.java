@@ -30,6 +30,7 @@ final class GatewayAgent implements AutoCloseable {
   private static final Duration KILL_TIME = Duration.ofMillis(500);
 
   private static final String ERROR = "error: ";
+  private static final String DOUBT = "ok, but ";
   private static final Pattern PORT = Pattern.compile("(\\S+):(\\d{1,5})(?!\\S)");
 
   /** What runs, whoever started it. */
@@ -69,13 +70,22 @@ final class GatewayAgent implements AutoCloseable {
     fence = new AgentLine(socket);
   }
 
+  /** Fails if a start could not succeed, as when the image is missing. Returns the answer. */
+  String check() throws DriverException {
+    return ask(watch, "ready", CHECK_TIMEOUT);
+  }
+
   /**
-   * Fails if a start could not succeed, as when the image is missing.
+   * Also fails if the agent only doubts that a start would succeed.
    *
    * @return the ports that a start would take; none from an older agent
    */
-  List<InetSocketAddress> check() throws DriverException {
-    return PORT.matcher(ask(watch, "ready", CHECK_TIMEOUT))
+  List<InetSocketAddress> trial() throws DriverException {
+    String answer = check();
+    if (answer.startsWith(DOUBT)) {
+      throw DriverException.transientError(answer.substring(DOUBT.length()));
+    }
+    return PORT.matcher(answer)
         .results()
         .filter(port ->
             InetAddresses.isInetAddress(port.group(1)) && Integer.parseInt(port.group(2)) <= 0xffff)

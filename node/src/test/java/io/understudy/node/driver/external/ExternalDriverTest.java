@@ -114,7 +114,8 @@ final class ExternalDriverTest implements LoginConversation {
     assertThatThrownBy(driver::start).hasMessage("Docker lacks the image");
     assertThat(driver.probe().process()).isEqualTo(ProcessState.STOPPED);
 
-    ready = "ok";
+    ready = "ok, but ibc.service cannot run /mnt/ibc";
+    assertThatThrownBy(driver::trial).hasMessage("ibc.service cannot run /mnt/ibc");
     assertThat(driver.start().process()).isEqualTo(ProcessState.LISTENING);
     assertThat(driver.probe().harmless()).isTrue();
     assertThat(requests).noneMatch(request -> request.startsWith("start"));

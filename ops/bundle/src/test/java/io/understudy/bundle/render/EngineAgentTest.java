@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Root's agent with its rendered files, beside scripts that play systemd and Docker. The story
@@ -108,6 +110,39 @@ class EngineAgentTest {
             start --no-block trader.service
             stop --no-block trader.service job.timer nightly.service
             """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "touch bin/pruned, rm bin/pruned, lacks the image a",
+    "rm password, touch password, /password is missing",
+    "mv opt/engine aside, mv aside opt/engine, compose.yaml is missing",
+    "mv bin/project.json aside, mv aside bin/project.json, Compose cannot read"
+  })
+  void theTrialOfAKeptContainerNamesWhatIsMissingAndThePortsOfThisHost(
+      String damage, String repair, String named) throws IOException {
+    String script =
+        """
+        AGENT=live.gateway; touch password
+        project '.secrets.tws.file = env.PWD + "/password" | .services["ib-gateway"] = {image: "a", secrets: [{source: "tws"}],
+          ports: [{target: 5900, published: "5900", host_ip: "127.0.0.1"}, {target: 6080, published: "6080", host_ip: "192.0.2.77"}]}'
+        %s; ask a ready; %s; ask a ready; grep -s ^up bin/calls
+        """;
+
+    assertThat(run(KEPT, script.formatted(damage, repair)))
+        .matches("error: .*" + named + ".*\nok \\S+ 127.0.0.1:5900 ?\n");
+  }
+
+  @Test
+  void aPrunedImageOfTheEngineIsReportedUntilItIsBack() throws IOException {
+    String script =
+        """
+        shows() { until ask a images | grep -o "$1"; do sleep 0.2; done; }
+        touch bin/pruned; shows trader=missing
+        rm bin/pruned; shows 'trader=[0-9a-f]'
+        """;
+
+    assertThat(run(COMPOSE, script)).matches("trader=missing\ntrader=.\n");
   }
 
   @Test

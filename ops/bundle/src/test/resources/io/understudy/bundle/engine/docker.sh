@@ -9,7 +9,7 @@ case " $* " in
     all=$*; echo "up${all##* never}" >>calls
     printf '%s\n' '/migrate|exited|0|no|migrate|False|compose.yaml|1' '/trader|running|0|no|trader|False|compose.yaml|1' >>containers ;;
   ' network '* | ' volume '*) exit 1 ;;
-  ' image '*) ;;
+  ' image '*) [ ! -e pruned ] ;;
   ' compose '*' stop '*) sed -i '/^.trader/s/running/exited/' containers ;;
   ' ps '*) cut -d'|' -f1 containers ;;
   ' inspect '*) cat containers ;;

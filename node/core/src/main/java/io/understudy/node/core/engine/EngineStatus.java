@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param failingService how a service has ended that is being restarted, or was within the last
  *     minute; empty if there is none
  * @param undeclared where it can write although engine.state is absent
- * @param images SERVICE=DIGEST of each image on this node; empty if that is not known
+ * @param images SERVICE=DIGEST or SERVICE=missing for each image on this node; empty if that is not
+ *     known
  */
 @Immutable
 public record EngineStatus(
@@ -37,6 +38,13 @@ public record EngineStatus(
   /** Whether a service fails, and nothing shows that the others trade. */
   public boolean crashing() {
     return activity == Activity.STARTING && failingService.isPresent();
+  }
+
+  /** A service whose image this node lacks. */
+  public Optional<String> withoutImage() {
+    return images
+        .filter(text -> text.contains("=missing"))
+        .map(text -> text.replaceFirst(".*?(\\S*)=missing.*", "$1"));
   }
 
   /** All units or containers together, whoever started them. */

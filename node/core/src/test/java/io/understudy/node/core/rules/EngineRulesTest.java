@@ -686,6 +686,28 @@ final class EngineRulesTest {
     assertThat(a.record().ready()).as(a.record().reason().sentence()).isTrue();
   }
 
+  @Test
+  void aStandbyWithoutAnImageIsNotReadyUntilItHasIt() throws Exception {
+    OneNode a = withState(B);
+    standsBehindB(a, SampleEngine.running(Health.UNCHECKED));
+
+    a.engineIs(
+        new EngineStatus(
+            Activity.STOPPED,
+            Health.UNCHECKED,
+            "",
+            Optional.empty(),
+            Optional.of("db=0a1b2c3d trader=missing"),
+            Optional.empty()));
+    a.waits(MOMENT);
+    assertThat(a.record().ready()).isFalse();
+    assertThat(a.record().reason().sentence()).endsWith("Docker lacks the image of trader");
+
+    a.engineIs(Activity.STOPPED);
+    a.waits(MOMENT);
+    assertThat(a.record().ready()).isTrue();
+  }
+
   private void standsBehindB(OneNode a, EngineRecord there) throws Exception {
     FakeCoordination b = ensemble.driver();
     NodeRecord.CellRecord serving =

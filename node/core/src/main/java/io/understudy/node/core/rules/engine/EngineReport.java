@@ -136,6 +136,9 @@ public final class EngineReport {
     if (standing.condition() != Condition.IDLE) {
       return Optional.of(standing.sentence());
     }
+    if (engine.status().withoutImage().isPresent()) {
+      return engine.status().withoutImage().map("Docker lacks the image of %s"::formatted);
+    }
     if (engine.settings.state().isEmpty() || engine.holds()) {
       return Optional.empty();
     }
