@@ -174,7 +174,7 @@ final class Goals {
             ending(
                 Outcome.OUTCOME_FAILED,
                 facts,
-                "No completed switchover of %s is recorded for this request: %s"
+                "No completed switchover of %s is recorded for this request (`understudy history` names the cause if it was aborted): %s"
                     .formatted(facts.gateway(), standing(facts))),
             RECORDS_GRACE)
         : Verdict.RUNNING;

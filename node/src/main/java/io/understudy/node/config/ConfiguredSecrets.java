@@ -14,6 +14,7 @@ import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Key;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 
@@ -113,9 +114,9 @@ public final class ConfiguredSecrets implements LoginSecrets {
 
   /**
    * A number for that text that only nodes can make, with the key that {@link #held} has read last;
-   * 0 without one.
+   * without one, a number that no other node believes.
    */
   public long seal(String text) {
-    return key.map(shared -> shared.seal(text)).orElse(0L);
+    return key.map(shared -> shared.seal(text)).orElseGet(() -> new SecureRandom().nextLong());
   }
 }

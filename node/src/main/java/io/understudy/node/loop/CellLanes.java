@@ -164,6 +164,14 @@ final class CellLanes implements AutoCloseable {
     trials.standsBy(phase == Phase.STANDBY && !stopping);
   }
 
+  void sees(NodeStatus status) {
+    trials.switchover(
+        status
+            .records(cell.id())
+            .flatMap(all -> all.directives().value().switchover())
+            .isPresent());
+  }
+
   EngineLanes engine() {
     return engine.orElseThrow();
   }

@@ -333,6 +333,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     effects.passOn(decision.routes(), this::isHalted);
     passes++;
     publish(decision.self(), now);
+    effects.sees(status);
     lastPass = clocks.monotonic().since(now.monotonic());
     return decision;
   }

@@ -92,6 +92,10 @@ final class EffectRunner implements AutoCloseable {
     subjects.ofNode().begin();
   }
 
+  void sees(NodeStatus status) {
+    cells.values().forEach(cell -> cell.sees(status));
+  }
+
   void run(Effect effect) {
     switch (effect) {
       case Effect.RenewLease renew -> leaseLane.run(() -> renew(renew.id(), renew.self()));

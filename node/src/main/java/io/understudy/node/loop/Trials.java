@@ -41,6 +41,7 @@ final class Trials {
   private final EffectRunner.Action start;
   private final AtomicBoolean waiting = new AtomicBoolean();
   private volatile boolean standsBy;
+  private volatile boolean switchover;
   private volatile Optional<Reason> obstacle = UNTRIED;
 
   // For the lane of probes.
@@ -66,6 +67,11 @@ final class Trials {
     standsBy = value;
   }
 
+  /** While a switchover is on record, a program that has started well is not ended for a trial. */
+  void switchover(boolean value) {
+    switchover = value;
+  }
+
   /** Adds the last trial's result to a probe's, and begins the next trial if that is due. */
   GatewayStatus probed(GatewayStatus status) {
     Optional<Reason> last = obstacle;
@@ -75,9 +81,13 @@ final class Trials {
             || !clock.get().isBefore(dueAt);
     // The core itself repeats and reports the start of a program that should run.
     boolean settled = !cell.standby().warm() || status.process() == ProcessState.LISTENING;
-    if (standsBy && due && settled && !waiting.getAndSet(true)) {
+    boolean begins = standsBy && due && settled && !waiting.getAndSet(true);
+    if (waiting.get()) {
+      // The pause counts from a trial's end, so that slow failures do not fill the lane.
       probes = 0;
       dueAt = clock.get().plus(EVERY);
+    }
+    if (begins) {
       lane.execute(() -> {
         run();
         waiting.set(false);
@@ -89,11 +99,13 @@ final class Trials {
   /** A start that the core has ordered. On a standby it begins a trial. */
   void start() throws DriverException {
     obstacle = UNTRIED;
+    Optional<String> known = startedWith;
+    startedWith = Optional.empty();
+    // The start may find the program running, so it proves nothing about files that have changed.
+    Optional<String> inputs = known.isEmpty() && standsBy ? inputs() : known;
     start.run();
-    if (standsBy) {
-      started(cell.gateway().startInputs());
-      run();
-    }
+    started(inputs);
+    run();
   }
 
   private void run() {
@@ -124,8 +136,9 @@ final class Trials {
   }
 
   private void startAgainIfDue() throws DriverException {
-    Optional<String> inputs = cell.gateway().startInputs();
+    Optional<String> inputs = inputs();
     if (inputs.isEmpty()
+        || (switchover && startedWith.isPresent())
         || (inputs.equals(startedWith) && clock.get().isBefore(startedAt.plus(START_EVERY)))) {
       return;
     }
@@ -137,6 +150,10 @@ final class Trials {
       cell.gateway().fence(cell.logoutTimeout());
     }
     started(inputs);
+  }
+
+  private Optional<String> inputs() throws DriverException {
+    return cell.gateway().startInputs(!cell.standby().warm());
   }
 
   private void started(Optional<String> inputs) {

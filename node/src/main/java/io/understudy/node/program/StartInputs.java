@@ -19,8 +19,8 @@ public final class StartInputs {
   private StartInputs() {}
 
   /** Changes with these files, those directly in these folders, and the use of the port. */
-  public static String stamp(int port, Path... paths) {
-    return LocalPort.isTaken(new InetSocketAddress(port))
+  public static String stamp(boolean withPort, int port, Path... paths) {
+    return (withPort && LocalPort.isTaken(new InetSocketAddress(port)))
         + Stream.concat(Stream.of(LIBRARIES), Stream.of(paths))
             .map(StartInputs::stamps)
             .toList()

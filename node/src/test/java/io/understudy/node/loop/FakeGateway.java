@@ -139,7 +139,7 @@ final class FakeGateway implements GatewayDriver {
   }
 
   @Override
-  public Optional<String> startInputs() {
+  public Optional<String> startInputs(boolean cold) {
     return inputs;
   }
 

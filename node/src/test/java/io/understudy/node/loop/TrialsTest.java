@@ -1,6 +1,7 @@
 package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -142,5 +143,49 @@ final class TrialsTest {
     gateway.inputs = Optional.empty();
     assertThat(after(trials, Duration.ofDays(2))).isEmpty();
     assertThat(starts).isOne();
+  }
+
+  @Test
+  void aStartThatFindsTheProgramRunningDoesNotCountForNewFiles() throws DriverException {
+    Trials trials = standby(true);
+    gateway.inputs = Optional.of("updated");
+
+    trials.start();
+
+    assertThat(starts).as("the first, this one, and that of a trial").isEqualTo(3);
+  }
+
+  @Test
+  void aColdStandbyRemembersThatItsStartHasFailedInATakeover() throws DriverException {
+    Trials trials = standby(false);
+    startFails = true;
+    trials.standsBy(false);
+    assertThatThrownBy(trials::start).hasMessage("no display");
+    trials.standsBy(true);
+
+    assertThat(after(trials, Duration.ZERO)).endsWith("no display");
+  }
+
+  @Test
+  void theDailyStartWaitsForTheEndOfASwitchover() throws DriverException {
+    Trials trials = standby(true);
+    trials.switchover(true);
+    assertThat(after(trials, Duration.ofDays(1))).isEmpty();
+    assertThat(starts).isOne();
+
+    trials.switchover(false);
+    assertThat(after(trials, Duration.ofMinutes(1))).isEmpty();
+    assertThat(starts).isEqualTo(2);
+  }
+
+  @Test
+  void aPauseFollowsASlowFailure() throws DriverException {
+    Trials trials = standby(false);
+    startFails = true;
+    now = now.plus(Duration.ofDays(1));
+    var _ = obstacle(trials);
+
+    assertThat(after(trials, Duration.ofMinutes(2))).endsWith("no display");
+    assertThat(lane).isEmpty();
   }
 }

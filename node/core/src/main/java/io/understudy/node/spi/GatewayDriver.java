@@ -50,8 +50,10 @@ public interface GatewayDriver extends AccountSource, AutoCloseable {
   /**
    * A stamp of the files and ports that {@link #start} depends on. A standby starts the program
    * again when it has changed. Cheap; empty if a start runs nothing.
+   *
+   * @param cold whether the program rests, so that another one could take its port
    */
-  default Optional<String> startInputs() throws DriverException {
+  default Optional<String> startInputs(boolean cold) throws DriverException {
     return Optional.empty();
   }
 

@@ -62,7 +62,7 @@ public interface TradingRelay extends AutoCloseable {
   /** Whether programs may only read, because of a halt or by {@link LeaseGuard#refusesOrders}. */
   boolean refusesOrders();
 
-  /** Whether its port is open, or about to be, wherever it leads. */
+  /** Whether its port is open, wherever it leads. Waits for an attempt to open it. */
   boolean listens();
 
   /** A copy of the counters. */

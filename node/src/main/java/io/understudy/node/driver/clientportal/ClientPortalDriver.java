@@ -212,10 +212,11 @@ public final class ClientPortalDriver implements GatewayDriver {
   }
 
   @Override
-  public Optional<String> startInputs() {
+  public Optional<String> startInputs(boolean cold) {
     Path program = settings.program().directory();
     return Optional.of(
         StartInputs.stamp(
+            cold,
             settings.port(),
             program.resolve("dist"),
             program.resolve("build/lib/runtime"),

@@ -293,13 +293,15 @@ public final class IbGatewayDriver extends TwsGateway {
     return mayHoldSession ? most : Duration.ZERO;
   }
 
+  /** A program that runs opens its port only after the login. */
   @Override
-  public Optional<String> startInputs() throws DriverException {
+  public Optional<String> startInputs(boolean cold) throws DriverException {
     InstalledGateway installed =
         InstalledGateway.find(settings.program().directory(), settings.program().java());
     return Optional.of(
         installed.options()
             + StartInputs.stamp(
+                /* withPort= */ true,
                 settings.port(),
                 installed.directory().resolve("jars"),
                 installed.java(),

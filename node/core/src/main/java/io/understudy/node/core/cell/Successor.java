@@ -49,13 +49,17 @@ public record Successor(CellFacts cell, NodeId node) {
 
   /**
    * Whether a leader in trouble may hand over to it. Liveness: a record that outlasts a long
-   * silence shows that only the line between the two is cut, which is enough for a leader without a
-   * session.
+   * silence shows that only the line between the two is cut, which is enough for a leader that
+   * passes no orders.
    */
-  public boolean mayRelieve() {
+  public boolean mayRelieve(CellPass leader) {
+    boolean trades =
+        cell.status().usable()
+            && !leader.accountPoll().silent()
+            && (leader.gateOpen() || cell.directives().tradingHalted());
     return confirms()
         || (silent()
-            && !cell.status().usable()
+            && !trades
             && cell.elapsed(
                 watch().orElseThrow().since(), cell.node.lease().sessionTimeout().multipliedBy(2)));
   }

@@ -27,7 +27,7 @@ final class HandoverMutantsTest {
             Promise.ANSWERED_HANDOVER,
             2,
             "core/rules/phases/CedingRules.java",
-            "(failure.isEmpty() && successor.answers())",
+            "(failure.isEmpty() && goesOn)",
             "true"),
         new Mutant(
             "a standby is ready after a failed trial",

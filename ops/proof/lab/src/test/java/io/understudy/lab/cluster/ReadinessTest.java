@@ -3,17 +3,22 @@ package io.understudy.lab.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabProcesses;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.trading.SingleOrders;
 import io.understudy.testing.SystemTier;
 import io.understudy.testing.Waits;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,9 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Breaks each thing that a takeover needs, one at a time, on the standby of a real cluster. It has
- * a gateway for each driver, whose tables run side by side. The standby probes ten times as often
+ * a gateway for each driver, whose tables run side by side. The standby probes five times as often
  * as an installed one, and so its trials come after seconds; {@code TrialsTest} has their real
- * times.
+ * times. Its IB Gateway is cold.
  */
 @SystemTier
 @Timeout(900)
@@ -65,7 +70,11 @@ final class ReadinessTest {
         Path jar =
             path(gateway, "client-portal.program")
                 .resolve("dist/ibgroup.web.core.iblink.router.clientportal.gw.jar");
+        Path totp = PrivateFiles.write(directory.resolve("totp"), "A".repeat(32));
+        gateway.set("second-factor.kind", "totp");
+        gateway.set("second-factor.secret-file", totp);
         yield List.of(
+            new Row(totp.toString(), replace(totp, "not a secret!")),
             new Row("holds no gateway program", remove(jar)),
             new Row("right after its start", replace(jar, "damaged")),
             new Row("it has crashed", replace(program(gateway, "client-portal.java", java), CRASH)),
@@ -125,7 +134,8 @@ final class ReadinessTest {
       for (Driver driver : DRIVERS) {
         int index = DRIVERS.indexOf(driver);
         YamlTree gateway = config.section(LabCluster.section(index));
-        gateway.set("timings.probe-interval", "100ms");
+        gateway.set("timings.probe-interval", "200ms");
+        gateway.set("warm-standby", driver != Driver.IB_GATEWAY);
         List<Row> rows =
             table(driver, gateway, standby.endpoints().gateways().get(index).program());
         // A standby's relay keeps its port once it has it.
@@ -144,6 +154,7 @@ final class ReadinessTest {
       int logins = cluster.broker().report().path("submissions").asInt();
       Files.writeString(standby.config(), config.text());
       standby.restart();
+      standby.awaitReady();
 
       assertThat(threads.invokeAll(tables))
           .allSatisfy(table -> assertThat(table).succeedsWithin(Duration.ZERO));
@@ -173,8 +184,15 @@ final class ReadinessTest {
   private static void awaitStatus(LabCluster cluster, int index, String text, int exitCode) {
     Waits.await(DRIVERS.get(index) + ": " + text)
         .atMost(LIMIT)
-        .pollInterval(Duration.ofSeconds(2))
+        .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(() -> {
+          // This costs less than a start of the command.
+          URI health =
+              URI.create("http://" + cluster.node("b").endpoints().httpAddress() + "/health");
+          try (InputStream json = health.toURL().openStream()) {
+            JsonNode cell = new ObjectMapper().readTree(json).path("gateways").path(index);
+            assertThat(cell.path("ready").asBoolean()).as(cell.toString()).isEqualTo(exitCode == 0);
+          }
           CommandLine.Ran status = run(cluster, index, "status");
           assertThat(status.output()).contains(text);
           assertThat(status.exitCode()).as(status.output()).isEqualTo(exitCode);

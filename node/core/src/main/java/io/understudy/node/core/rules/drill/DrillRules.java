@@ -183,7 +183,11 @@ public final class DrillRules {
       return withoutVerdict(
           cell, records, drill, "the engine is not healthy, so no fault was injected");
     }
-    if (cell.readyElsewhere().filter(other -> new Successor(cell, other).confirms()).isEmpty()) {
+    Optional<Successor> successor = cell.readyElsewhere().map(other -> new Successor(cell, other));
+    if (successor.filter(other -> !other.answers() && !other.silent()).isPresent()) {
+      return Optional.empty();
+    }
+    if (successor.filter(Successor::confirms).isEmpty()) {
       return withoutVerdict(
           cell, records, drill, "no other node is still ready, so no fault was injected");
     }

@@ -178,7 +178,11 @@ public final class CedingRules {
           "SwitchoverAborted",
           "aborted the switchover to node %s: %s".formatted(order.target(), failure.get()));
     }
-    return order.force() || (failure.isEmpty() && successor.answers());
+    // Old records may show a switchover that was just aborted. A drain has reset the programs
+    // already.
+    boolean current = !cell.settings.asksSuccessor() || cell.freshRecords().isPresent();
+    boolean goesOn = cell.gateDrains() || (current && successor.answers());
+    return order.force() || (failure.isEmpty() && goesOn);
   }
 
   /**
@@ -245,7 +249,7 @@ public final class CedingRules {
     Optional<NodeId> other =
         cell.elsewhere(NodeRecord.CellRecord::couldLogIn)
             .filter(willDo)
-            .filter(node -> new Successor(cell, node).mayRelieve())
+            .filter(node -> new Successor(cell, node).mayRelieve(cell))
             .findFirst();
     if (other.isEmpty()
         || recent.size() >= cell.settings.cedesPerHourMax()

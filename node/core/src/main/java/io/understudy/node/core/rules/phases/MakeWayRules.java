@@ -58,7 +58,7 @@ public final class MakeWayRules {
       return;
     }
     if (isOver(cell, stall.cutOffSince(), CUT_OFF_PATIENCE.plus(cell.settings.probeInterval()))
-        && new Successor(cell, better.orElseThrow()).mayRelieve()) {
+        && new Successor(cell, better.orElseThrow()).mayRelieve(cell)) {
       CedingRules.handOver(
           cell,
           better.orElseThrow(),
@@ -83,7 +83,7 @@ public final class MakeWayRules {
     Optional<NodeId> other =
         cell.elsewhere(NodeRecord.CellRecord::ready)
             .filter(node -> mayHandOver(cell) && !wouldWaitToo(cell, node))
-            .filter(node -> new Successor(cell, node).mayRelieve())
+            .filter(node -> new Successor(cell, node).mayRelieve(cell))
             .findFirst();
     if (other.isPresent()) {
       cell.stall(cell.stall().madeWay());
