@@ -127,10 +127,10 @@ class EngineAgentTest {
         project '.secrets.tws.file = env.PWD + "/password" | .services["ib-gateway"] = {image: "a", secrets: [{source: "tws"}],
           ports: [{target: 5900, published: "5900", host_ip: "127.0.0.1"}, {target: 6080, published: "6080", host_ip: "192.0.2.77"}]}'
         %s; ask a ready; %s; ask a ready; grep -s ^up bin/calls
-        """;
+        """
+            .formatted(damage, repair);
 
-    assertThat(run(KEPT, script.formatted(damage, repair)))
-        .matches("error: .*" + named + ".*\nok \\S+ 127.0.0.1:5900 ?\n");
+    assertThat(run(KEPT, script)).matches("error: .*" + named + ".*\nok \\S+ 127.0.0.1:5900 ?\n");
   }
 
   @Test

@@ -178,10 +178,9 @@ public final class CedingRules {
           "SwitchoverAborted",
           "aborted the switchover to node %s: %s".formatted(order.target(), failure.get()));
     }
-    // Old records may show a switchover that was just aborted. A drain has reset the programs
-    // already.
+    // Old records may show a switchover that was just aborted.
     boolean current = !cell.settings.asksSuccessor() || cell.freshRecords().isPresent();
-    boolean goesOn = cell.gateDrains() || (current && successor.answers());
+    boolean goesOn = successor.answers() && (current || cell.gateDrains());
     return order.force() || (failure.isEmpty() && goesOn);
   }
 
