@@ -59,6 +59,8 @@ final class KeptPorts {
       if (!other.getValue().image().matches(NO_TRADER)) {
         traders.put(other.getKey(), other.getValue());
         byName |= !Collections.disjoint(other.getValue().networks(), gateway.networks());
+        // The remedy for a shared network is to connect by name, and must not move the port.
+        byName |= other.getValue().last("network_mode").contains(":");
       }
     }
     int direct = mode.ibGatewayPort();

@@ -136,7 +136,7 @@ final class KeptGatewayTest {
           network_mode: host                         | network_mode: host, environment: {PORT: 4004}    | 4004 | port 4002=is no longer
           ports: ['7497:4004']                       | network_mode: host                               | 7497 | other machines=
           ports: ['4002:4004']                       | command: bot host.docker.internal:4002           | 4004 | service bot=may call
-          tty: true                                  | network_mode: 'service:gw'                       | 4004 | service bot=shares
+          ports: ['4002:4004']                       | network_mode: 'service:gw'                       | 4004 | service bot=shares
           tty: true                                  | command: novnc gw:5900                           | 4004 | service bot=names another port
           networks: [shared]                         | networks: [shared, default]                      | 4004 | service bot=reaches the relay only
           networks: [shared]                         | tty: true                                        | 4004 | network shared=containers of other
