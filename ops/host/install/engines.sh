@@ -70,11 +70,10 @@ leave_gateways_to_owner() {
 }
 
 # Reads what an agent has found. With --codes, the caller judges it.
-tell_findings() { # GATEWAY LEVEL-OF-ERRORS OF-WARNINGS OF-NOTES
-  awk -F'\t' -v codes="$CODES" -v gateway="$1" -v error="$2" -v warning="$3" -v note="$4" 'codes == "true" { print "@Agent " gateway "\t" $0; next }
-    $1 == "State" { print "engine state: " gateway } $1 == "Tool" { print note ": understudy cluster doctor checks the settings of your gateway." } $1 ~ /^(State|Place|Tool)$/ { next }
-    { level = $1 ~ /Missing|Unguarded|CutOff|OnCaller|StartsOthers|Unsafe/ ? error : $1 ~ /Changes|LeftBehind|Timer|Unchecked|Unset|Unadopted/ ? note : warning
-      print level ": " $2 ($3 == "-" ? "" : " Remedy: " $3) }'
+tell_findings() { # GATEWAY
+  awk -F'\t' -v codes="$CODES" -v gateway="$1" 'codes == "true" { print "@Agent " gateway "\t" $0; next }
+    $1 == "Tool" { print "note: understudy cluster doctor checks the settings of your gateway." }
+    $1 !~ /^(State|Place|Tool)$/ { print "engine: " $2 ($3 == "-" ? "" : " Remedy: " $3) }'
 }
 # For setup and cluster apply, which stop at an error before they change anything.
 preview_engines() {
@@ -84,15 +83,15 @@ preview_engines() {
   for gateway in $(engines "${TARGETS[@]}"); do
     { ! grep -qs '^node ' "$BUNDLE/files/etc/understudy/state-$gateway.conf" || [ -e /sys/fs/cgroup/cgroup.controllers ] ||
         printf 'EngineMissing\tIts state cannot be copied without control groups of version 2.\tboot with systemd.unified_cgroup_hierarchy=1\n'
-      bundled "$gateway" preview || true; } | if $CHECK; then cat; else sed '/^Changes/!d'; fi | tell_findings "$gateway" 'engine '{error,note,note}
+      bundled "$gateway" preview || true; } | if $CHECK; then cat; else sed '/^Changes/!d'; fi | tell_findings "$gateway"
   done
 }
 
-# Only warnings, because the engine may be installed after the bundle. A program that asks for codes runs the doctor next.
+# No failure, because the engine may be installed after the bundle. A program that asks for codes runs the doctor next.
 tell_engine_problems() {
   local gateway
   $START && ! $CHECK && ! $CODES || return 0
-  for gateway in $(engines "${TARGETS[@]}"); do /etc/understudy/engine-agent.sh "$gateway" check | tell_findings "$gateway" warning warning note || true; done
+  for gateway in $(engines "${TARGETS[@]}"); do /etc/understudy/engine-agent.sh "$gateway" check | tell_findings "$gateway" || true; done
 }
 
 remove_drop_in_folder() { # TARGET: the folder of an engine's drop-in, unless the user has files in it
