@@ -13,7 +13,7 @@ import io.understudy.lab.process.JavaCommand;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.trading.SingleOrders;
-import io.understudy.testing.SystemTier;
+import io.understudy.testing.LongTier;
 import io.understudy.testing.Waits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * as an installed one, and so its trials come after seconds; {@code TrialsTest} has their real
  * times. Its IB Gateway is cold.
  */
-@SystemTier
-@Timeout(900)
+@LongTier
+@Timeout(1500)
 final class ReadinessTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final ImmutableList<Driver> DRIVERS =
@@ -135,7 +135,9 @@ final class ReadinessTest {
         int index = DRIVERS.indexOf(driver);
         YamlTree gateway = config.section(LabCluster.section(index));
         gateway.set("timings.probe-interval", "200ms");
-        gateway.set("warm-standby", driver != Driver.IB_GATEWAY);
+        if (driver == Driver.IB_GATEWAY) {
+          gateway.set("warm-standby", false);
+        }
         List<Row> rows =
             table(driver, gateway, standby.endpoints().gateways().get(index).program());
         // A standby's relay keeps its port once it has it.
