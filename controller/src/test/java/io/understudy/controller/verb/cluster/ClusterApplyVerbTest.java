@@ -30,7 +30,7 @@ final class ClusterApplyVerbTest {
                   .runAsIs("cluster", "init", file, "--single=alpha", "--operator=anna")
                   .exitCode())
           .isZero();
-      assertThat(harness.runAsIs(apply).err()).contains("exactly one");
+      assertThat(harness.runAsIs(apply).err()).contains("one .deb file each");
       assertThat(old).exists();
 
       Files.createFile(named.resolve("understudy-runtime_2_amd64.deb"));
