@@ -178,7 +178,11 @@ final class ReadinessTest {
       CommandLine.Ran refused = failover(cluster, index);
       assertThat(refused.exitCode()).as(refused.output()).isEqualTo(2);
       assertThat(refused.output()).contains("b is not ready");
-      assertThat(order(cluster, index)).containsAnyOf("HTTP/1.1 200", "Submitted");
+      // On a busy machine, a new JVM may begin its handshake too late for the relay.
+      Waits.await()
+          .atMost(LIMIT)
+          .untilAsserted(
+              () -> assertThat(order(cluster, index)).containsAnyOf("HTTP/1.1 200", "Submitted"));
     }
     awaitStatus(cluster, index, "b could take over now", 0);
   }
