@@ -72,8 +72,7 @@ ready() (
   [ -f "$compose" ] || unready "$compose is missing"
   { find_compose && resolve; } >/dev/null 2>&1 || unready "Compose cannot read $compose"
   can_override || unready "Docker Compose is older than 2.24.4"
-  image=$(images_used | cut -d' ' -f2)
-  [ -n "$image" ] || unready "$compose has no service $own_service"
+  image=$(images_used | cut -d' ' -f2 | grep .) || unready "$compose has no service $own_service"
   containers 4 image inspect "$image" >/dev/null 2>&1 || unready "Docker does not answer, or lacks the image $image"
   while read -r file; do [ -e "$file" ] || unready "the secret $file is missing"; done < <(query "$PROJECT" '.secrets[services.value.secrets[]?.source].file // empty')
   answer "ok $published $(kept_ports | jq -j '.[] | select(.protocol != "udp") | "\(.host_ip // "0.0.0.0"):\(.published) "')"
