@@ -23,8 +23,8 @@ final class UpgradedEngine {
     var _ = day.types(FirstDayUse.APPLY);
     DebianHost leader = day.settled();
     awaitCounting(engine, leader);
-// A release that moves the timers' stamps has now made up for the overdue job, as it should.
-engine.unset("jobs");
+    // A release that moves the timers' stamps has now made up for the overdue job, as it should.
+    engine.unset("jobs");
     return "it counts on " + leader.id();
   }
 
