@@ -48,12 +48,13 @@ final class EngineStateRulesTest {
     return a;
   }
 
-  private OneNode rebooted(Epoch epoch, AfterCrash policy, NodeId... peers) throws DriverException {
+  /** Its settings name no other node, as while the cluster grows. */
+  private OneNode rebooted(Epoch epoch, AfterCrash policy, NodeId... inStep)
+      throws DriverException {
     OneNode a =
         leadsAfter(
-            EngineHolder.running(OneNode.A, epoch, true, ImmutableSet.of(B)),
-            Optional.of(
-                new EngineSettings.State(COPY_TIMEOUT, policy, ImmutableSet.copyOf(peers))));
+            EngineHolder.running(OneNode.A, epoch, true, ImmutableSet.copyOf(inStep)),
+            Optional.of(new EngineSettings.State(COPY_TIMEOUT, policy, ImmutableSet.of())));
     a.foldersAre(afterReboot(Optional.empty()));
     a.waits(MOMENT);
     a.compares();
@@ -135,7 +136,7 @@ final class EngineStateRulesTest {
   }
 
   @Test
-  void aSingleNodeWaitsForNoFormerStandby() throws Exception {
+  void aSingleNodeStartsOnItsOwnDisk() throws Exception {
     assertThat(rebooted(COPY.epoch(), AfterCrash.IF_CURRENT).asks(Effect.StartEngine.class))
         .isTrue();
   }

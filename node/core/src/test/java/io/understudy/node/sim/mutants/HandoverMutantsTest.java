@@ -25,14 +25,14 @@ final class HandoverMutantsTest {
         new Mutant(
             "a switchover goes on when its successor falls silent",
             Promise.ANSWERED_HANDOVER,
-            2,
+            4,
             "core/rules/phases/CedingRules.java",
             "(failure.isEmpty() && goesOn)",
             "true"),
         new Mutant(
             "a standby is ready after a failed trial",
             Promise.ANSWERED_HANDOVER,
-            1,
+            5,
             "core/rules/phases/GateRules.java",
             "cell.status().obstacle().isEmpty()",
             "true"));

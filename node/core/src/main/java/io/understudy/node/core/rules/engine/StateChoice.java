@@ -84,10 +84,7 @@ sealed interface StateChoice {
 
   /** Empty if the holder's own folders are the best state, or an operator has chosen them. */
   private static Optional<StateChoice> afterReboot(EnginePass engine) {
-    ImmutableList<NodeId> standbys =
-        engine.betterCopies().stream()
-            .filter(node -> peers(engine).contains(node))
-            .collect(ImmutableList.toImmutableList());
+    ImmutableList<NodeId> standbys = engine.betterCopies();
     if (standbys.isEmpty() || !engine.holds()) {
       return Optional.empty();
     }
