@@ -75,7 +75,6 @@ final class ChromiumBrowser implements LoginBrowser {
       int port = LoopbackPorts.reserve();
       driverProgram = startDriver(programs.driver(), port, marker, profile);
       awaitListening(driverProgram);
-      makeFirstToBeKilled(driverProgram);
       ClientConfig limits = ClientConfig.defaultConfig().readTimeout(page.plus(COMMAND_MARGIN));
       RemoteWebDriver driver =
           new RemoteWebDriver(
@@ -84,6 +83,9 @@ final class ChromiumBrowser implements LoginBrowser {
               limits,
               /* enableTracing= */ false);
       driver.manage().timeouts().pageLoadTimeout(page);
+      // Only now, because Chromium sets its own scores when it starts.
+      makeFirstToBeKilled(driverProgram.toHandle());
+      driverProgram.descendants().forEach(ChromiumBrowser::makeFirstToBeKilled);
       return new ChromiumBrowser(driverProgram, profile, driver);
     } catch (IOException | WebDriverException e) {
       if (driverProgram != null) {
@@ -210,10 +212,10 @@ final class ChromiumBrowser implements LoginBrowser {
     return builder.start();
   }
 
-  /** The browser would inherit the daemon's protection, and the kernel kill the engine instead. */
-  private static void makeFirstToBeKilled(Process driverProgram) {
+  /** When memory runs out, the kernel would otherwise kill a large engine first. */
+  private static void makeFirstToBeKilled(ProcessHandle process) {
     try {
-      Files.writeString(Path.of("/proc/" + driverProgram.pid() + "/oom_score_adj"), "1000");
+      Files.writeString(Path.of("/proc/" + process.pid() + "/oom_score_adj"), "1000");
     } catch (IOException _) {
       // A container may forbid it, and a login matters more.
     }
