@@ -11,7 +11,8 @@
 // With `adopts`, it prints IBKR's positions when it connects, and while its orders are refused.
 //
 // A connection (rest.cjs, tws.cjs) has the methods open, positions, lists, place, change, cancel and close. They
-// throw when the connection is lost, an error with `refused` when only that request failed, and one with `readOnly` while the relay refuses orders.
+// throw when the connection is lost, an error with `refused` when only that request failed, one with `readOnly` while the relay refuses orders,
+// and one with `notYet` while it passes only reads after a login.
 const fs = require('node:fs');
 const { setTimeout: sleep } = require('node:timers/promises');
 
@@ -27,6 +28,7 @@ const PROGRAM = settings.program ?? 0;
 const PREFIX = `week${PROGRAM || ''}-`;
 /** After this time, IBKR's lists show what has happened. */
 const LIST_LAG = 6000;
+const RETRY_PAUSE = 250;
 
 const saved = settings.state && fs.existsSync(settings.state) ? JSON.parse(fs.readFileSync(settings.state, 'utf8')) : settings;
 /** Ends each reference, for the broker's judge. */
@@ -39,6 +41,8 @@ let last = saved.last;
 /** The orders that may be working, by our own reference. `wanted` is a request about one that has had no answer. */
 const orders = new Map();
 const named = new Set();
+/** The orders that the lists lacked, and may show late. They are left alone until the lists are read again. */
+let unsettled = [];
 let connection;
 let moving = false;
 let idle = false;
@@ -143,10 +147,10 @@ async function send(order) {
     try {
       return await sendOnce(order);
     } catch (problem) {
-      if (!problem.readOnly) throw problem;
+      if (!problem.readOnly && !problem.notYet) throw problem;
+      await sleep(problem.notYet ? RETRY_PAUSE : 1000);
+      if (problem.readOnly) await readPositions();
     }
-    await sleep(1000);
-    await readPositions();
     if (!orders.has(order.reference)) return undefined;
   }
 }
@@ -179,11 +183,12 @@ async function sendOnce(order) {
   order.wanted = order.repeated = undefined;
 }
 
-function step() {
+/** The first step on a connection is a new order, since only that meets all of the relay's checks. */
+function step(first) {
   if (idle) return say('resting', { orders: [...orders.values()].map(order => ({ ...order, children: undefined })) });
   // Brackets are left to the market.
-  const single = [...orders.values()].filter(order => order.children?.length === 0 && order.id);
-  if (single.length < 2 || orders.size < RESTING_MIN || (orders.size < RESTING_MAX && random(3) === 0)) return send(newOrder());
+  const single = [...orders.values()].filter(order => order.children?.length === 0 && order.id && !unsettled.includes(order));
+  if (first || single.length < 2 || orders.size < RESTING_MIN || (orders.size < RESTING_MAX && random(3) === 0)) return send(newOrder());
   const order = single[random(single.length)];
   order.wanted = orders.size > RESTING_MIN && random(3) === 0 ? 'cancel' : { price: price() };
   return send(order);
@@ -192,20 +197,21 @@ function step() {
 async function readLists() {
   const { open, executions } = await connection.lists();
   executions.forEach(book);
+  say('listed');
   return open;
 }
 
 /** Learns what became of the orders while there was no connection. Where it could be placed twice, an order is sent again only if
  * IBKR shows no trace of it. */
 async function catchUp() {
-  const known = [...orders.values()];
   const listed = Date.now() - LIST_LAG;
-  let open = await readLists();
-  const mayBeLate = order => (order.confirmedAt ? order.confirmedAt > listed : !connection.placesOnce);
-  if ([...orders.values()].some(order => !open.has(order.reference) && mayBeLate(order))) {
-    await sleep(LIST_LAG);
-    open = await readLists();
-  }
+  await settle([...orders.values()], order => (order.confirmedAt ? order.confirmedAt > listed : !connection.placesOnce));
+}
+
+async function settle(known, mayBeLate) {
+  const open = await readLists();
+  unsettled = known.filter(order => orders.has(order.reference) && !open.has(order.reference) && mayBeLate(order));
+  const settled = known.filter(order => !unsettled.includes(order));
   for (const [reference, id] of open) {
     // An earlier instance has left it. It may just have been filled.
     if (instance && !reference.endsWith(instance)) await connection.cancel({ id }).catch(problem => { if (!problem.refused) throw problem; });
@@ -215,12 +221,22 @@ async function catchUp() {
     order.id = open.get(order.reference) ?? order.id;
     if (order.wanted === 'place' && !connection.placesOnce && [order, ...order.children].some(hasTrace)) confirm(order);
   }
-  for (const { reference, confirmedAt } of known) {
+  for (const { reference, confirmedAt } of settled) {
     if (confirmedAt && !open.has(reference) && orders.delete(reference)) say('ended', { reference });
   }
-  for (const order of known.filter(each => each.wanted && orders.has(each.reference))) {
+  for (const order of settled.filter(each => each.wanted && orders.has(each.reference))) {
     order.repeated = order.wanted === 'cancel';
     await send(order);
+  }
+}
+
+async function work() {
+  const listsComplete = Date.now() + LIST_LAG;
+  moving = false;
+  for (let first = true; !moving; first = false) {
+    if (unsettled.length > 0 && Date.now() > listsComplete) await settle(unsettled, () => false);
+    await step(first);
+    await sleep(300 + random(400));
   }
 }
 
@@ -230,16 +246,16 @@ async function trade() {
     connection = new Connection(node, settings, { book, say, LIST_LAG });
     try {
       await connection.open();
-      await readPositions();
       await catchUp();
+      await readPositions();
       say('connected', { node: node.name });
-      for (moving = false; !moving; await sleep(300 + random(400))) await step();
+      await work();
     } catch (problem) {
       if (problem instanceof TypeError || problem instanceof ReferenceError) throw problem;
       say('lost', { node: node.name, why: problem.message });
     }
     connection.close();
-    await sleep(1000);
+    await sleep(RETRY_PAUSE);
   }
 }
 

@@ -4,7 +4,10 @@ const https = require('node:https');
 const tls = require('node:tls');
 const { setTimeout: sleep } = require('node:timers/promises');
 
+const HANDSHAKE_MAX = 1000;
+/** The relay may hold an order for 8 s. */
 const SILENCE_MAX = 10000;
+const SESSION_CHECK_PAUSE = 1000;
 /** IBKR answers each list once in five seconds, and the daemon needs its turns too. */
 const LIST_PAUSE = 6000;
 const ENDED = ['Filled', 'Cancelled'];
@@ -19,6 +22,7 @@ module.exports = class {
   /** With its cOID, the endpoint places an order once, however often it is sent. */
   placesOnce = true;
   childName = childName;
+  sessionSeen = 0;
 
   constructor(node, settings, engine) {
     this.node = node;
@@ -62,8 +66,9 @@ module.exports = class {
     return Object.fromEntries(rows.map(row => [row.conid, row.position]));
   }
 
+  /** Today's list would lack a fill before midnight. */
   async executions() {
-    return (await this.list('trades')).map(row => ({
+    return (await this.list('trades?days=2')).map(row => ({
       id: row.execution_id, time: row.trade_time_r, reference: name(row), conid: row.conid, quantity: row.side.startsWith('B') ? +row.size : -row.size,
     }));
   }
@@ -81,19 +86,33 @@ module.exports = class {
 
   async place(order) {
     const orders = [{ ...this.fields(order), cOID: order.reference }, ...order.children.map(child => ({ ...this.fields(child), parentId: order.reference }))];
-    const answer = await this.ask('POST', `/iserver/account/${this.account}/orders`, { orders });
+    const answer = await this.order('POST', `/iserver/account/${this.account}/orders`, { orders });
     if (!answer[0]?.order_id && !answer.error?.includes('already registered')) throw refusal(answer);
     return answer[0]?.order_id;
   }
 
   async change(order) {
-    const answer = await this.ask('POST', `/iserver/account/${this.account}/order/${order.id}`, this.fields(order));
+    const answer = await this.order('POST', `/iserver/account/${this.account}/order/${order.id}`, this.fields(order));
     if (!answer[0]?.order_id) throw refusal(answer);
   }
 
   async cancel(order) {
-    const answer = await this.ask('DELETE', `/iserver/account/${this.account}/order/${order.id}`);
+    const answer = await this.order('DELETE', `/iserver/account/${this.account}/order/${order.id}`);
     if (answer.error) throw refusal(answer);
+  }
+
+  /** After a 503 the request was not sent. While reads pass, the session is the same, so there is nothing to catch up on. */
+  async order(method, page, body) {
+    try {
+      return await this.ask(method, page, body);
+    } catch (problem) {
+      if (problem.status !== 503) throw problem;
+      if (Date.now() - this.sessionSeen > SESSION_CHECK_PAUSE) {
+        await this.ask('GET', '/iserver/accounts');
+        this.sessionSeen = Date.now();
+      }
+      throw Object.assign(problem, { notYet: true });
+    }
   }
 
   close() {
@@ -114,10 +133,15 @@ module.exports = class {
         try {
           const text = Buffer.concat(await answer.toArray()).toString();
           if (answer.statusCode === 200) resolve(JSON.parse(text));
-          else reject(Object.assign(new Error(`${page}: ${answer.statusCode} ${text}`), { readOnly: answer.statusCode === 403 }));
+          else reject(Object.assign(new Error(`${page}: ${answer.statusCode} ${text}`), { status: answer.statusCode, readOnly: answer.statusCode === 403 }));
         } catch (problem) {
           reject(problem);
         }
+      });
+      request.on('socket', socket => {
+        if (socket.authorized) return;
+        const handshake = setTimeout(() => request.destroy(new Error('no handshake')), HANDSHAKE_MAX);
+        socket.once('secureConnect', () => clearTimeout(handshake));
       });
       request.on('error', reject).end(body && JSON.stringify(body));
     });

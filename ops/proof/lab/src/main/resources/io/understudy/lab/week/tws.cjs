@@ -2,7 +2,8 @@
 const { IBApi, EventName } = require('@stoqey/ib');
 
 const CLIENT_ID = 7;
-const SILENCE_MAX = 10000;
+const GREETING_MAX = 1000;
+const SILENCE_MAX = 6000;
 const ID_IN_USE = 326;
 const IBKR_LOST = 1100;
 /** It may only mean that the gateway has lost IBKR, so the request is repeated on the next connection. */
@@ -48,6 +49,8 @@ module.exports = class {
   }
 
   async open() {
+    const greeting = setTimeout(() => this.lose('no greeting'), GREETING_MAX);
+    this.ib.once(EventName.server, () => clearTimeout(greeting));
     await this.ask(() => this.ib.connect(), EventName.nextValidId);
     this.ib.reqMktData(REQUEST + 1, contract({ conid: 265598, symbol: 'AAPL' }), '', false, false);
     // A list that is late lacks the last fills before the connection, and no event reports them.
