@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,9 +23,13 @@ import java.util.stream.Collectors;
  * the first that no program has booked yet. One thread.
  */
 final class Books {
+  /** The periodic comparison gives programs two minutes to book a fill. */
+  private static final Duration FAR_BEHIND = Duration.ofSeconds(90);
+
   private final Map<Integer, ObjectNode> rows = new TreeMap<>();
   private final Map<Path, Instant> delivered = new HashMap<>();
   private int executions;
+  private Instant firstUnbooked = Instant.MAX;
   private String lastExecution = "";
   private Instant changed = Instant.now();
 
@@ -48,6 +53,14 @@ final class Books {
       add(execution, execution.path("quantity").asLong());
       lastExecution = execution.path("id").asText();
     }
+    firstUnbooked =
+        all.has(executions)
+            ? Instant.parse(all.get(executions).path("time").asText())
+            : Instant.MAX;
+  }
+
+  boolean areFarBehind() {
+    return firstUnbooked.isBefore(Instant.now().minus(FAR_BEHIND));
   }
 
   /** Writes them with their time, unless that file has them already. */

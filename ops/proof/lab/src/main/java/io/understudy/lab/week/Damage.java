@@ -60,12 +60,12 @@ final class Damage implements AutoCloseable {
     this.driver = cluster.settings().drivers().getFirst();
   }
 
-  /** Returns whether it concerns more than a bystander of a healthy leader. */
-  boolean deal(Blow blow) {
+  /** Programs may be connected through a bystander of a healthy leader. */
+  Span.Hit deal(Blow blow) {
     String host = victim(blow.victim());
     if (has(host, Blow.Kind::silences)) {
       timeline.event(blow.kind() + ": " + host + " is away already");
-      return false;
+      return Span.Hit.NONE;
     }
     boolean bystander =
         watch.leader().map(StatusWatch.Status::node).filter(this::isHealthy).stream()
@@ -75,7 +75,7 @@ final class Damage implements AutoCloseable {
     harms.add(harm(blow, host, () -> !Instant.now().isBefore(end)));
     lastTouched = Instant.now();
     lastStruck = blow.victim() == Blow.Victim.LEADER ? host : lastStruck;
-    return !bystander;
+    return bystander ? Span.Hit.PROGRAMS : Span.Hit.LEADER;
   }
 
   /** Mends what is over. */
@@ -113,22 +113,35 @@ final class Damage implements AutoCloseable {
     }
   }
 
-  Gaps.Weather weather() {
+  Span.Weather weather() {
     if (has(EVERYBODY, Blow.Kind::isOutage)) {
-      return Gaps.Weather.OUTAGE;
+      return Span.Weather.OUTAGE;
     }
     long votesLost =
         harms.stream().filter(harm -> harm.kind().takesVote()).map(Harm::host).distinct().count();
     return votesLost > 1
             || has(EVERYBODY, Blow.Kind.COMPETING_SESSION::equals)
             || nodes().noneMatch(this::isHealthy)
-        ? Gaps.Weather.FOUL
-        : Gaps.Weather.FAIR;
+        ? Span.Weather.FOUL
+        : Span.Weather.FAIR;
   }
 
   /** Whether the leader has a fault for which it has to make way. */
   boolean isLeaderLame() {
     return watch.leader().filter(leader -> has(leader.node(), Blow.Kind::lames)).isPresent();
+  }
+
+  /** Whether a fault keeps IBKR's lists from that node, whatever its status says. */
+  boolean blinds(String node) {
+    return has(EVERYBODY, _ -> true)
+        || has(node, kind -> kind == Blow.Kind.NO_LISTS || kind == Blow.Kind.CUT_FROM_IBKR);
+  }
+
+  /** Whether every node that could lead is still starting its processes. */
+  boolean areAllStarting() {
+    return nodes()
+        .filter(this::isHealthy)
+        .allMatch(node -> watch.of(node).map(StatusWatch.Status::starts).orElse(true));
   }
 
   /** Whether no fault was in force since that moment. */

@@ -1,134 +1,65 @@
 package io.understudy.lab.week;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
- * Judges the time without trading in a storm.
+ * Judges the time in which a storm's gate lets no order pass.
  *
  * @param spans the storm so far, in order
- * @param trades for each program, when IBKR confirmed a request
  */
-record Gaps(ImmutableList<Span> spans, ImmutableList<ImmutableSortedSet<Instant>> trades) {
+record Gaps(List<Span> spans) {
   static final Duration GAP_MAX = Duration.ofSeconds(75);
   static final Duration GAP_MAX_MAKING_WAY = Duration.ofSeconds(195);
 
-  /** The relay may hold an order back for so long, so a shorter pause is no gap. */
-  private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+  /** Further waiting counts, so that an endless start or endless retries fail. */
+  private static final Duration WAITING_MAX = Duration.ofMinutes(2);
 
-  /** What the cluster has to work with. */
-  enum Weather {
-    /** IBKR, a quorum and a healthy node are there. */
-    FAIR,
-    HALT,
-    OUTAGE,
-    /** A person holds the session, or a quorum or a healthy node is missing. */
-    FOUL
-  }
-
-  /**
-   * A short time in which nothing changes.
-   *
-   * @param struck whether a fault began that concerns more than a bystander
-   * @param lame whether the leader has a fault for which it has to make way
-   * @param announced whether the status announces a wait for a code, or a pause between logins
-   */
-  record Span(
-      Instant from,
-      Instant until,
-      Weather weather,
-      boolean struck,
-      boolean lame,
-      boolean announced) {
-    Duration length() {
-      return Duration.between(from, until);
-    }
-  }
-
-  /**
-   * One program's time without trading.
-   *
-   * @param counted since the last fault, in fair weather, without announced waits
-   */
+  /** A time without orders, of which only a part may count. */
   record Gap(Instant from, Duration counted, Duration limit) {
+    /** The one that came closest to its limit, or went furthest beyond it. */
+    static Optional<Gap> worst(Collection<Gap> gaps) {
+      return gaps.stream().min(Comparator.comparing(gap -> gap.limit().minus(gap.counted())));
+    }
+
     boolean isTooLong() {
       return counted.compareTo(limit) > 0;
     }
-
-    private Duration spare() {
-      return limit.minus(counted);
-    }
   }
 
-  /** The gap that came closest to its limit, or went furthest beyond it. */
+  /** A gap counts from the last setback, without halts, pauses and waits. */
   Optional<Gap> worst() {
-    return trades.stream()
-        .flatMap(program -> gaps(program).stream())
-        .min(Comparator.comparing(Gap::spare));
-  }
-
-  private List<Gap> gaps(ImmutableSortedSet<Instant> program) {
-    ImmutableList.Builder<Gap> gaps = ImmutableList.builder();
+    List<Gap> gaps = new ArrayList<>();
+    Instant from = Instant.EPOCH;
     Duration counted = Duration.ZERO;
+    Duration waited = Duration.ZERO;
     boolean lame = false;
     for (Span span : spans) {
-      Instant last = Optional.ofNullable(program.floor(span.until())).orElse(Instant.EPOCH);
-      if (last.isAfter(span.from())) {
+      lame = span.gate() != Span.Gate.OPEN && (lame || span.lame());
+      if (span.gate() == Span.Gate.OPEN || span.isSetback()) {
+        from = span.until();
         counted = Duration.ZERO;
-        lame = false;
-        continue;
-      }
-      lame |= span.lame();
-      if (span.struck() || span.weather() == Weather.OUTAGE || span.weather() == Weather.FOUL) {
-        counted = Duration.ZERO;
-      } else if (span.weather() == Weather.FAIR && !span.announced()) {
+        waited = Duration.ZERO;
+      } else if (span.gate() == Span.Gate.WAITING && waited.compareTo(WAITING_MAX) < 0) {
+        waited = waited.plus(span.length());
+      } else if (span.weather() == Span.Weather.FAIR && span.gate() != Span.Gate.PAUSED) {
         counted = counted.plus(span.length());
-        gaps.add(new Gap(last, counted, lame ? GAP_MAX_MAKING_WAY : GAP_MAX));
+        gaps.add(new Gap(from, counted, lame ? GAP_MAX_MAKING_WAY : GAP_MAX));
       }
     }
-    return gaps.build();
+    return Gap.worst(gaps);
   }
 
-  /** Without trading by any program, while IBKR, a quorum and a healthy node were there. */
-  Duration missed() {
-    return withoutTrading(span -> span.weather() == Weather.FAIR);
-  }
-
-  /** How much of the run, which ends then, lies outside the halts and outages so far. */
-  Duration tradingTime(Instant begin, Instant end) {
-    return Duration.between(begin, end)
-        .minus(sum(span -> span.from().isBefore(end) && isClosed(span)));
-  }
-
-  /** How much of that has gone by without trading. */
-  Duration lost(Instant end) {
-    return withoutTrading(span -> span.from().isBefore(end) && !isClosed(span));
-  }
-
-  private static boolean isClosed(Span span) {
-    return span.weather() == Weather.HALT || span.weather() == Weather.OUTAGE;
-  }
-
-  private Duration withoutTrading(Predicate<Span> wanted) {
-    ImmutableSortedSet<Instant> all =
-        ImmutableSortedSet.copyOf(trades.stream().flatMap(Collection::stream).toList());
-    return sum(
-        wanted.and(span -> {
-          Instant before = Optional.ofNullable(all.floor(span.until())).orElse(Instant.EPOCH);
-          Instant after =
-              Optional.ofNullable(all.higher(span.until())).orElse(spans.getLast().until());
-          return Duration.between(before, after).compareTo(PAUSE_MAX) > 0;
-        }));
-  }
-
-  private Duration sum(Predicate<Span> wanted) {
-    return spans.stream().filter(wanted).map(Span::length).reduce(Duration.ZERO, Duration::plus);
+  /** How long the gate was in that state while IBKR, a quorum and a healthy node were there. */
+  Duration time(Span.Gate gate) {
+    return spans.stream()
+        .filter(span -> span.weather() == Span.Weather.FAIR && span.gate() == gate)
+        .map(Span::length)
+        .reduce(Duration.ZERO, Duration::plus);
   }
 }

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -34,6 +36,7 @@ final class PositionChanges {
   /** After this time, every list of positions shows a change. */
   private static final Duration LISTED_AFTER = Duration.ofSeconds(6);
 
+  private static final Duration ASKED_EVERY = Duration.ofSeconds(10);
   private static final int SHARES = 100;
   private static final ObjectNode UNDERLYING = contract(8894, "KO", "STK");
   private static final ObjectNode SPLIT_STOCK = contract(4815747, "NVDA", "STK");
@@ -47,6 +50,7 @@ final class PositionChanges {
     private final ObjectNode contract;
     private final int quantity;
     private final boolean waitsForReport;
+    private Instant due = at.plus(REPORTED_WITHIN);
     private Optional<Instant> reportedAt = Optional.empty();
     private Optional<Instant> firstLogin = Optional.empty();
 
@@ -80,6 +84,8 @@ final class PositionChanges {
   private final Map<String, Long> besidesFills = new TreeMap<>();
   private CompletableFuture<ImmutableSet<String>> asking =
       CompletableFuture.completedFuture(ImmutableSet.of());
+  private final FalseDifferences falseDifferences = new FalseDifferences();
+  private Instant nextAsking = Instant.EPOCH;
   private int planted;
   private int reported;
   private int metByLogin;
@@ -132,10 +138,36 @@ final class PositionChanges {
     }
   }
 
-  /** Fails if an order has passed that had to wait, or if a report is overdue. */
+  /**
+   * Notes a time that has passed. No report is due while the cluster cannot compare.
+   *
+   * @param blind whether a fault keeps IBKR's lists from the leader
+   */
+  void note(Span span, Optional<StatusWatch.Status> leader, boolean blind) {
+    if (span.isSetback() || span.lame() || span.gate() == Span.Gate.PAUSED) {
+      open.forEach(difference -> difference.due = difference.due.plus(span.length()));
+    }
+    leader
+        .filter(StatusWatch.Status::hasSession)
+        .ifPresent(status -> {
+          boolean agrees = status.phase().equals("SERVING") && !status.differs();
+          if (blind || (agrees && books.areFarBehind())) {
+            falseDifferences.hideFills(status.lastLogin());
+          } else if (agrees) {
+            falseDifferences.agreeFor(span.length());
+          }
+        });
+  }
+
+  /** Whether the books have every change. */
+  boolean areAdopted() {
+    return open.isEmpty();
+  }
+
+  /** Fails if an order has passed that had to wait, or if a report is false or overdue. */
   void goOn(Audit audit, Optional<StatusWatch.Status> leader) {
     Instant now = Instant.now();
-    noteReports(leader.filter(StatusWatch.Status::differs).isPresent());
+    noteReports(leader.filter(StatusWatch.Status::differs));
     Optional<Instant> read =
         audit.engine().last("held").map(line -> Instant.ofEpochMilli(line.path("asked").asLong()));
     for (Difference difference : List.copyOf(open)) {
@@ -150,9 +182,9 @@ final class PositionChanges {
       if (read.filter(difference::isAdoptedAt).isPresent()) {
         books.add(difference.contract, difference.quantity);
         open.remove(difference);
+        falseDifferences.adopt(conid(difference.contract));
         timeline.event("the books adopt " + difference);
-      } else if (difference.reportedAt.isEmpty()
-          && now.isAfter(difference.at.plus(REPORTED_WITHIN))) {
+      } else if (difference.reportedAt.isEmpty() && now.isAfter(difference.due)) {
         throw new LabException(
             "The difference %s was not reported within %d minutes"
                 .formatted(difference, REPORTED_WITHIN.toMinutes()));
@@ -175,23 +207,35 @@ final class PositionChanges {
         .formatted(planted, reported, metByLogin);
   }
 
-  /** Only the command line names the instruments, and it is slow, so it runs beside the storm. */
-  private void noteReports(boolean leaderReports) {
-    if (!asking.isDone()) {
-      return;
+  /** Only the command line names all differences, and it is slow, so it runs beside the storm. */
+  private void noteReports(Optional<StatusWatch.Status> reporter) {
+    Set<String> ids = new TreeSet<>();
+    if (asking.isDone()) {
+      ids.addAll(asking.join());
+      asking = CompletableFuture.completedFuture(ImmutableSet.of());
     }
+    reporter.ifPresent(leader -> {
+      ids.addAll(leader.differences());
+      ids.forEach(id -> noteReport(id, leader));
+      if (!leader.namesAllDifferences() && asking.isDone() && Instant.now().isAfter(nextAsking)) {
+        nextAsking = Instant.now().plus(ASKED_EVERY);
+        asking =
+            CompletableFuture.supplyAsync(
+                this::differing, task -> Thread.ofPlatform().daemon().name("status").start(task));
+      }
+    });
+  }
+
+  private void noteReport(String id, StatusWatch.Status leader) {
+    falseDifferences.judge(id, leader.lastLogin());
     for (Difference difference : open) {
-      if (difference.reportedAt.isEmpty() && asking.join().contains(conid(difference.contract))) {
+      if (difference.reportedAt.isEmpty()
+          && FalseDifferences.instrument(id).equals(conid(difference.contract))) {
         difference.reportedAt = Optional.of(Instant.now());
         reported++;
         timeline.event("the status reports " + difference);
       }
     }
-    asking =
-        leaderReports && !areSettled()
-            ? CompletableFuture.supplyAsync(
-                this::differing, task -> Thread.ofPlatform().daemon().name("status").start(task))
-            : CompletableFuture.completedFuture(ImmutableSet.of());
   }
 
   private ImmutableSet<String> differing() {
@@ -199,7 +243,7 @@ final class PositionChanges {
     try {
       return new JsonMapper()
           .readTree(output).findValues("discrepancies").stream()
-              .flatMap(list -> list.findValuesAsText("instrument").stream())
+              .flatMap(list -> list.findValuesAsText("id").stream())
               .collect(ImmutableSet.toImmutableSet());
     } catch (JsonProcessingException _) {
       // No node has answered.
@@ -210,6 +254,7 @@ final class PositionChanges {
   private void differ(Difference difference) {
     change(difference.contract, difference.quantity);
     open.add(difference);
+    falseDifferences.plant(conid(difference.contract));
     planted++;
   }
 

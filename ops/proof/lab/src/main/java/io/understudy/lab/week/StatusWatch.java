@@ -3,6 +3,7 @@ package io.understudy.lab.week;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.base.Splitter;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.process.Probe;
@@ -10,6 +11,7 @@ import io.understudy.lab.process.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +38,7 @@ final class StatusWatch implements AutoCloseable {
 
   /**
    * @param reason the code of {@code why}
+   * @param open whether it has a session, and lets orders pass
    * @param differs whether it reports that positions differ
    * @param lastLogin of any node
    */
@@ -45,25 +48,50 @@ final class StatusWatch implements AutoCloseable {
       long epoch,
       String reason,
       String why,
+      boolean open,
       boolean differs,
       Instant lastLogin) {
+    /** Not a pause "when IBKR is back, or by" a time, which has to end with the outage. */
     private static final Pattern PAUSE =
-        Pattern.compile("(?:next login[^;]* by|waiting to log in until) (\\d{4}-\\S+Z)");
+        Pattern.compile("(?:next login(?! when)[^;]* by|waiting to log in until) (\\d{4}-\\S+Z)");
+
+    private static final Pattern DIFFERENCES =
+        Pattern.compile("differ from the expected ones \\(([^)]+)\\)");
 
     boolean leads() {
       return !phase.equals("STANDBY") && !phase.equals("SELF_FENCING");
     }
 
-    /** A pause counts until the time that it names. */
-    boolean announcesWait(Instant now) {
-      Matcher pause = PAUSE.matcher(why);
-      return reason.equals("CodeStepAwaited")
-          || (pause.find() && now.isBefore(Instant.parse(pause.group(1))));
+    boolean hasSession() {
+      return phase.equals("RECONCILING") || phase.equals("SERVING");
+    }
+
+    /** Whether the daemon or its gateway program is starting. */
+    boolean starts() {
+      return phase.equals("SELF_FENCING")
+          || reason.matches("StartingGateway|GatewayStarting|GatewayRenewed");
+    }
+
+    /** The end of the pause between logins that it announces. */
+    Optional<Instant> pausesUntil() {
+      return PAUSE.matcher(why).results().findFirst().map(pause -> Instant.parse(pause.group(1)));
+    }
+
+    /** The ids of the first differences for which it refuses orders. */
+    List<String> differences() {
+      Matcher ids = DIFFERENCES.matcher(why);
+      return ids.find() ? Splitter.on(", ").splitToList(ids.group(1)) : List.of();
+    }
+
+    boolean namesAllDifferences() {
+      return why.startsWith(differences().size() + " of ");
     }
 
     @Override
     public String toString() {
-      return "%s, %s: %s".formatted(phase, reason, why) + (differs ? " (positions differ)" : "");
+      return "%s, %s: %s".formatted(phase, reason, why)
+          + (open ? " (orders pass)" : "")
+          + (differs ? " (positions differ)" : "");
     }
   }
 
@@ -81,6 +109,11 @@ final class StatusWatch implements AutoCloseable {
     return statuses.values().stream()
         .filter(Status::leads)
         .max(Comparator.comparingLong(Status::epoch));
+  }
+
+  /** Empty if the node does not answer. */
+  Optional<Status> of(String node) {
+    return Optional.ofNullable(statuses.get(node));
   }
 
   /** The first need for an operator that a node has shown. */
@@ -130,6 +163,9 @@ final class StatusWatch implements AutoCloseable {
                   cell.path("epoch").asLong(),
                   cell.path("reason").asText(),
                   cell.path("why").asText(),
+                  cell.path("gate_open").asBoolean()
+                      && cell.path("gateway_authenticated").asBoolean()
+                      && !cell.path("refuses_orders").asBoolean(),
                   cell.path("refuses_orders").asBoolean()
                       || cell.path("verdict").toString().contains(DRIFT),
                   Instant.parse(

@@ -1,8 +1,12 @@
 package io.understudy.lab.week;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.RangeSet;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
@@ -10,10 +14,13 @@ import io.understudy.lab.fault.SupervisedHosts;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import io.understudy.lab.trading.HaltedOrders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,9 +28,12 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +50,10 @@ final class Storm {
   /** Pauses that the status announces are excused, but a run has to end. */
   private static final Duration AFTERMATH_MAX = Duration.ofMinutes(10);
 
-  /** A failure shows so much of the timeline before the last trade. */
-  private static final Duration SHOWN = Duration.ofSeconds(20);
+  /** A failure shows so much of the timeline: the longest gap, and its cause. */
+  private static final Duration SHOWN = Gaps.GAP_MAX_MAKING_WAY.plusSeconds(30);
+
+  private static final int PROGRAM_LINES_SHOWN = 12;
 
   private final LabCluster cluster;
   private final SimulatedBroker broker;
@@ -56,7 +68,10 @@ final class Storm {
   private final Random random;
   private final Instant end;
   private final Deque<Blow> blows;
-  private final List<Gaps.Span> spans = new ArrayList<>();
+  private final int seed;
+  private final Pauses pauses;
+  private final List<Span> spans = new ArrayList<>();
+  private final List<Instant> lostAnswers = new ArrayList<>();
   private Optional<Halt> halt = Optional.empty();
   private Instant nextLostAnswer;
   private Instant nextBooking = Instant.EPOCH;
@@ -81,6 +96,11 @@ final class Storm {
     this.market = new Market(broker, plan.seed(), Market.Flow.BUSY);
     this.haltedOrders = new HaltedOrders(cluster);
     this.random = new Random(plan.seed());
+    this.seed = plan.seed();
+    this.pauses =
+        new Pauses(
+            cluster.settings().drivers().getFirst(),
+            () -> cluster.nodes().stream().flatMap(Storm::logOf));
     this.end = timeline.begin().plus(plan.length());
     this.blows = new ArrayDeque<>(plan.blows());
     this.nextLostAnswer = timeline.begin().plusSeconds(LOST_ANSWER_SECONDS_MAX / 2);
@@ -108,17 +128,30 @@ final class Storm {
             .runAndReport(alerts, narrator);
       }
     }
+    // A clean stop would hand over, or wait for a host that is cut off. Only a failure needs it,
+    // for its journals.
+    hosts.close();
+    cluster.nodes().forEach(LabNode::kill);
   }
 
   private void runAndReport(Alerts alerts, Narrator narrator) {
     try {
       run();
-    } catch (LabException e) {
+    } catch (RuntimeException e) {
+      LabException failure =
+          e instanceof LabException known
+              ? known
+              : new LabException(Throwables.getStackTraceAsString(e), e);
       if (!cluster.processes().interrupted()) {
-        explain(narrator);
-        report(alerts, narrator);
+        timeline.event("failed: " + failure.getMessage());
+        try {
+          explain(narrator);
+          report(alerts, narrator);
+        } catch (RuntimeException also) {
+          narrator.say("The report is incomplete: " + also);
+        }
       }
-      throw e;
+      throw failure;
     }
     report(alerts, narrator);
   }
@@ -129,7 +162,10 @@ final class Storm {
     }
     Instant over = Instant.now();
     timeline.event("no more faults");
-    while (halt.isPresent() || !changes.areSettled() || !allTrade(programs, over)) {
+    while (halt.isPresent()
+        || !changes.areSettled()
+        || spans.getLast().gate() != Span.Gate.OPEN
+        || !allTrade(programs, over)) {
       if (Instant.now().isAfter(over.plus(AFTERMATH_MAX))) {
         throw new LabException(
             "Trading has not resumed %d minutes after the storm"
@@ -139,15 +175,11 @@ final class Storm {
     }
     judge();
     compareViews();
-    // Last, so that it hides no broken promise.
-    Gaps gaps = gaps();
-    if (gaps.lost(end).multipliedBy(2).compareTo(gaps.tradingTime(timeline.begin(), end)) > 0) {
-      throw new LabException("Orders pass for less than half of the run; all else holds");
-    }
   }
 
   private void step() {
-    boolean struck = dealDueBlows();
+    Span.Hit hit = dealDueBlows();
+    note(hit);
     damage.goOn();
     halt =
         halt.filter(running ->
@@ -161,13 +193,14 @@ final class Storm {
     if (now.isAfter(nextLostAnswer) && now.isBefore(end)) {
       nextLostAnswer = now.plusSeconds(random.nextInt(10, LOST_ANSWER_SECONDS_MAX));
       damage.loseAnswer(random.nextBoolean());
+      lostAnswers.add(now);
+      timeline.status("lab", "orders lost answer " + lostAnswers.size());
     }
-    if (now.isAfter(nextJudgement) && !spans.isEmpty()) {
+    if (now.isAfter(nextJudgement)) {
       judge();
       nextJudgement = now.plus(JUDGED_EVERY);
     }
     Waiting.pause(POLL_PAUSE);
-    note(struck);
   }
 
   /** The broker is read first: the programs have noted whatever it had by then. */
@@ -178,14 +211,14 @@ final class Storm {
     changes.goOn(audit, leader);
     books.follow(audit);
     leader
-        .filter(status -> status.phase().equals("SERVING"))
+        .filter(StatusWatch.Status::hasSession)
         .ifPresent(
             status -> books.deliverTo(cluster.expectedPositions(cluster.node(status.node()))));
   }
 
   /** A halt waits for the end of the one before it, and holds nothing else up. */
-  private boolean dealDueBlows() {
-    boolean struck = false;
+  private Span.Hit dealDueBlows() {
+    Span.Hit hit = Span.Hit.NONE;
     for (Blow blow : List.copyOf(blows)) {
       if (Instant.now().isBefore(timeline.begin().plus(blow.at()))) {
         break;
@@ -194,7 +227,7 @@ final class Storm {
         changes.deal(blow.kind());
         blows.remove(blow);
       } else if (blow.kind() != Blow.Kind.HALT) {
-        struck |= damage.deal(blow);
+        hit = Comparators.max(hit, damage.deal(blow));
         blows.remove(blow);
       } else if (halt.isEmpty()) {
         halt = Optional.of(new Halt(cluster.commandLine(), timeline, blow.lasts().orElseThrow()));
@@ -203,21 +236,59 @@ final class Storm {
         blows.remove(blow);
       }
     }
-    return struck;
+    return hit;
   }
 
-  private void note(boolean struck) {
-    Instant now = Instant.now();
-    Gaps.Weather weather = damage.weather();
+  private void note(Span.Hit hit) {
+    Span.Weather weather = damage.weather();
     boolean halted = halt.filter(Halt::isInForce).isPresent();
-    spans.add(
-        new Gaps.Span(
+    Optional<StatusWatch.Status> leader = watch.leader();
+    Optional<StatusWatch.Status> blind = leader.filter(status -> damage.blinds(status.node()));
+    boolean hangs =
+        damage.isLeaderLame() && blind.filter(StatusWatch.Status::hasSession).isPresent();
+    Span span =
+        new Span(
             spans.isEmpty() ? timeline.begin() : spans.getLast().until(),
-            now,
-            halted && weather != Gaps.Weather.OUTAGE ? Gaps.Weather.HALT : weather,
-            struck || weather == Gaps.Weather.FOUL,
-            damage.isLeaderLame(),
-            watch.leader().filter(leader -> leader.announcesWait(now)).isPresent()));
+            Instant.now(),
+            halted && weather != Span.Weather.OUTAGE ? Span.Weather.HALT : weather,
+            leader
+                .map(this::gate)
+                .orElseGet(() -> damage.areAllStarting() ? Span.Gate.WAITING : Span.Gate.SHUT),
+            weather == Span.Weather.FOUL
+                ? Span.Hit.LEADER
+                : Comparators.max(hit, hangs ? Span.Hit.PROGRAMS : Span.Hit.NONE),
+            damage.isLeaderLame());
+    spans.add(span);
+    changes.note(span, leader, blind.isPresent());
+    timeline.status("judge", "weather %s, gate %s".formatted(span.weather(), span.gate()));
+  }
+
+  private Span.Gate gate(StatusWatch.Status leader) {
+    Instant now = Instant.now();
+    Optional<Instant> pause = leader.pausesUntil().filter(now::isBefore);
+    if (pause.isPresent()) {
+      Span.Gate gate = pauses.judge(leader.reason(), pause.get(), now);
+      if (pause.get().isAfter(end.plus(AFTERMATH_MAX))) {
+        throw new LabException("So many logins have failed that trading cannot resume: " + leader);
+      }
+      return gate;
+    }
+    if (leader.open() && !damage.blinds(leader.node())) {
+      return Span.Gate.OPEN;
+    }
+    boolean awaitsBooks = !leader.differences().isEmpty() && !changes.areAdopted();
+    return leader.starts() || leader.reason().equals("CodeStepAwaited") || awaitsBooks
+        ? Span.Gate.WAITING
+        : Span.Gate.SHUT;
+  }
+
+  /** The last line may end in the middle of a character. */
+  private static Stream<String> logOf(LabNode node) {
+    try {
+      return Files.readString(node.daemon().log(), StandardCharsets.ISO_8859_1).lines();
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + node.daemon().log(), e);
+    }
   }
 
   private void judge() {
@@ -232,18 +303,33 @@ final class Storm {
     Trading.expectNone(audit().ofOrders());
     haltedOrders.expectNoneAtBroker();
     Trading.checkLogins(broker);
-    gaps()
-        .worst()
-        .filter(Gaps.Gap::isTooLong)
-        .ifPresent(gap -> {
-          throw new LabException("A gap is too long: " + words(gap));
+    worstGaps()
+        .forEach((what, gap) -> {
+          if (gap.isTooLong()) {
+            throw new LabException("A gap %s is too long: %s".formatted(what, words(gap)));
+          }
         });
+  }
+
+  /** By words that complete "a gap". */
+  private Map<String, Gaps.Gap> worstGaps() {
+    Map<String, Gaps.Gap> worst = new LinkedHashMap<>();
+    new Gaps(spans).worst().ifPresent(gap -> worst.put("at the gate", gap));
+    programGaps()
+        .forEach((name, gaps) -> {
+          Gaps.Gap.worst(gaps.afterOpenings())
+              .ifPresent(gap -> worst.put("of " + name + " after an undisturbed opening", gap));
+          gaps.longest().ifPresent(gap -> worst.put("of " + name + " at an open gate", gap));
+        });
+    return worst;
   }
 
   private void noteProgram(JsonNode line) {
     timeline.status(
         "program " + line.path("program"),
-        line.has("why") ? "does not trade" : "trades through " + line.path("node").asText());
+        line.has("why")
+            ? "does not trade: " + line.path("why").asText()
+            : "trades through " + line.path("node").asText());
   }
 
   /** The broker is read first: the programs have noted whatever it had by then. */
@@ -288,31 +374,40 @@ final class Storm {
   }
 
   private void explain(Narrator narrator) {
-    Instant lastTrade =
-        programs.logs().stream()
-            .map(log -> log.trades().getLast())
-            .sorted()
-            .findFirst()
-            .orElseThrow();
     narrator.chapter("Before the failure");
-    timeline.since(lastTrade.minus(SHOWN)).forEach(narrator::say);
-    programs
-        .logs()
-        .forEach(log -> log.last("lost").map(JsonNode::toString).ifPresent(narrator::say));
+    timeline.since(Instant.now().minus(SHOWN)).forEach(narrator::say);
+    narrator.say("The whole timeline is in " + writeTimeline());
+    narrator.command(cluster.commandLine().run(Waiting.PATIENCE, "status"));
+    PrivateFiles.write(
+        cluster.directory().resolve("broker-book.json"), broker.book(LabCluster.USER).toString());
+    for (EngineLog log : programs.logs()) {
+      List<JsonNode> lines =
+          log.of("connected", "lost", "sent", "refused", "placed", "changed", "cancelled");
+      lines.stream()
+          .skip(Math.max(0, lines.size() - PROGRAM_LINES_SHOWN))
+          .forEach(line -> narrator.say(timeline.clock(EngineLog.at(line)) + "  " + line));
+    }
   }
 
   private void report(Alerts alerts, Narrator narrator) {
-    Gaps gaps = gaps();
-    Instant until = Instant.now().isBefore(end) ? Instant.now() : end;
-    Duration open = gaps.tradingTime(timeline.begin(), until);
+    Gaps gaps = new Gaps(spans);
     narrator.chapter("Figures");
     narrator.say(
-        "Without trading while IBKR, a quorum and a healthy node were there: %d s"
-            .formatted(gaps.missed().toSeconds()));
+        "While IBKR, a quorum and a healthy node were there, the gate was: "
+            + Stream.of(Span.Gate.values())
+                .map(gate ->
+                    "%s %d s"
+                        .formatted(Ascii.toLowerCase(gate.name()), gaps.time(gate).toSeconds()))
+                .collect(Collectors.joining(", ")));
+    programGaps()
+        .forEach((name, own) ->
+            narrator.say(
+                "Outside halts and outages, %s traded for %d %% of the time"
+                    .formatted(name, own.share())));
+    worstGaps().forEach((what, gap) -> narrator.say("The worst gap " + what + ": " + words(gap)));
     narrator.say(
-        "Outside halts and outages, orders passed for %d of %d s"
-            .formatted(open.minus(gaps.lost(until)).toSeconds(), open.toSeconds()));
-    gaps.worst().ifPresent(gap -> narrator.say("The worst gap: " + words(gap)));
+        "The machine's load in the last minute: %.1f"
+            .formatted(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()));
     narrator.say("Orders that the lab itself sent during halts: " + haltedOrders.count());
     narrator.say(changes.summary());
     ImmutableList<String> critical = alerts.critical();
@@ -325,7 +420,9 @@ final class Storm {
     Path file =
         Installation.find()
             .root()
-            .resolve("target/lab/storm-" + cluster.settings().drivers().getFirst() + ".txt");
+            .resolve(
+                "target/lab/storm-%s-%d.txt"
+                    .formatted(cluster.settings().drivers().getFirst(), seed));
     try {
       Files.createDirectories(file.getParent());
       return Files.write(file, timeline.since(Instant.EPOCH));
@@ -340,12 +437,19 @@ final class Storm {
             timeline.clock(gap.from()).strip(), gap.counted().toSeconds(), gap.limit().toSeconds());
   }
 
-  private Gaps gaps() {
-    return new Gaps(
-        ImmutableList.copyOf(spans),
-        programs.logs().stream()
-            .map(log -> ImmutableSortedSet.copyOf(log.trades()))
-            .collect(ImmutableList.toImmutableList()));
+  private Map<String, ProgramGaps> programGaps() {
+    RangeSet<Instant> losses = ProgramGaps.losses(lostAnswers, programs.log().trades());
+    Map<String, ProgramGaps> gaps = new LinkedHashMap<>();
+    for (EngineLog log : programs.logs()) {
+      gaps.put(
+          "program " + (gaps.size() + 1),
+          new ProgramGaps(
+              spans,
+              ImmutableSortedSet.copyOf(log.of("sent").stream().map(EngineLog::at).toList()),
+              ImmutableSortedSet.copyOf(log.trades()),
+              losses));
+    }
+    return gaps;
   }
 
   /** The programs are read first: the broker has whatever it had confirmed by then. */

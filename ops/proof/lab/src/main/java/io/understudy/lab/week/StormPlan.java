@@ -23,6 +23,7 @@ import static io.understudy.lab.week.Blow.Victim.STANDBY;
 import static io.understudy.lab.week.Blow.Victim.WITNESS;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.lab.cluster.Driver;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,21 +37,24 @@ import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
- * The blows of a storm, which follow from its seed and its length alone.
+ * The blows of a storm, which follow from its seed, its length and its driver.
  *
  * <p>It begins with a halt. Then come <em>squalls</em>: a fault that stops the trading, and others
  * that hit the recovery. Each has a cost, the time that a cluster which keeps its rules needs for
- * it. The next squall comes after twice that time, so that such a cluster can trade for half of the
- * run. Between them fall halts, and faults of the standby and the witness. The last squall is never
- * mended. Positions change at any time.
+ * it. The next squall comes 30 s after that, so that the programs can show that they trade. Between
+ * them fall halts, and faults of the standby and the witness. The last squall is never mended.
+ * Positions change at any time.
  */
 record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
-  static StormPlan of(int seed, Duration length) {
-    return new StormPlan(seed, length, new Draft(seed, (int) length.toSeconds()).blows());
+  static StormPlan of(int seed, Duration length, Driver driver) {
+    return new StormPlan(
+        seed, length, new Draft(seed, (int) length.toSeconds(), driver == Driver.EXTERNAL).blows());
   }
 
   private enum Pattern {
+    TAKEOVER_ALONE,
     TAKEOVER_HIT,
+    LEADER_WITHOUT_LISTS,
     LEADER_CUT_FROM_IBKR,
     COMPETITION,
     LAME_SUCCESSOR
@@ -85,7 +89,15 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
   /** All times are in seconds. */
   private static final class Draft {
     private static final int TAKEOVER = 20;
+    private static final int CALM = 30;
     private static final int FIRST_LOGIN_PAUSE = 90;
+    private static final int SECOND_LOGIN_PAUSE = 270;
+
+    /** The probe may miss a shorter outage of either kind. */
+    private static final int SURELY_SEEN = 35;
+
+    /** The user's tool still logs in if its login page is odd for so long. */
+    private static final int TOOL_WAITS = 30;
 
     /** A host that is back needs this long to vote again. */
     private static final int RETURN = 15;
@@ -95,13 +107,18 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
 
     private final Random random;
     private final int length;
+
+    /** A second failed start of the user's own tool costs 45 minutes, so the plan avoids it. */
+    private final boolean byTool;
+
     private final List<Blow> blows = new ArrayList<>();
     private final Deck<Pattern> patterns;
     private final Deck<Blow.Kind> takeovers;
     private final Deck<Blow.Kind> outages;
     private final Deck<Blow.Kind> lamings;
 
-    Draft(int seed, int length) {
+    Draft(int seed, int length, boolean byTool) {
+      this.byTool = byTool;
       // The first numbers of Random hardly differ between neighbouring seeds.
       this.random = new Random(new SplittableRandom(seed).nextLong());
       this.length = length;
@@ -140,11 +157,14 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
       int left = time;
       int outageCount = 2 * length / ROUND;
       for (int i = 0; i < outageCount + Pattern.values().length * (1 + length / ROUND); i++) {
-        Squall squall = i < outageCount ? outage() : squall(patterns.next());
+        Squall squall = i < outageCount ? outage(left) : squall(patterns.next());
         if (squall.seconds() <= left) {
           chosen.add(squall);
           left -= squall.seconds();
         }
+      }
+      for (; left >= TAKEOVER + CALM; left -= TAKEOVER + CALM) {
+        chosen.add(squall(Pattern.TAKEOVER_ALONE));
       }
       Collections.shuffle(chosen, random);
       return chosen;
@@ -154,28 +174,45 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
      * It begins in a takeover, or one begins in it. If it is unseen, the first login fails, and the
      * pause after that runs from the login's beginning.
      */
-    private Squall outage() {
+    private Squall outage(int timeLeft) {
       Blow.Kind kind = outages.next();
+      if (kind == UNSEEN_OUTAGE && !byTool && random.nextBoolean()) {
+        Squall squall = longOutage();
+        if (squall.seconds() <= timeLeft) {
+          return squall;
+        }
+      }
       int lasts = between(10, 75);
       int begins = between(0, 8);
-      int cost = begins + TAKEOVER + (kind == OUTAGE ? 0 : FIRST_LOGIN_PAUSE - lasts);
-      return new Squall(
-          ImmutableList.of(
-              timed(begins, kind, ALL, lasts),
-              takeover(random.nextBoolean() ? 0 : begins + between(1, lasts / 2))),
-          lasts + 2 * cost);
+      int struck = random.nextBoolean() ? 0 : begins + between(1, lasts / 2);
+      boolean seen = kind == OUTAGE && lasts >= SURELY_SEEN && !byTool;
+      int login = seen ? begins + lasts : Math.max(begins, struck) + FIRST_LOGIN_PAUSE;
+      return costing(login + TAKEOVER, timed(begins, kind, ALL, lasts), takeover(struck));
+    }
+
+    /** The second login fails too. */
+    private Squall longOutage() {
+      return costing(
+          FIRST_LOGIN_PAUSE + SECOND_LOGIN_PAUSE + TAKEOVER,
+          timed(0, UNSEEN_OUTAGE, ALL, FIRST_LOGIN_PAUSE + between(45, 70)),
+          timed(1, KILL, LEADER, 0));
     }
 
     private Squall squall(Pattern pattern) {
       int lasts = between(20, 45);
       return switch (pattern) {
+        case TAKEOVER_ALONE -> costing(TAKEOVER, takeover(0));
+        case LEADER_WITHOUT_LISTS -> costing(lasts, timed(0, NO_LISTS, LEADER, lasts));
         case TAKEOVER_HIT -> takeoverHit(between(3, 12));
         case LEADER_CUT_FROM_IBKR ->
             costing(lasts + TAKEOVER, timed(0, CUT_FROM_IBKR, LEADER, lasts + between(0, 20)));
         case COMPETITION ->
             costing(lasts + TAKEOVER, timed(0, COMPETING_SESSION, ALL, lasts - between(5, 10)));
         case LAME_SUCCESSOR ->
-            costing(lasts + TAKEOVER, timed(0, lamings.next(), STANDBY, lasts), takeover(2));
+            costing(
+                lasts + TAKEOVER,
+                timed(0, lamings.next(), STANDBY, byTool ? Math.min(lasts, TOOL_WAITS) : lasts),
+                takeover(2));
       };
     }
 
@@ -258,7 +295,7 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
     }
 
     private static Squall costing(int cost, Blow... blows) {
-      return new Squall(ImmutableList.copyOf(blows), 2 * cost);
+      return new Squall(ImmutableList.copyOf(blows), cost + CALM);
     }
 
     private static Blow timed(int at, Blow.Kind kind, Blow.Victim victim, int lasts) {

@@ -100,7 +100,7 @@ public final class Week implements Callable<Integer> {
       out.printf("A week with %s, seed %d: %s%n", driver, seed, events);
       return onCluster((cluster, hosts) -> live(events, cluster, hosts));
     }
-    StormPlan plan = StormPlan.of(seed, Duration.ofMinutes(minutes));
+    StormPlan plan = StormPlan.of(seed, Duration.ofMinutes(minutes), driver);
     out.printf("A storm of %d minutes with %s, seed %d:%n", minutes, driver, seed);
     plan.blows().forEach(blow -> narrator.say(blow.toString()));
     return planOnly ? 0 : onCluster((cluster, hosts) -> Storm.blow(plan, cluster, hosts, narrator));

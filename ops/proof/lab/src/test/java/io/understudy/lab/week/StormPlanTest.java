@@ -2,6 +2,7 @@ package io.understudy.lab.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.lab.cluster.Driver;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,7 +13,8 @@ final class StormPlanTest {
 
   @Test
   void theSeedAloneDecidesTheBlows() {
-    assertThat(StormPlan.of(7, TEN_MINUTES)).isEqualTo(StormPlan.of(7, TEN_MINUTES));
+    assertThat(StormPlan.of(7, TEN_MINUTES, Driver.WEB_API))
+        .isEqualTo(StormPlan.of(7, TEN_MINUTES, Driver.WEB_API));
     assertThat(plans(10).map(StormPlan::blows)).doesNotHaveDuplicates();
   }
 
@@ -69,7 +71,11 @@ final class StormPlanTest {
   }
 
   private static Stream<StormPlan> plans(int minutes) {
+    return plans(minutes, Driver.IB_GATEWAY);
+  }
+
+  private static Stream<StormPlan> plans(int minutes, Driver driver) {
     return IntStream.range(0, 500)
-        .mapToObj(seed -> StormPlan.of(seed, Duration.ofMinutes(minutes)));
+        .mapToObj(seed -> StormPlan.of(seed, Duration.ofMinutes(minutes), driver));
   }
 }
