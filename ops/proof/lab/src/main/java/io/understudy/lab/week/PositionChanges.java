@@ -86,6 +86,7 @@ final class PositionChanges {
       CompletableFuture.completedFuture(ImmutableSet.of());
   private final FalseDifferences falseDifferences = new FalseDifferences();
   private Instant nextAsking = Instant.EPOCH;
+  private Duration refused = Duration.ZERO;
   private int planted;
   private int reported;
   private int metByLogin;
@@ -144,6 +145,8 @@ final class PositionChanges {
    * @param blind whether a fault keeps IBKR's lists from the leader
    */
   void note(Span span, Optional<StatusWatch.Status> leader, boolean blind) {
+    boolean refuses = leader.filter(status -> status.open() && status.refuses()).isPresent();
+    refused = refuses && !open.isEmpty() ? refused.plus(span.length()) : Duration.ZERO;
     if (span.isSetback() || span.lame() || span.gate() == Span.Gate.PAUSED) {
       open.forEach(difference -> difference.due = difference.due.plus(span.length()));
     }
@@ -159,9 +162,9 @@ final class PositionChanges {
         });
   }
 
-  /** Whether the books have every change. */
-  boolean areAdopted() {
-    return open.isEmpty();
+  /** Whether orders are rightly refused, and the programs still have time to correct the books. */
+  boolean awaitBooks() {
+    return refused.isPositive() && refused.compareTo(ProgramGaps.AFTER_OPENING_MAX) < 0;
   }
 
   /** Fails if an order has passed that had to wait, or if a report is false or overdue. */

@@ -38,7 +38,8 @@ final class StatusWatch implements AutoCloseable {
 
   /**
    * @param reason the code of {@code why}
-   * @param open whether it has a session, and lets orders pass
+   * @param open whether it has a session and an open gate
+   * @param refuses whether it refuses orders because positions differ
    * @param differs whether it reports that positions differ
    * @param lastLogin of any node
    */
@@ -49,6 +50,7 @@ final class StatusWatch implements AutoCloseable {
       String reason,
       String why,
       boolean open,
+      boolean refuses,
       boolean differs,
       Instant lastLogin) {
     /** Not a pause "when IBKR is back, or by" a time, which has to end with the outage. */
@@ -90,7 +92,7 @@ final class StatusWatch implements AutoCloseable {
     @Override
     public String toString() {
       return "%s, %s: %s".formatted(phase, reason, why)
-          + (open ? " (orders pass)" : "")
+          + (open ? " (gate open)" : "")
           + (differs ? " (positions differ)" : "");
     }
   }
@@ -164,8 +166,8 @@ final class StatusWatch implements AutoCloseable {
                   cell.path("reason").asText(),
                   cell.path("why").asText(),
                   cell.path("gate_open").asBoolean()
-                      && cell.path("gateway_authenticated").asBoolean()
-                      && !cell.path("refuses_orders").asBoolean(),
+                      && cell.path("gateway_authenticated").asBoolean(),
+                  cell.path("refuses_orders").asBoolean(),
                   cell.path("refuses_orders").asBoolean()
                       || cell.path("verdict").toString().contains(DRIFT),
                   Instant.parse(

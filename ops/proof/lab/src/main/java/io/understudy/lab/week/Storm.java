@@ -273,11 +273,11 @@ final class Storm {
       }
       return gate;
     }
-    if (leader.open() && !damage.blinds(leader.node())) {
+    if (leader.open() && !leader.refuses() && !damage.blinds(leader.node())) {
       return Span.Gate.OPEN;
     }
-    boolean awaitsBooks = !leader.differences().isEmpty() && !changes.areAdopted();
-    return leader.starts() || leader.reason().equals("CodeStepAwaited") || awaitsBooks
+
+    return leader.starts() || leader.reason().equals("CodeStepAwaited") || changes.awaitBooks()
         ? Span.Gate.WAITING
         : Span.Gate.SHUT;
   }

@@ -3,7 +3,12 @@ package io.understudy.lab.week;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.understudy.lab.cluster.Driver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,10 +61,53 @@ final class StormPlanTest {
 
   @Test
   void halfOfTheOutagesAreUnseen() {
-    assertThat(plans(10))
+    assertThat(plans(10).filter(plan -> !outlastsSecondLogin(plan)))
         .allSatisfy(plan ->
             assertThat(plan.blows().stream().map(Blow::kind).filter(Blow.Kind::isOutage))
                 .containsExactlyInAnyOrder(Blow.Kind.OUTAGE, Blow.Kind.UNSEEN_OUTAGE));
+  }
+
+  @Test
+  void someUnseenOutagesOutlastTheSecondLoginButNotThatOfATool() {
+    assertThat(plans(10).filter(StormPlanTest::outlastsSecondLogin).count()).isBetween(100L, 250L);
+    assertThat(plans(10, Driver.EXTERNAL)).noneMatch(StormPlanTest::outlastsSecondLogin);
+  }
+
+  @Test
+  void noListsHitsLeaderAndStandby() {
+    assertThat(
+            plans(5)
+                .flatMap(StormPlanTest::faultsAndHalts)
+                .filter(blow -> blow.kind() == Blow.Kind.NO_LISTS)
+                .map(Blow::victim))
+        .containsOnly(Blow.Victim.LEADER, Blow.Victim.STANDBY);
+  }
+
+  @Test
+  void thePlanOfCiHasThreeTakeoversOutsideOutagesAndHalts() throws IOException {
+    Matcher command =
+        Pattern.compile("--storm --driver web-api --seed (\\d+) --minutes 5\n")
+            .matcher(Files.readString(Path.of("../../test")));
+    assertThat(command.find()).isTrue();
+    StormPlan plan =
+        StormPlan.of(Integer.parseInt(command.group(1)), Duration.ofMinutes(5), Driver.WEB_API);
+
+    assertThat(plan.blows())
+        .filteredOn(blow -> blow.victim() == Blow.Victim.LEADER && hasHalfAMinuteAlone(blow, plan))
+        .extracting(Blow::kind)
+        .containsExactlyInAnyOrder(Blow.Kind.LOST_HOST, Blow.Kind.KILL, Blow.Kind.CUT_LINE);
+  }
+
+  private static boolean hasHalfAMinuteAlone(Blow blow, StormPlan plan) {
+    return faultsAndHalts(plan)
+        .filter(other -> !other.equals(blow) && other.at().compareTo(blow.at().plusSeconds(30)) < 0)
+        .allMatch(other -> other.end().orElse(plan.length()).compareTo(blow.at()) < 0);
+  }
+
+  private static boolean outlastsSecondLogin(StormPlan plan) {
+    return plan.blows().stream()
+        .anyMatch(blow ->
+            blow.kind() == Blow.Kind.UNSEEN_OUTAGE && blow.lasts().orElseThrow().toSeconds() > 120);
   }
 
   private static Stream<Blow> faultsAndHalts(StormPlan plan) {
