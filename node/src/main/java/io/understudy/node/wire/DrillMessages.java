@@ -5,18 +5,15 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.understudy.node.core.drill.Drill;
-import io.understudy.node.core.drill.DrillKind;
 import io.understudy.node.core.drill.DrillMark;
 import io.understudy.node.core.drill.DrillMeasurement;
 import io.understudy.node.core.drill.DrillPlan;
 import io.understudy.node.core.drill.DrillSight;
-import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.PreflightCheck;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -42,7 +39,7 @@ public final class DrillMessages {
             .setReason(drill.reason())
             .setStartedAt(WireTimes.timestamp(drill.startedAt()))
             .setDeadline(WireTimes.timestamp(drill.deadline()))
-            .setStage(stage(drill.stage()))
+            .setStage(WireEnum.DRILL_STAGE.message(drill.stage()))
             .setSentence(drill.sentence())
             .setOrigin(drill.origin().value())
             .setOriginInstance(drill.originInstance().value())
@@ -59,7 +56,7 @@ public final class DrillMessages {
   private static io.understudy.v1.DrillPlan plan(DrillPlan plan) {
     io.understudy.v1.DrillPlan.Builder message =
         io.understudy.v1.DrillPlan.newBuilder()
-            .setKind(kind(plan.kind()))
+            .setKind(WireEnum.DRILL_KIND.message(plan.kind()))
             .setTarget(plan.target().map(NodeId::value).orElse(""))
             .setFallBack(plan.fallBack())
             .addAllOverrule(plan.overrule());
@@ -112,29 +109,6 @@ public final class DrillMessages {
         .build();
   }
 
-  private static io.understudy.v1.DrillKind kind(DrillKind kind) {
-    return switch (kind) {
-      case SWITCHOVER -> io.understudy.v1.DrillKind.DRILL_KIND_SWITCHOVER;
-      case CRASH -> io.understudy.v1.DrillKind.DRILL_KIND_CRASH;
-      case PARTITION -> io.understudy.v1.DrillKind.DRILL_KIND_PARTITION;
-      case GATEWAY_CRASH -> io.understudy.v1.DrillKind.DRILL_KIND_GATEWAY_CRASH;
-      case LOGIN_ONLY -> io.understudy.v1.DrillKind.DRILL_KIND_LOGIN_ONLY;
-    };
-  }
-
-  private static io.understudy.v1.DrillStage stage(DrillStage stage) {
-    return switch (stage) {
-      case ACCEPTED -> io.understudy.v1.DrillStage.DRILL_STAGE_ACCEPTED;
-      case FAULT -> io.understudy.v1.DrillStage.DRILL_STAGE_FAULT;
-      case RECOVERED -> io.understudy.v1.DrillStage.DRILL_STAGE_RECOVERED;
-      case FALLING_BACK -> io.understudy.v1.DrillStage.DRILL_STAGE_FALLING_BACK;
-      case ABORTING -> io.understudy.v1.DrillStage.DRILL_STAGE_ABORTING;
-      case PASSED -> io.understudy.v1.DrillStage.DRILL_STAGE_PASSED;
-      case FAILED -> io.understudy.v1.DrillStage.DRILL_STAGE_FAILED;
-      case ABORTED -> io.understudy.v1.DrillStage.DRILL_STAGE_ABORTED;
-    };
-  }
-
   // ---- from messages
 
   static Drill drill(io.understudy.v1.Drill message) {
@@ -147,10 +121,8 @@ public final class DrillMessages {
         message.getReason(),
         WireTimes.instant(message.getStartedAt()),
         WireTimes.instant(message.getDeadline()),
-        message.hasEndedAt()
-            ? Optional.of(WireTimes.instant(message.getEndedAt()))
-            : Optional.empty(),
-        stage(message.getStage()),
+        WireTimes.instantIf(message.hasEndedAt(), message.getEndedAt()),
+        known(WireEnum.DRILL_STAGE.read(message.getStage()), "stage of a drill"),
         message.getSentence(),
         new NodeId(message.getOrigin()),
         new InstanceId(message.getOriginInstance()),
@@ -170,15 +142,13 @@ public final class DrillMessages {
   /** As an operator asks for it. */
   public static DrillPlan plan(io.understudy.v1.DrillPlan message) {
     return new DrillPlan(
-        kind(message.getKind()),
+        known(WireEnum.DRILL_KIND.read(message.getKind()), "kind of drill"),
         message.getTarget().isEmpty()
             ? Optional.empty()
             : Optional.of(new NodeId(message.getTarget())),
         message.getFallBack(),
-        message.hasRto() ? Optional.of(WireTimes.duration(message.getRto())) : Optional.empty(),
-        message.hasTimeout()
-            ? Optional.of(WireTimes.duration(message.getTimeout()))
-            : Optional.empty(),
+        WireTimes.durationIf(message.hasRto(), message.getRto()),
+        WireTimes.durationIf(message.hasTimeout(), message.getTimeout()),
         ImmutableList.copyOf(message.getOverruleList()));
   }
 
@@ -207,38 +177,14 @@ public final class DrillMessages {
         message.getClient(),
         WireTimes.duration(message.getProbeInterval()),
         WireTimes.duration(message.getOutage()),
-        message.hasFallBackOutage()
-            ? Optional.<Duration>of(WireTimes.duration(message.getFallBackOutage()))
-            : Optional.empty(),
+        WireTimes.durationIf(message.hasFallBackOutage(), message.getFallBackOutage()),
         message.getProbes(),
         message.getAnswered(),
         message.getDoubled());
   }
 
-  private static DrillKind kind(io.understudy.v1.DrillKind message) {
-    return switch (message) {
-      case DRILL_KIND_SWITCHOVER -> DrillKind.SWITCHOVER;
-      case DRILL_KIND_CRASH -> DrillKind.CRASH;
-      case DRILL_KIND_PARTITION -> DrillKind.PARTITION;
-      case DRILL_KIND_GATEWAY_CRASH -> DrillKind.GATEWAY_CRASH;
-      case DRILL_KIND_LOGIN_ONLY -> DrillKind.LOGIN_ONLY;
-      case DRILL_KIND_UNSPECIFIED, UNRECOGNIZED ->
-          throw new IllegalArgumentException("kind of drill that this version does not know");
-    };
-  }
-
-  private static DrillStage stage(io.understudy.v1.DrillStage message) {
-    return switch (message) {
-      case DRILL_STAGE_ACCEPTED -> DrillStage.ACCEPTED;
-      case DRILL_STAGE_FAULT -> DrillStage.FAULT;
-      case DRILL_STAGE_RECOVERED -> DrillStage.RECOVERED;
-      case DRILL_STAGE_FALLING_BACK -> DrillStage.FALLING_BACK;
-      case DRILL_STAGE_ABORTING -> DrillStage.ABORTING;
-      case DRILL_STAGE_PASSED -> DrillStage.PASSED;
-      case DRILL_STAGE_FAILED -> DrillStage.FAILED;
-      case DRILL_STAGE_ABORTED -> DrillStage.ABORTED;
-      case DRILL_STAGE_UNSPECIFIED, UNRECOGNIZED ->
-          throw new IllegalArgumentException("stage of a drill that this version does not know");
-    };
+  private static <T> T known(Optional<T> constant, String what) {
+    return constant.orElseThrow(
+        () -> new IllegalArgumentException(what + " that this version does not know"));
   }
 }

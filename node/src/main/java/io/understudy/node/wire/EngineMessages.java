@@ -96,9 +96,7 @@ final class EngineMessages {
             Optional.of(message.getFailingService()),
             Optional.of(message.getImages()),
             Optional.of(message.getUndeclared())),
-        message.hasStartedAt()
-            ? Optional.of(WireTimes.instant(message.getStartedAt()))
-            : Optional.empty(),
+        WireTimes.instantIf(message.hasStartedAt(), message.getStartedAt()),
         message.getRestarts(),
         message.hasFolders() ? Optional.of(state(message.getFolders())) : Optional.empty(),
         Optional.of(
@@ -165,9 +163,7 @@ final class EngineMessages {
             stamp(message.getLast()),
             nodes(message.getInStepList()),
             message.getUndeclared(),
-            Optional.of(message.getJobsRanUntil())
-                .filter(_ -> message.hasJobsRanUntil())
-                .map(WireTimes::instant)));
+            WireTimes.instantIf(message.hasJobsRanUntil(), message.getJobsRanUntil())));
   }
 
   private static Optional<StateStamp> stamp(EngineSnapshot message) {

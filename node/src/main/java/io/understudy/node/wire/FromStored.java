@@ -4,8 +4,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.HighWaterMarks;
-import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
-import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Custody;
@@ -29,13 +27,10 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.NodeRecord.Access;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
-import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.RelayRecord;
 import io.understudy.node.core.records.TermResults;
-import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.ComparisonFailure;
-import io.understudy.v1.GatewayProcess;
 import io.understudy.v1.Reconciliation;
 import io.understudy.v1.RelayRefusals;
 import io.understudy.v1.StoredClaim;
@@ -85,23 +80,21 @@ final class FromStored {
         message.getPeerAddress(),
         message.getVersion(),
         WireTimes.instant(message.getAt()),
-        message.hasLeaseRemaining()
-            ? Optional.of(WireTimes.duration(message.getLeaseRemaining()))
-            : Optional.empty(),
+        WireTimes.durationIf(message.hasLeaseRemaining(), message.getLeaseRemaining()),
         message.getCellsList().stream().map(FromStored::cell).collect(toImmutableList()));
   }
 
   private static CellRecord cell(Cell message) {
     return new CellRecord(
         new GatewayId(message.getGateway()),
-        phase(message.getPhase()),
+        known(WireEnum.PHASE.read(message.getPhase()), "phase"),
         new Epoch(message.getEpoch()),
         WireTimes.instant(message.getSince()),
         new Reason(message.getWhy().getCode(), message.getWhy().getSentence()),
         message.getReady(),
         message.getGateOpen(),
-        process(message.getProcess()),
-        session(message.getSession()),
+        known(WireEnum.PROCESS.read(message.getProcess()), "gateway process state"),
+        known(WireEnum.SESSION.read(message.getSession()), "brokerage session state"),
         message.getGatewayDetail(),
         message.hasReconciliation()
             ? Optional.of(reconciliation(message.getReconciliation()))
@@ -145,28 +138,20 @@ final class FromStored {
             refused.getFull(),
             refused.getSilent(),
             refused.getHaltOrders(),
-            Optional.of(refused.getLastHaltOrder())
-                .filter(_ -> refused.hasLastHaltOrder())
-                .map(WireTimes::instant)),
+            WireTimes.instantIf(refused.hasLastHaltOrder(), refused.getLastHaltOrder())),
         message.getRefusesOrders(),
         message.getReadsInHalt(),
         Optional.of(
                 new RelayRecord.Use(
                     message.getRelayConnections(),
-                    Optional.of(message.getLastOrder())
-                        .filter(_ -> message.hasLastOrder())
-                        .map(WireTimes::instant)))
+                    WireTimes.instantIf(message.hasLastOrder(), message.getLastOrder())))
             .filter(_ -> message.hasRelayConnections()));
   }
 
   private static Access access(Cell message) {
     return new Access(
-        message.hasShutOutUntil()
-            ? Optional.of(WireTimes.instant(message.getShutOutUntil()))
-            : Optional.empty(),
-        message.hasLastLoginHere()
-            ? Optional.of(WireTimes.instant(message.getLastLoginHere()))
-            : Optional.empty(),
+        WireTimes.instantIf(message.hasShutOutUntil(), message.getShutOutUntil()),
+        WireTimes.instantIf(message.hasLastLoginHere(), message.getLastLoginHere()),
         message.getUntried(),
         message.hasReachesIbkr() ? Optional.of(message.getReachesIbkr()) : Optional.empty());
   }
@@ -198,9 +183,7 @@ final class FromStored {
   private static ReconciliationReport.Basis basis(Reconciliation message) {
     return new ReconciliationReport.Basis(
         WireTimes.instant(message.getAt()),
-        message.hasBooksAt()
-            ? Optional.of(WireTimes.instant(message.getBooksAt()))
-            : Optional.empty(),
+        WireTimes.instantIf(message.hasBooksAt(), message.getBooksAt()),
         message.hasBooksCarriedFrom()
             ? Optional.of(new NodeId(message.getBooksCarriedFrom()))
             : Optional.empty(),
@@ -212,7 +195,7 @@ final class FromStored {
         message.getCount(),
         message.getFirstList().stream().map(FromStored::order).collect(toImmutableList()),
         message.getFailure(),
-        message.hasAt() ? Optional.of(WireTimes.instant(message.getAt())) : Optional.empty());
+        WireTimes.instantIf(message.hasAt(), message.getAt()));
   }
 
   private static WorkingOrder order(io.understudy.v1.WorkingOrder message) {
@@ -272,13 +255,9 @@ final class FromStored {
     return new LoginLedger(
         message.getAttemptsList().stream().map(FromStored::attempt).collect(toImmutableList()),
         steps(message),
-        message.hasLockedUntil()
-            ? Optional.of(WireTimes.instant(message.getLockedUntil()))
-            : Optional.empty(),
+        WireTimes.instantIf(message.hasLockedUntil(), message.getLockedUntil()),
         message.getLockReason(),
-        message.hasLastSuccess()
-            ? Optional.of(WireTimes.instant(message.getLastSuccess()))
-            : Optional.empty(),
+        WireTimes.instantIf(message.hasLastSuccess(), message.getLastSuccess()),
         message.getLoginsList().stream()
             .limit(LoginLedger.NODES_MAX)
             .map(FromStored::nodeLogin)
@@ -309,12 +288,8 @@ final class FromStored {
   private static NodeLogin nodeLogin(StoredNodeLogin message) {
     return new NodeLogin(
         new NodeId(message.getNode()),
-        message.hasLastSuccess()
-            ? Optional.of(WireTimes.instant(message.getLastSuccess()))
-            : Optional.empty(),
-        message.hasUnconfirmedSince()
-            ? Optional.of(WireTimes.instant(message.getUnconfirmedSince()))
-            : Optional.empty());
+        WireTimes.instantIf(message.hasLastSuccess(), message.getLastSuccess()),
+        WireTimes.instantIf(message.hasUnconfirmedSince(), message.getUnconfirmedSince()));
   }
 
   private static LoginAttempt attempt(StoredLoginAttempt message) {
@@ -323,7 +298,7 @@ final class FromStored {
         new NodeId(message.getNode()),
         new Epoch(message.getEpoch()),
         WireTimes.instant(message.getAt()),
-        verdict(message.getVerdict()),
+        known(WireEnum.VERDICT.read(message.getVerdict()), "verdict of a login attempt"),
         message.getUnproven(),
         message.getIbkrFault(),
         message.getSecondCode(),
@@ -420,55 +395,6 @@ final class FromStored {
     return amount;
   }
 
-  private static Phase phase(io.understudy.v1.Phase message) {
-    return switch (message) {
-      case PHASE_STANDBY -> Phase.STANDBY;
-      case PHASE_CLAIMING -> Phase.CLAIMING;
-      case PHASE_FENCING -> Phase.FENCING;
-      case PHASE_LOGGING_IN -> Phase.LOGGING_IN;
-      case PHASE_VERIFYING -> Phase.VERIFYING;
-      case PHASE_RECONCILING -> Phase.RECONCILING;
-      case PHASE_SERVING -> Phase.SERVING;
-      case PHASE_CEDING -> Phase.CEDING;
-      case PHASE_SELF_FENCING -> Phase.SELF_FENCING;
-      case PHASE_NEEDS_OPERATOR -> Phase.NEEDS_OPERATOR;
-      case PHASE_UNSPECIFIED, UNRECOGNIZED -> throw unknown("phase");
-    };
-  }
-
-  private static ProcessState process(GatewayProcess message) {
-    return switch (message) {
-      case GATEWAY_PROCESS_UNKNOWN -> ProcessState.UNKNOWN;
-      case GATEWAY_PROCESS_STOPPED -> ProcessState.STOPPED;
-      case GATEWAY_PROCESS_STARTING -> ProcessState.STARTING;
-      case GATEWAY_PROCESS_LISTENING -> ProcessState.LISTENING;
-      case GATEWAY_PROCESS_UNSPECIFIED, UNRECOGNIZED -> throw unknown("gateway process state");
-    };
-  }
-
-  private static SessionState session(BrokerageSession message) {
-    return switch (message) {
-      case BROKERAGE_SESSION_UNKNOWN -> SessionState.UNKNOWN;
-      case BROKERAGE_SESSION_LOGGED_OUT -> SessionState.LOGGED_OUT;
-      case BROKERAGE_SESSION_NOT_ESTABLISHED -> SessionState.NOT_ESTABLISHED;
-      case BROKERAGE_SESSION_ESTABLISHED -> SessionState.ESTABLISHED;
-      case BROKERAGE_SESSION_COMPETING -> SessionState.COMPETING;
-      case BROKERAGE_SESSION_UNSPECIFIED, UNRECOGNIZED -> throw unknown("brokerage session state");
-    };
-  }
-
-  private static LoginAttempt.Verdict verdict(StoredLoginAttempt.Verdict message) {
-    return switch (message) {
-      case VERDICT_OPEN -> LoginAttempt.Verdict.OPEN;
-      case VERDICT_SUCCEEDED -> LoginAttempt.Verdict.SUCCEEDED;
-      case VERDICT_NOT_SUBMITTED -> LoginAttempt.Verdict.NOT_SUBMITTED;
-      case VERDICT_REFUSED -> LoginAttempt.Verdict.REFUSED;
-      case VERDICT_UNKNOWN -> LoginAttempt.Verdict.UNKNOWN;
-      case VERDICT_FORGIVEN -> LoginAttempt.Verdict.FORGIVEN;
-      case VERDICT_UNSPECIFIED, UNRECOGNIZED -> throw unknown("verdict of a login attempt");
-    };
-  }
-
   static void expectKnownFormat(int format) {
     expectKnownFormat(format, FORMAT_MAX);
   }
@@ -484,8 +410,9 @@ final class FromStored {
     }
   }
 
-  private static IllegalArgumentException unknown(String what) {
-    return new IllegalArgumentException(
-        "it contains a " + what + " that this version does not know" + REMEDY);
+  private static <T> T known(Optional<T> constant, String what) {
+    return constant.orElseThrow(() ->
+        new IllegalArgumentException(
+            "it contains a " + what + " that this version does not know" + REMEDY));
   }
 }

@@ -32,6 +32,6 @@ final class ProgramMessages {
     return new ProgramReport.Deadline(
         message.getSubject(),
         message.getWords(),
-        Optional.of(message).filter(Deadline::hasDate).map(it -> WireTimes.instant(it.getDate())));
+        WireTimes.instantIf(message.hasDate(), message.getDate()));
   }
 }

@@ -8,7 +8,6 @@ import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.Sentence;
 import io.understudy.v1.Cell;
-import io.understudy.v1.Prohibition.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +33,7 @@ public final class ProhibitionMessages {
     prohibition.lasts().map(WireTimes::duration).ifPresent(message::setLasts);
     return message
         .setGateway(prohibition.gateway().value())
-        .setKind(
-            switch (prohibition.kind()) {
-              case HALT -> Kind.KIND_HALT;
-              case LOGOUT -> Kind.KIND_LOGOUT;
-              case PAUSE -> Kind.KIND_PAUSE;
-            })
+        .setKind(WireEnum.PROHIBITION.message(prohibition.kind()))
         .setRequestId(prohibition.requestId())
         .setOperator(prohibition.operator())
         .setReason(prohibition.reason())
@@ -67,12 +61,7 @@ public final class ProhibitionMessages {
   }
 
   private static Optional<Prohibition.Kind> kind(io.understudy.v1.Prohibition message) {
-    return switch (message.getKind()) {
-      case KIND_HALT -> Optional.of(Prohibition.Kind.HALT);
-      case KIND_LOGOUT -> Optional.of(Prohibition.Kind.LOGOUT);
-      case KIND_PAUSE -> Optional.of(Prohibition.Kind.PAUSE);
-      case KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
-    };
+    return WireEnum.PROHIBITION.read(message.getKind());
   }
 
   private static Prohibition prohibition(

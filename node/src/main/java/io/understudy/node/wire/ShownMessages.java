@@ -1,7 +1,5 @@
 package io.understudy.node.wire;
 
-import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
-import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
@@ -18,11 +16,9 @@ import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.RelayRecord;
 import io.understudy.node.core.records.TermResults;
-import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.ComparisonFailure;
 import io.understudy.v1.ComparisonResult;
-import io.understudy.v1.GatewayProcess;
 import io.understudy.v1.HealthLevel;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Reconciliation;
@@ -50,8 +46,8 @@ public final class ShownMessages {
             .setWhy(reason(cell.reason()))
             .setReady(cell.ready())
             .setGateOpen(cell.gateOpen())
-            .setProcess(process(cell.process()))
-            .setSession(session(cell.session()))
+            .setProcess(WireEnum.PROCESS.message(cell.process()))
+            .setSession(WireEnum.SESSION.message(cell.session()))
             .setGatewayDetail(cell.gatewayDetail());
     cell.reconciliation().map(ShownMessages::reconciliation).ifPresent(message::setReconciliation);
     cell.access().shutOutUntil().map(WireTimes::timestamp).ifPresent(message::setShutOutUntil);
@@ -218,41 +214,11 @@ public final class ShownMessages {
   }
 
   public static io.understudy.v1.Phase phase(Phase phase) {
-    return switch (phase) {
-      case STANDBY -> io.understudy.v1.Phase.PHASE_STANDBY;
-      case CLAIMING -> io.understudy.v1.Phase.PHASE_CLAIMING;
-      case FENCING -> io.understudy.v1.Phase.PHASE_FENCING;
-      case LOGGING_IN -> io.understudy.v1.Phase.PHASE_LOGGING_IN;
-      case VERIFYING -> io.understudy.v1.Phase.PHASE_VERIFYING;
-      case RECONCILING -> io.understudy.v1.Phase.PHASE_RECONCILING;
-      case SERVING -> io.understudy.v1.Phase.PHASE_SERVING;
-      case CEDING -> io.understudy.v1.Phase.PHASE_CEDING;
-      case SELF_FENCING -> io.understudy.v1.Phase.PHASE_SELF_FENCING;
-      case NEEDS_OPERATOR -> io.understudy.v1.Phase.PHASE_NEEDS_OPERATOR;
-    };
+    return WireEnum.PHASE.message(phase);
   }
 
   /** As the JSON documents of the page and of {@code /health} spell it. */
   public static String word(HealthLevel level) {
     return level.name().replace("HEALTH_LEVEL_", "");
-  }
-
-  public static GatewayProcess process(ProcessState process) {
-    return switch (process) {
-      case UNKNOWN -> GatewayProcess.GATEWAY_PROCESS_UNKNOWN;
-      case STOPPED -> GatewayProcess.GATEWAY_PROCESS_STOPPED;
-      case STARTING -> GatewayProcess.GATEWAY_PROCESS_STARTING;
-      case LISTENING -> GatewayProcess.GATEWAY_PROCESS_LISTENING;
-    };
-  }
-
-  public static BrokerageSession session(SessionState session) {
-    return switch (session) {
-      case UNKNOWN -> BrokerageSession.BROKERAGE_SESSION_UNKNOWN;
-      case LOGGED_OUT -> BrokerageSession.BROKERAGE_SESSION_LOGGED_OUT;
-      case NOT_ESTABLISHED -> BrokerageSession.BROKERAGE_SESSION_NOT_ESTABLISHED;
-      case ESTABLISHED -> BrokerageSession.BROKERAGE_SESSION_ESTABLISHED;
-      case COMPETING -> BrokerageSession.BROKERAGE_SESSION_COMPETING;
-    };
   }
 }

@@ -26,6 +26,7 @@ import io.understudy.v1.StoredProhibitions;
 import java.time.DateTimeException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The core's records as bytes in coordination ({@code stored.proto}) and back. No bytes at all mean
@@ -141,7 +142,7 @@ public final class StoredRecords {
     return decode(bytes, StoredHistoryEntry.parser(), FromStored::historyEntry);
   }
 
-  private static <M, T> T decode(byte[] bytes, Parser<M> parser, Mapping<M, T> mapping)
+  private static <M, T> T decode(byte[] bytes, Parser<M> parser, Function<M, T> mapping)
       throws MalformedMessageException {
     try {
       return mapping.apply(parser.parseFrom(bytes));
@@ -151,10 +152,5 @@ public final class StoredRecords {
         | ArithmeticException e) {
       throw new MalformedMessageException(String.valueOf(e.getMessage()), e);
     }
-  }
-
-  /** Maps a message; what is out of range ends in one of the exceptions caught above. */
-  private interface Mapping<M, T> {
-    T apply(M message);
   }
 }

@@ -129,7 +129,7 @@ final class ToStored {
         .setNode(attempt.node().value())
         .setEpoch(attempt.epoch().number())
         .setAt(WireTimes.timestamp(attempt.at()))
-        .setVerdict(verdict(attempt.verdict()))
+        .setVerdict(WireEnum.VERDICT.message(attempt.verdict()))
         .setUnproven(attempt.unproven())
         .setIbkrFault(attempt.ibkrFault())
         .setSecondCode(attempt.secondCode())
@@ -137,17 +137,6 @@ final class ToStored {
         .setOverruled(attempt.overruled())
         .setYields(attempt.yields())
         .build();
-  }
-
-  private static StoredLoginAttempt.Verdict verdict(LoginAttempt.Verdict verdict) {
-    return switch (verdict) {
-      case OPEN -> StoredLoginAttempt.Verdict.VERDICT_OPEN;
-      case SUCCEEDED -> StoredLoginAttempt.Verdict.VERDICT_SUCCEEDED;
-      case NOT_SUBMITTED -> StoredLoginAttempt.Verdict.VERDICT_NOT_SUBMITTED;
-      case REFUSED -> StoredLoginAttempt.Verdict.VERDICT_REFUSED;
-      case UNKNOWN -> StoredLoginAttempt.Verdict.VERDICT_UNKNOWN;
-      case FORGIVEN -> StoredLoginAttempt.Verdict.VERDICT_FORGIVEN;
-    };
   }
 
   static StoredDirectives directives(Directives directives) {

@@ -3,6 +3,7 @@ package io.understudy.node.wire;
 import com.google.protobuf.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Instants and durations as protobuf has them. {@link Instant#MAX} ("until an operator acts") lies
@@ -38,5 +39,15 @@ public final class WireTimes {
 
   public static Duration duration(com.google.protobuf.Duration duration) {
     return Duration.ofSeconds(duration.getSeconds(), duration.getNanos());
+  }
+
+  /** Reads an optional field. */
+  static Optional<Instant> instantIf(boolean present, Timestamp timestamp) {
+    return present ? Optional.of(instant(timestamp)) : Optional.empty();
+  }
+
+  /** Reads an optional field. */
+  static Optional<Duration> durationIf(boolean present, com.google.protobuf.Duration duration) {
+    return present ? Optional.of(duration(duration)) : Optional.empty();
   }
 }
