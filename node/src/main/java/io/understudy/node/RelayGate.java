@@ -55,8 +55,7 @@ record RelayGate(
   }
 
   private Directives directives(NodeStatus now) {
-    return now.cluster()
-        .map(cluster -> cluster.gateways().get(gateway))
+    return now.records(gateway)
         .map(known -> known.directives().value())
         .orElse(Directives.NONE)
         .withHeld(now.self().cell(gateway).map(CellRecord::held).orElse(ImmutableList.of()));

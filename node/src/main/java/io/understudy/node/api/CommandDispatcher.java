@@ -11,7 +11,6 @@ import io.grpc.protobuf.StatusProto;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.Secret;
-import io.understudy.node.status.GatewayView;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.FailoverRequest;
@@ -160,7 +159,7 @@ public final class CommandDispatcher {
   }
 
   private Requests requests() {
-    return new Requests(GatewayView.gateways(services.control().status()));
+    return new Requests(services.control().status().gateways());
   }
 
   private static Refusal refusal(StatusRuntimeException error) {

@@ -10,7 +10,6 @@ import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.status.GatewayView;
 import io.understudy.node.wire.AccountMessages;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.v1.CancelOrdersRequest;
@@ -285,6 +284,6 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
   }
 
   private Requests requests() {
-    return new Requests(GatewayView.gateways(services.control().status()));
+    return new Requests(services.control().status().gateways());
   }
 }

@@ -198,6 +198,6 @@ final class DrillsService extends DrillsGrpc.DrillsImplBase {
   }
 
   private Requests gateways() {
-    return new Requests(GatewayView.gateways(services.control().status()));
+    return new Requests(services.control().status().gateways());
   }
 }

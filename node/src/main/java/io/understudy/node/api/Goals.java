@@ -334,12 +334,7 @@ final class Goals {
       return countermanded(facts);
     }
     Optional<Instant> given =
-        facts
-            .now()
-            .records()
-            .flatMap(records ->
-                records.directives().value().request(facts.accepted().command().meta().requestId()))
-            .map(Directives.CompletedRequest::at);
+        facts.now().directives().request(facts.requestId()).map(Directives.CompletedRequest::at);
     String capped =
         unlocked
             .filter(ledger -> !isUnderWay(ledger))

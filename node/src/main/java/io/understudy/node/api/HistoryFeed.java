@@ -100,7 +100,7 @@ public final class HistoryFeed {
     if (!status.connected()) {
       return;
     }
-    for (GatewayId gateway : GatewayView.gateways(status)) {
+    for (GatewayId gateway : status.gateways()) {
       GatewayView view = GatewayView.of(status, gateway);
       view.records()
           .map(records -> fingerprint(records, view, LinkView.conditions(status.peers())))

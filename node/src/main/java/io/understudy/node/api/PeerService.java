@@ -74,7 +74,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
         .self()
         .cells()
         .forEach(cell -> response.addCells(ShownMessages.cell(status.self().node(), cell)));
-    GatewayView.gateways(status)
+    status
+        .gateways()
         .forEach(gateway -> response.addGateways(sight(status, GatewayView.of(status, gateway))));
     observer.onNext(response.setAnsweredAt(WireTimes.timestamp(clock.instant())).build());
     observer.onCompleted();
@@ -119,7 +120,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
     try {
       NodeStatus status = control.status();
-      Requests requests = new Requests(GatewayView.gateways(status));
+      Requests requests = new Requests(status.gateways());
       NodeId from = Requests.node("node", request.getNode());
       GatewayId gateway = requests.gateway(request.getGateway());
       Epoch epoch = Requests.epoch("epoch", request.getEpoch());

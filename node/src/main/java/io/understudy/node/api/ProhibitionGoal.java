@@ -14,7 +14,6 @@ import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Confirmations;
 import io.understudy.node.core.ports.Confirmations.State;
-import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.GatewayView;
@@ -93,7 +92,7 @@ final class ProhibitionGoal {
               .formatted(gateway, kind.command(), kind.opposite()));
     }
     if (state.recorded()) {
-      endsAt = records(status).flatMap(all -> all.directives().value().endsAt(kind));
+      endsAt = status.records(gateway).flatMap(all -> all.directives().value().endsAt(kind));
       recordedSince = recordedSince.or(() -> Optional.of(now));
       Optional<String> lapsed = Present.lapsed(command, status);
       if (lapsed.isPresent()) {
@@ -121,10 +120,6 @@ final class ProhibitionGoal {
         : Verdict.RUNNING;
   }
 
-  private Optional<GatewayRecords> records(NodeStatus status) {
-    return status.cluster().map(cluster -> cluster.gateways().get(gateway));
-  }
-
   /** The configured nodes; without such a list, all that were seen lately or have logged in. */
   private ImmutableSortedSet<NodeId> members(NodeStatus status) {
     ImmutableSortedSet.Builder<NodeId> members = ImmutableSortedSet.naturalOrder();
@@ -136,7 +131,8 @@ final class ProhibitionGoal {
       return members.build();
     }
     members.addAll(status.lastContact().keySet()).addAll(status.peers().keySet());
-    records(status)
+    status
+        .records(gateway)
         .ifPresent(all -> all.ledger().value().logins().forEach(one -> members.add(one.node())));
     return members.build();
   }
@@ -168,7 +164,11 @@ final class ProhibitionGoal {
 
   private Verdict reached(Outcome outcome, NodeStatus status, String sentence) {
     Epoch epoch =
-        records(status).flatMap(all -> all.claim().value()).map(Claim::epoch).orElse(Epoch.NONE);
+        status
+            .records(gateway)
+            .flatMap(all -> all.claim().value())
+            .map(Claim::epoch)
+            .orElse(Epoch.NONE);
     return new Verdict.Reached(new Ending(outcome, sentence, epoch, Optional.empty()));
   }
 

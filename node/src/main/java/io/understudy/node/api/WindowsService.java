@@ -8,7 +8,6 @@ import io.understudy.node.desk.WindowDesk;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ProgramWindows;
-import io.understudy.node.status.GatewayView;
 import io.understudy.v1.ListWindowsRequest;
 import io.understudy.v1.ListWindowsResponse;
 import io.understudy.v1.PressButtonRequest;
@@ -76,7 +75,7 @@ final class WindowsService extends WindowServiceGrpc.WindowServiceImplBase {
   }
 
   WindowDesk desk(String gateway) throws RefusedException, DriverException {
-    return control.windows(new Requests(GatewayView.gateways(control.status())).gateway(gateway));
+    return control.windows(new Requests(control.status().gateways()).gateway(gateway));
   }
 
   static StatusRuntimeException refusal(String code, DriverException why) {

@@ -11,7 +11,6 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.records.EngineView;
-import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
@@ -206,15 +205,11 @@ final class StatusPages {
   }
 
   private static Optional<Instant> lastLogin(NodeStatus status, GatewayId gateway) {
-    return records(status, gateway).flatMap(records -> records.ledger().value().lastSuccess());
+    return status.records(gateway).flatMap(records -> records.ledger().value().lastSuccess());
   }
 
   private static Optional<NodeId> elected(NodeStatus status, GatewayId gateway) {
-    return records(status, gateway).flatMap(records -> records.election().elected());
-  }
-
-  private static Optional<GatewayRecords> records(NodeStatus status, GatewayId gateway) {
-    return status.cluster().map(cluster -> cluster.gateways().get(gateway));
+    return status.records(gateway).flatMap(records -> records.election().elected());
   }
 
   private static void put(ObjectNode node, String key, Optional<String> value) {

@@ -548,8 +548,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
         () ->
             Optional.of(status)
                 .filter(NodeStatus::connected)
-                .flatMap(NodeStatus::cluster)
-                .map(all -> all.gateways().get(cell.id())),
+                .flatMap(now -> now.records(cell.id())),
         clocks::now,
         (epoch, operator, line) -> recordCommand(cell.id(), epoch, operator, line));
   }
@@ -584,8 +583,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   private boolean isHalted(GatewayId gateway) {
     return status
-        .cluster()
-        .map(all -> all.gateways().get(gateway))
+        .records(gateway)
         .filter(records -> records.directives().value().tradingHalted())
         .isPresent();
   }

@@ -132,8 +132,7 @@ public record NodeStatus(
 
   /** Whether coordination, as last read, records this cell's right to serve without a lease. */
   public boolean alone(NodeRecord.CellRecord cell) {
-    return cluster
-        .map(snapshot -> snapshot.gateways().get(cell.gateway()))
+    return records(cell.gateway())
         .flatMap(records -> records.custody().value())
         .filter(custody -> custody.alone() && custody.instance().equals(self.instance()))
         .filter(custody -> custody.epoch().equals(cell.epoch()))

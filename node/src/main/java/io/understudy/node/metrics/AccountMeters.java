@@ -177,8 +177,7 @@ final class AccountMeters {
 
   private static HighWaterMarks marks(NodeStatus status, GatewayId gateway) {
     return status
-        .cluster()
-        .flatMap(cluster -> Optional.ofNullable(cluster.gateways().get(gateway)))
+        .records(gateway)
         .map(records -> records.marks().value())
         .orElse(HighWaterMarks.NONE);
   }

@@ -46,8 +46,7 @@ final class DrillGauges {
       ImmutableList<GatewayId> gateways, NodeStatus status, Points points) {
     for (GatewayId gateway : gateways) {
       status
-          .cluster()
-          .map(cluster -> cluster.gateways().get(gateway))
+          .records(gateway)
           .map(records -> records.drill().value().underWay().isPresent() ? 1.0 : 0.0)
           .ifPresent(value -> points.add(value, gateway.value()));
     }
@@ -65,8 +64,7 @@ final class DrillGauges {
           for (GatewayId gateway : gateways) {
             control
                 .status()
-                .cluster()
-                .map(cluster -> cluster.gateways().get(gateway))
+                .records(gateway)
                 .flatMap(records -> records.drill().value().drill())
                 .filter(drill -> drill.stage().ended())
                 .flatMap(value)

@@ -168,8 +168,7 @@ final class GatewayCounters {
 
   private ImmutableList<LoginAttempt> attempts(NodeStatus status) {
     return status
-        .cluster()
-        .flatMap(cluster -> Optional.ofNullable(cluster.gateways().get(gateway)))
+        .records(gateway)
         .map(records -> records.ledger().value().attempts())
         .orElseGet(ImmutableList::of);
   }

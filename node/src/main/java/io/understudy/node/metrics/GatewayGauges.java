@@ -85,7 +85,8 @@ final class GatewayGauges {
         tags,
         status ->
             number(
-                records(status)
+                status
+                    .records(gateway)
                     .flatMap(records -> records.election().elected())
                     .filter(status.self().node()::equals)
                     .isPresent()));
@@ -93,7 +94,8 @@ final class GatewayGauges {
         MeterName.CELL_ELECTED,
         tags,
         status ->
-            records(status)
+            status
+                .records(gateway)
                 .map(records -> number(records.election().elected().isPresent()))
                 .orElse(Double.NaN));
   }
@@ -209,7 +211,8 @@ final class GatewayGauges {
         name,
         tags,
         status ->
-            records(status)
+            status
+                .records(gateway)
                 .map(records -> value.applyAsDouble(records.ledger().value()))
                 .orElse(Double.NaN));
   }
@@ -218,15 +221,12 @@ final class GatewayGauges {
     gauge(
         MeterName.DIRECTIVE,
         tags.and("directive", directive),
-        status -> records(status).map(records -> number(holds.test(records))).orElse(Double.NaN));
+        status ->
+            status.records(gateway).map(records -> number(holds.test(records))).orElse(Double.NaN));
   }
 
   private void gauge(MeterName name, Tags labels, ToDoubleFunction<NodeStatus> value) {
     meters.gauge(name, labels, control, c -> value.applyAsDouble(c.status()));
-  }
-
-  private Optional<GatewayRecords> records(NodeStatus status) {
-    return status.cluster().map(cluster -> cluster.gateways().get(gateway));
   }
 
   private static double established(CellRecord cell) {

@@ -53,7 +53,7 @@ public final class ClusterView {
         .filter(id -> !nodes.containsKey(id))
         .forEach(id -> cluster.addNodes(absentNode(status, id)));
     status.servers().forEach(server -> cluster.addServers(LinkView.server(status, server)));
-    for (GatewayId id : GatewayView.gateways(status)) {
+    for (GatewayId id : status.gateways()) {
       Gateway.Builder gateway = gateway(status, GatewayView.of(status, id));
       Optional.ofNullable(transitions.get(id)).ifPresent(gateway::setLastTransition);
       cluster.addGateways(gateway);

@@ -12,7 +12,7 @@ import io.understudy.node.loop.NodeStatus;
 @Immutable
 record GatewayCommands(GatewayId gateway, boolean named) {
   static GatewayCommands of(GatewayId gateway, NodeStatus status) {
-    return new GatewayCommands(gateway, GatewayView.gateways(status).size() > 1);
+    return new GatewayCommands(gateway, status.gateways().size() > 1);
   }
 
   /** The command in backticks, which the page shows as code. */

@@ -1,7 +1,6 @@
 package io.understudy.node.status;
 
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.GatewayId;
@@ -36,10 +35,7 @@ public record GatewayView(
     nodes(status)
         .values()
         .forEach(node -> node.cell(gateway).ifPresent(cell -> cells.put(node.node(), cell)));
-    return new GatewayView(
-        gateway,
-        cells.buildOrThrow(),
-        status.cluster().map(cluster -> cluster.gateways().get(gateway)));
+    return new GatewayView(gateway, cells.buildOrThrow(), status.records(gateway));
   }
 
   /** The records of all nodes, with the latest of this node. */
@@ -53,11 +49,6 @@ public record GatewayView(
     Stream.concat(Stream.of(status.self()), others)
         .forEach(record -> nodes.put(record.node(), record));
     return nodes.buildOrThrow();
-  }
-
-  /** All gateways that this node or coordination knows. */
-  public static ImmutableSortedSet<GatewayId> gateways(NodeStatus status) {
-    return status.gateways();
   }
 
   public Optional<NodeId> elected() {

@@ -82,8 +82,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     if (serving.size() > 1) {
       return twice(serving);
     }
-    Directives directives =
-        view.records().map(records -> records.directives().value()).orElse(Directives.NONE);
+    Directives directives = view.directives();
     String stopped = serving.isEmpty() ? STOPPED : MAY_PASS;
     if (view.records().filter(GatewayRecords::awaitsFirstLogin).isPresent()) {
       return new OrderFlow(Level.WARNING, stopped, "the gateway has never logged in", "");
