@@ -6,7 +6,6 @@ import io.understudy.node.core.account.HighWaterMarks;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.core.cell.Observations.AccountSnapshot;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
@@ -40,13 +39,8 @@ final class AccountMeters {
   }
 
   static void register(
-      ImmutableList<CellSettings> cells, Meters meters, NodeControl control, InstantSource clock) {
-    AccountMeters account =
-        new AccountMeters(
-            cells.stream().map(CellSettings::gateway).collect(ImmutableList.toImmutableList()),
-            meters,
-            control,
-            clock);
+      ImmutableList<GatewayId> gateways, Meters meters, NodeControl control, InstantSource clock) {
+    AccountMeters account = new AccountMeters(gateways, meters, control, clock);
     account.registerFigures();
     account.registerOrders();
   }

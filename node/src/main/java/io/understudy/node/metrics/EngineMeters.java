@@ -1,6 +1,5 @@
 package io.understudy.node.metrics;
 
-import com.google.common.base.Ascii;
 import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.records.EngineView;
 import io.understudy.node.loop.NodeControl;
@@ -21,18 +20,12 @@ final class EngineMeters {
   static void register(Meters meters, NodeControl control, InstantSource clock) {
     EngineMeters engines = new EngineMeters(control);
     meters.gauges(MeterName.ENGINE_CONDITION, engines.each(EngineMeters::conditions));
-    meters.gauges(
-        MeterName.ENGINE_HEALTHY,
-        engines.each((view, points) -> points.add(view.engine().healthy() ? 1 : 0, gateway(view))));
+    meters.gauges(MeterName.ENGINE_HEALTHY, engines.of(view -> view.engine().healthy() ? 1 : 0));
     meters.gauges(MeterName.ENGINE_MESSAGE, engines.each(EngineMeters::message));
-    meters.counters(
-        MeterName.ENGINE_RESTARTS,
-        engines.each((view, points) -> points.add(view.engine().restarts(), gateway(view))));
+    meters.counters(MeterName.ENGINE_RESTARTS, engines.of(view -> view.engine().restarts()));
     meters.gauges(
         MeterName.ENGINE_SERVICE_FAILING,
-        engines.each((view, points) ->
-            points.add(
-                view.engine().status().failingService().isPresent() ? 1 : 0, gateway(view))));
+        engines.of(view -> view.engine().status().failingService().isPresent() ? 1 : 0));
     meters.gauges(
         MeterName.ENGINE_IMAGES,
         engines.each((view, points) ->
@@ -46,9 +39,7 @@ final class EngineMeters {
                         ? 0
                         : Math.max(0, Duration.between(at, clock.instant()).toMillis()) / 1e3)
                 .ifPresent(age -> points.add(age, gateway(view)))));
-    meters.gauges(
-        MeterName.ENGINE_COPY_BEHIND,
-        engines.each((view, points) -> points.add(view.copyBehind() ? 1 : 0, gateway(view))));
+    meters.gauges(MeterName.ENGINE_COPY_BEHIND, engines.of(view -> view.copyBehind() ? 1 : 0));
     meters.gauges(MeterName.ENGINE_IN_STEP, engines.ofState(state -> state.inStep().size()));
     meters.gauges(
         MeterName.ENGINE_LONGEST_PAUSE,
@@ -64,6 +55,10 @@ final class EngineMeters {
             .ifPresent(state -> points.add(value.applyAsDouble(state), gateway(view))));
   }
 
+  private Consumer<Meters.Points> of(ToDoubleFunction<EngineView> value) {
+    return each((view, points) -> points.add(value.applyAsDouble(view), gateway(view)));
+  }
+
   private Consumer<Meters.Points> each(BiConsumer<EngineView, Meters.Points> add) {
     return points ->
         control.status().self().cells().stream()
@@ -74,9 +69,7 @@ final class EngineMeters {
   private static void conditions(EngineView view, Meters.Points points) {
     for (EngineRecord.Condition condition : EngineRecord.Condition.values()) {
       points.add(
-          view.engine().condition() == condition ? 1 : 0,
-          gateway(view),
-          Ascii.toLowerCase(condition.name()));
+          view.engine().condition() == condition ? 1 : 0, gateway(view), Meters.label(condition));
     }
   }
 

@@ -73,12 +73,7 @@ final class EpochHistogram implements Collector {
   }
 
   private Series series(String... labelValues) {
-    checkArgument(
-        labelValues.length == name.labels().size(),
-        "label values of %s: %s (expected: of %s)",
-        name,
-        labelValues.length,
-        name.labels());
+    name.checkLabels(labelValues);
     return series.computeIfAbsent(
         ImmutableList.copyOf(labelValues), _ -> new Series(bounds.length));
   }

@@ -2,7 +2,6 @@ package io.understudy.node.metrics;
 
 import com.google.common.collect.ImmutableList;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Tags;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginAttempt.Verdict;
@@ -14,7 +13,6 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -55,15 +53,15 @@ final class GatewayCounters {
   /** Creates all counters at the start, so that the first increment is visible. */
   private void showAll() {
     for (Phase phase : Phase.values()) {
-      var _ = transitions(phase);
+      var _ = counter(MeterName.TRANSITIONS, phase);
     }
     for (Verdict verdict : Verdict.values()) {
       if (settled(verdict)) {
-        var _ = logins(verdict);
+        var _ = counter(MeterName.LOGIN_ATTEMPTS, verdict);
       }
     }
     for (LeaderChange reason : LeaderChange.values()) {
-      var _ = leaderChanges(reason);
+      var _ = counter(MeterName.LEADER_CHANGES, reason);
     }
     var _ = plain(MeterName.RECONNECTS);
     var _ = plain(MeterName.RECONNECT_FAILURES);
@@ -95,14 +93,14 @@ final class GatewayCounters {
             .filter(b -> b.phaseSince().equals(now.phaseSince()))
             .isEmpty();
     if (moved) {
-      transitions(now.phase()).increment();
+      counter(MeterName.TRANSITIONS, now.phase()).increment();
     }
   }
 
   private void countLeader(Optional<CellRecord> before, CellRecord now, NodeStatus next) {
     Epoch former = before.map(CellRecord::epoch).orElse(Epoch.NONE);
     if (now.epoch().isAfter(former)) {
-      leaderChanges(LeaderChange.of(next, gateway, now.epoch())).increment();
+      counter(MeterName.LEADER_CHANGES, LeaderChange.of(next, gateway, now.epoch())).increment();
     }
   }
 
@@ -158,7 +156,7 @@ final class GatewayCounters {
       boolean known =
           before.stream().anyMatch(b -> b.id().equals(attempt.id()) && settled(b.verdict()));
       if (own && settled(attempt.verdict()) && !known) {
-        logins(attempt.verdict()).increment();
+        counter(MeterName.LOGIN_ATTEMPTS, attempt.verdict()).increment();
         if (attempt.verdict() != Verdict.SUCCEEDED) {
           plain(MeterName.RECONNECT_FAILURES).increment();
         }
@@ -185,23 +183,10 @@ final class GatewayCounters {
   }
 
   private Counter plain(MeterName name) {
-    return meters.counter(name, Tags.of("gateway", gateway.value()));
+    return meters.counter(name, gateway.value());
   }
 
-  private Counter transitions(Phase phase) {
-    return counter(MeterName.TRANSITIONS, "phase", phase);
-  }
-
-  private Counter logins(Verdict verdict) {
-    return counter(MeterName.LOGIN_ATTEMPTS, "verdict", verdict);
-  }
-
-  private Counter leaderChanges(LeaderChange reason) {
-    return counter(MeterName.LEADER_CHANGES, "reason", reason);
-  }
-
-  private Counter counter(MeterName name, String label, Enum<?> value) {
-    return meters.counter(
-        name, Tags.of("gateway", gateway.value(), label, value.name().toLowerCase(Locale.ROOT)));
+  private Counter counter(MeterName name, Enum<?> label) {
+    return meters.counter(name, gateway.value(), Meters.label(label));
   }
 }

@@ -1,6 +1,6 @@
 package io.understudy.node.metrics;
 
-import io.micrometer.core.instrument.Tags;
+import com.google.common.collect.ObjectArrays;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.login.LoginLedger;
@@ -16,7 +16,6 @@ import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -25,7 +24,6 @@ import java.util.function.ToDoubleFunction;
 final class GatewayGauges {
   private final CellSettings settings;
   private final GatewayId gateway;
-  private final Tags tags;
   private final Meters meters;
   private final NodeControl control;
   private final InstantSource clock;
@@ -34,7 +32,6 @@ final class GatewayGauges {
       CellSettings settings, Meters meters, NodeControl control, InstantSource clock) {
     this.settings = settings;
     this.gateway = settings.gateway();
-    this.tags = Tags.of("gateway", gateway.value());
     this.meters = meters;
     this.control = control;
     this.clock = clock;
@@ -52,37 +49,31 @@ final class GatewayGauges {
 
   private void registerCell() {
     for (Phase phase : Phase.values()) {
-      cell(
-          MeterName.CELL_PHASE,
-          tags.and("phase", phase.name().toLowerCase(Locale.ROOT)),
-          cell -> number(cell.phase() == phase));
+      cell(MeterName.CELL_PHASE, cell -> number(cell.phase() == phase), Meters.label(phase));
     }
-    cell(MeterName.CELL_EPOCH, tags, cell -> (double) cell.epoch().number());
-    cell(MeterName.CELL_READY, tags, cell -> number(cell.ready()));
+    cell(MeterName.CELL_EPOCH, cell -> (double) cell.epoch().number());
+    cell(MeterName.CELL_READY, cell -> number(cell.ready()));
     for (StandbyObstacle obstacle : StandbyObstacle.values()) {
       if (obstacle == StandbyObstacle.ENGINE_NOT_READY && settings.engine().isEmpty()) {
         continue;
       }
       cell(
           MeterName.CELL_NOT_READY,
-          tags.and("reason", obstacle.name().toLowerCase(Locale.ROOT)),
-          cell -> number(StandbyObstacle.of(cell).filter(obstacle::equals).isPresent()));
+          cell -> number(StandbyObstacle.of(cell).filter(obstacle::equals).isPresent()),
+          Meters.label(obstacle));
     }
-    cell(MeterName.GATE_OPEN, tags, cell -> number(cell.gateOpen()));
-    cell(MeterName.GATE_REFUSES_ORDERS, tags, cell -> number(cell.refusesOrders()));
+    cell(MeterName.GATE_OPEN, cell -> number(cell.gateOpen()));
+    cell(MeterName.GATE_REFUSES_ORDERS, cell -> number(cell.refusesOrders()));
     gauge(
         MeterName.CELL_ALONE,
-        tags,
         status -> number(status.self().cell(gateway).filter(status::alone).isPresent()));
     gauge(
         MeterName.CELL_WITHOUT_COORDINATION,
-        tags,
         status ->
             number(
                 status.self().cell(gateway).filter(status::servesWithoutCoordination).isPresent()));
     gauge(
         MeterName.CELL_LEADER,
-        tags,
         status ->
             number(
                 status
@@ -90,14 +81,7 @@ final class GatewayGauges {
                     .flatMap(records -> records.election().elected())
                     .filter(status.self().node()::equals)
                     .isPresent()));
-    gauge(
-        MeterName.CELL_ELECTED,
-        tags,
-        status ->
-            status
-                .records(gateway)
-                .map(records -> number(records.election().elected().isPresent()))
-                .orElse(Double.NaN));
+    recorded(MeterName.CELL_ELECTED, records -> number(records.election().elected().isPresent()));
   }
 
   private void registerPositions() {
@@ -105,7 +89,6 @@ final class GatewayGauges {
     report(MeterName.POSITIONS_DRIFT, CellRecord::drifts, ReconciliationReport::differing);
     gauge(
         MeterName.INPUTS_UNUSABLE,
-        tags,
         status ->
             (double)
                 status.unusableInputs().stream()
@@ -126,7 +109,6 @@ final class GatewayGauges {
       MeterName name, Predicate<CellRecord> cells, ToDoubleFunction<ReconciliationReport> value) {
     cell(
         name,
-        tags,
         cell ->
             cell.reconciliation()
                 .filter(_ -> cells.test(cell))
@@ -135,23 +117,21 @@ final class GatewayGauges {
   }
 
   private void registerSession() {
-    cell(MeterName.GATEWAY_AUTHENTICATED, tags, GatewayGauges::established);
-    cell(MeterName.CONNECTION_UP, tags, GatewayGauges::established);
-    cell(MeterName.SHUT_OUT_UNTIL, tags, cell -> seconds(cell.access().shutOutUntil()));
-    cell(MeterName.LAST_LOGIN_HERE, tags, cell -> seconds(cell.access().lastLogin()));
-    cell(MeterName.SETTINGS_DIFFER, tags, cell -> number(!cell.recorded().settings().isEmpty()));
-    cell(MeterName.WINDOW_OPEN, tags, cell -> number(cell.recorded().openWindow().isPresent()));
+    cell(MeterName.GATEWAY_AUTHENTICATED, GatewayGauges::established);
+    cell(MeterName.CONNECTION_UP, GatewayGauges::established);
+    cell(MeterName.SHUT_OUT_UNTIL, cell -> seconds(cell.access().shutOutUntil()));
+    cell(MeterName.LAST_LOGIN_HERE, cell -> seconds(cell.access().lastLogin()));
+    cell(MeterName.SETTINGS_DIFFER, cell -> number(!cell.recorded().settings().isEmpty()));
+    cell(MeterName.WINDOW_OPEN, cell -> number(cell.recorded().openWindow().isPresent()));
     for (String subject : new String[] {Deadline.VERSION, Deadline.PASSWORD}) {
-      cell(MeterName.IBKR_DEADLINE, tags.and("subject", subject), cell -> deadline(cell, subject));
+      cell(MeterName.IBKR_DEADLINE, cell -> deadline(cell, subject), subject);
     }
-    cell(MeterName.STANDBY_UNTRIED, tags, cell -> number(cell.access().untried()));
+    cell(MeterName.STANDBY_UNTRIED, cell -> number(cell.access().untried()));
     gauge(
         MeterName.LOGIN_CODE_REQUESTED,
-        tags,
         status -> number(status.codeRequested().getOrDefault(gateway, false)));
     gauge(
         MeterName.MAINTENANCE,
-        tags,
         _ ->
             number(
                 settings.maintenance().stream()
@@ -199,34 +179,32 @@ final class GatewayGauges {
     directive("switchover", records -> records.directives().value().switchover().isPresent());
   }
 
-  private void cell(MeterName name, Tags labels, ToDoubleFunction<CellRecord> value) {
+  private void cell(MeterName name, ToDoubleFunction<CellRecord> value, String... labels) {
     gauge(
         name,
-        labels,
-        status -> status.self().cell(gateway).map(value::applyAsDouble).orElse(Double.NaN));
+        status -> status.self().cell(gateway).map(value::applyAsDouble).orElse(Double.NaN),
+        labels);
+  }
+
+  private void recorded(MeterName name, ToDoubleFunction<GatewayRecords> value, String... labels) {
+    gauge(
+        name,
+        status -> status.records(gateway).map(value::applyAsDouble).orElse(Double.NaN),
+        labels);
   }
 
   private void ledger(MeterName name, ToDoubleFunction<LoginLedger> value) {
-    gauge(
-        name,
-        tags,
-        status ->
-            status
-                .records(gateway)
-                .map(records -> value.applyAsDouble(records.ledger().value()))
-                .orElse(Double.NaN));
+    recorded(name, records -> value.applyAsDouble(records.ledger().value()));
   }
 
   private void directive(String directive, Predicate<GatewayRecords> holds) {
-    gauge(
-        MeterName.DIRECTIVE,
-        tags.and("directive", directive),
-        status ->
-            status.records(gateway).map(records -> number(holds.test(records))).orElse(Double.NaN));
+    recorded(MeterName.DIRECTIVE, records -> number(holds.test(records)), directive);
   }
 
-  private void gauge(MeterName name, Tags labels, ToDoubleFunction<NodeStatus> value) {
-    meters.gauge(name, labels, control, c -> value.applyAsDouble(c.status()));
+  /** The labels are those that follow the gateway. */
+  private void gauge(MeterName name, ToDoubleFunction<NodeStatus> value, String... labels) {
+    String[] all = ObjectArrays.concat(gateway.value(), labels);
+    meters.gauge(name, () -> value.applyAsDouble(control.status()), all);
   }
 
   private static double established(CellRecord cell) {

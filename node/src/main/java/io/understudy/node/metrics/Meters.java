@@ -2,12 +2,12 @@ package io.understudy.node.metrics;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.ImmutableSet;
+import com.google.common.base.Ascii;
+import com.google.common.collect.Streams;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tag;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -18,7 +18,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,32 +60,26 @@ final class Meters implements AutoCloseable {
     void add(double value, String... labelValues);
   }
 
-  <T> void gauge(MeterName name, Tags tags, T source, ToDoubleFunction<T> value) {
-    check(name, MeterName.Kind.GAUGE, tags);
-    Gauge.builder(name.meter(), source, value)
+  void gauge(MeterName name, DoubleSupplier value, String... labelValues) {
+    Gauge.builder(name.meter(), value, DoubleSupplier::getAsDouble)
         .description(name.description())
-        .baseUnit(name.unit().isEmpty() ? null : name.unit())
-        .tags(tags)
+        .tags(tags(name, MeterName.Kind.GAUGE, labelValues))
         .strongReference(true)
         .register(registry);
   }
 
-  <T> void counter(MeterName name, Tags tags, T source, ToDoubleFunction<T> value) {
-    check(name, MeterName.Kind.COUNTER, tags);
-    sources.add(source);
-    FunctionCounter.builder(name.meter(), source, value)
+  void counter(MeterName name, LongSupplier count, String... labelValues) {
+    sources.add(count);
+    FunctionCounter.builder(name.meter(), count, source -> (double) source.getAsLong())
         .description(name.description())
-        .baseUnit(name.unit().isEmpty() ? null : name.unit())
-        .tags(tags)
+        .tags(tags(name, MeterName.Kind.COUNTER, labelValues))
         .register(registry);
   }
 
-  Counter counter(MeterName name, Tags tags) {
-    check(name, MeterName.Kind.COUNTER, tags);
+  Counter counter(MeterName name, String... labelValues) {
     return Counter.builder(name.meter())
         .description(name.description())
-        .baseUnit(name.unit().isEmpty() ? null : name.unit())
-        .tags(tags)
+        .tags(tags(name, MeterName.Kind.COUNTER, labelValues))
         .register(registry);
   }
 
@@ -123,16 +119,15 @@ final class Meters implements AutoCloseable {
     return registry.scrape(format.contentType());
   }
 
-  private static void check(MeterName name, MeterName.Kind kind, Tags tags) {
-    ImmutableSet<String> keys =
-        tags.stream().map(Tag::getKey).collect(ImmutableSet.toImmutableSet());
+  /** A constant as the value of a label. */
+  static String label(Enum<?> constant) {
+    return Ascii.toLowerCase(constant.name());
+  }
+
+  private static List<Tag> tags(MeterName name, MeterName.Kind kind, String... labelValues) {
     checkArgument(name.kind() == kind, "%s is not a %s", name, kind);
-    checkArgument(
-        keys.equals(ImmutableSet.copyOf(name.labels())),
-        "labels of %s: %s (expected: %s)",
-        name,
-        keys,
-        name.labels());
+    name.checkLabels(labelValues);
+    return Streams.zip(name.labels().stream(), Stream.of(labelValues), Tag::of).toList();
   }
 
   @Override

@@ -1,10 +1,8 @@
 package io.understudy.node.metrics;
 
-import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -100,15 +98,13 @@ public final class NodeMetrics implements AutoCloseable {
     meters.bind(new ProcessorMetrics());
     meters.bind(gc);
     meters.bind(new DiskSpaceMetrics(stateDirectory.toFile()));
-    AccountMeters.register(cells, meters, control, clock);
-    DrillGauges.register(cells, meters, control);
+    ImmutableList<GatewayId> gateways =
+        cells.stream().map(CellSettings::gateway).collect(ImmutableList.toImmutableList());
+    AccountMeters.register(gateways, meters, control, clock);
+    new DrillGauges(gateways, meters, control).register();
     EngineMeters.register(meters, control, clock);
-    this.pauses = new PauseWatch(meters.counter(MeterName.JVM_PAUSE, Tags.empty()));
-    this.counters =
-        new StatusCounters(
-            control,
-            meters,
-            cells.stream().map(CellSettings::gateway).collect(ImmutableList.toImmutableList()));
+    this.pauses = new PauseWatch(meters.counter(MeterName.JVM_PAUSE));
+    this.counters = new StatusCounters(control, meters, gateways);
   }
 
   /** Adds the meters of the requests for IBKR's Web API. */
@@ -119,26 +115,14 @@ public final class NodeMetrics implements AutoCloseable {
   /** Adds the meters of a relay's orders. Returns what records the wait of one. */
   public Consumer<Duration> watchOrders(
       GatewayId gateway, ToLongFunction<Undelivered> undelivered) {
-    for (Undelivered reason : Undelivered.values()) {
-      meters.counter(
-          MeterName.RELAY_ORDERS_UNDELIVERED,
-          Tags.of("gateway", gateway.value(), "reason", Ascii.toLowerCase(reason.name())),
-          undelivered,
-          counted -> (double) counted.applyAsLong(reason));
-    }
+    countEach(MeterName.RELAY_ORDERS_UNDELIVERED, gateway, Undelivered.values(), undelivered);
     orderWaits.show(gateway.value());
     return time -> orderWaits.observe(time, gateway.value());
   }
 
   /** Adds the meters of the order ids of a gateway with the TWS API. */
   public void watchOrderIds(GatewayId gateway, ToLongFunction<OrderIdEvent> counted) {
-    for (OrderIdEvent event : OrderIdEvent.values()) {
-      meters.counter(
-          MeterName.RELAY_ORDER_IDS,
-          Tags.of("gateway", gateway.value(), "event", Ascii.toLowerCase(event.name())),
-          counted,
-          c -> (double) c.applyAsLong(event));
-    }
+    countEach(MeterName.RELAY_ORDER_IDS, gateway, OrderIdEvent.values(), counted);
   }
 
   /** Writes all meters, as of the last published status. */
@@ -156,12 +140,13 @@ public final class NodeMetrics implements AutoCloseable {
 
   /** Adds the meters of the orders that operators had cancelled. */
   public void watchCancellations(GatewayId gateway, ToLongFunction<Cancellation.Outcome> counted) {
-    for (Cancellation.Outcome outcome : Cancellation.Outcome.values()) {
-      meters.counter(
-          MeterName.ORDER_CANCELLATIONS,
-          Tags.of("gateway", gateway.value(), "outcome", Ascii.toLowerCase(outcome.name())),
-          outcome,
-          each -> (double) counted.applyAsLong(each));
+    countEach(MeterName.ORDER_CANCELLATIONS, gateway, Cancellation.Outcome.values(), counted);
+  }
+
+  private <E extends Enum<E>> void countEach(
+      MeterName name, GatewayId gateway, E[] labels, ToLongFunction<E> counted) {
+    for (E each : labels) {
+      meters.counter(name, () -> counted.applyAsLong(each), gateway.value(), Meters.label(each));
     }
   }
 
@@ -170,12 +155,8 @@ public final class NodeMetrics implements AutoCloseable {
     gauge(MeterName.COORDINATION_CONNECTED, status -> status.connected() ? 1 : 0);
     gauge(MeterName.SNAPSHOT_AGE, status -> seconds(status.clusterAge().plus(sinceStatus(status))));
     gauge(MeterName.STATUS_AGE, status -> seconds(sinceStatus(status)));
-    meters.gauge(
-        MeterName.BUILD_INFO,
-        Tags.of("version", control.status().self().version()),
-        control,
-        _ -> 1.0);
-    meters.counter(MeterName.LOOP_PASSES, Tags.empty(), control, c -> (double) c.status().passes());
+    meters.gauge(MeterName.BUILD_INFO, () -> 1, control.status().self().version());
+    meters.counter(MeterName.LOOP_PASSES, () -> control.status().passes());
     meters.gauges(MeterName.PEER_LAST_CONTACT, this::addContacts);
     meters.gauges(
         MeterName.CELL_NOT_READY_MESSAGE,
@@ -207,52 +188,33 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   private void registerRelay(GatewayId gateway, Supplier<Traffic> relay) {
-    Tags tags = Tags.of("gateway", gateway.value());
-    meters.counter(MeterName.RELAY_CONNECTIONS, tags, relay, r -> (double) r.get().connections());
-    meters.counter(
-        MeterName.RELAY_BYTES,
-        tags.and("direction", "to_gateway"),
-        relay,
-        r -> (double) r.get().bytesToGateway());
-    meters.counter(
-        MeterName.RELAY_BYTES,
-        tags.and("direction", "to_clients"),
-        relay,
-        r -> (double) r.get().bytesToClients());
+    String id = gateway.value();
+    meters.counter(MeterName.RELAY_CONNECTIONS, () -> relay.get().connections(), id);
+    meters.counter(MeterName.RELAY_BYTES, () -> relay.get().bytesToGateway(), id, "to_gateway");
+    meters.counter(MeterName.RELAY_BYTES, () -> relay.get().bytesToClients(), id, "to_clients");
     meters.gauge(
-        MeterName.RELAY_OPEN_CONNECTIONS, tags, relay, r -> (double) r.get().openConnections());
-    meters.counter(MeterName.RELAY_LOST, tags, relay, r -> (double) r.get().lost());
-    meters.gauge(MeterName.RELAY_PASSED_ON, tags, relay, r -> (double) r.get().passedOn());
-    meters.counter(
-        MeterName.RELAY_REFUSALS,
-        tags.and("reason", "full"),
-        relay,
-        r -> (double) r.get().refusedAsFull());
-    meters.counter(
-        MeterName.RELAY_REFUSALS,
-        tags.and("reason", "silent"),
-        relay,
-        r -> (double) r.get().refusedAsSilent());
+        MeterName.RELAY_OPEN_CONNECTIONS, () -> (double) relay.get().openConnections(), id);
+    meters.counter(MeterName.RELAY_LOST, () -> relay.get().lost(), id);
+    meters.gauge(MeterName.RELAY_PASSED_ON, () -> (double) relay.get().passedOn(), id);
+    meters.counter(MeterName.RELAY_REFUSALS, () -> relay.get().refusedAsFull(), id, "full");
+    meters.counter(MeterName.RELAY_REFUSALS, () -> relay.get().refusedAsSilent(), id, "silent");
   }
 
   private void registerFence(GatewayId gateway, Supplier<Traffic> relay) {
     meters.counter(
         MeterName.RELAY_REFUSALS,
-        Tags.of("gateway", gateway.value(), "reason", "other_node"),
-        relay,
-        r -> (double) r.get().refusedAsFenced());
+        () -> relay.get().refusedAsFenced(),
+        gateway.value(),
+        "other_node");
   }
 
   private void registerCertificate(String certificate, Supplier<Instant> ends) {
     meters.gauge(
-        MeterName.CERTIFICATE_EXPIRY,
-        Tags.of("certificate", certificate),
-        ends,
-        e -> (double) e.get().getEpochSecond());
+        MeterName.CERTIFICATE_EXPIRY, () -> (double) ends.get().getEpochSecond(), certificate);
   }
 
   private void gauge(MeterName name, ToDoubleFunction<NodeStatus> value) {
-    meters.gauge(name, Tags.empty(), control, c -> value.applyAsDouble(c.status()));
+    meters.gauge(name, () -> value.applyAsDouble(control.status()));
   }
 
   private double leaseRemaining(NodeStatus status) {

@@ -4,7 +4,6 @@ import io.understudy.node.core.peers.PeerCondition;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.loop.NodeControl;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,7 +39,7 @@ final class PeerGauges {
   private static void addConditions(PeerView peer, Meters.Points points) {
     for (PeerCondition.Type type : PeerCondition.Type.values()) {
       boolean holds = peer.conditions().stream().anyMatch(c -> c.type() == type);
-      points.add(number(holds), peer.node().value(), type.name().toLowerCase(Locale.ROOT));
+      points.add(number(holds), peer.node().value(), Meters.label(type));
     }
   }
 

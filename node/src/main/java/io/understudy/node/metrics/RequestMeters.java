@@ -1,6 +1,5 @@
 package io.understudy.node.metrics;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.RequestCount;
 import java.util.function.Supplier;
@@ -28,7 +27,7 @@ final class RequestMeters {
                 value.applyAsDouble(count),
                 count.gateway().value(),
                 count.kind(),
-                Ascii.toLowerCase(count.outcome().name()));
+                Meters.label(count.outcome()));
           }
         });
   }
