@@ -92,6 +92,11 @@ final class ApiServices implements AutoCloseable {
     return operations;
   }
 
+  /** Reads requests for the gateways that are known now. */
+  Requests requests() {
+    return new Requests(control.status().gateways());
+  }
+
   /** The present status of the cluster. Any thread. */
   Cluster picture() {
     return ClusterView.of(control.status(), history.transitions());
@@ -163,10 +168,7 @@ final class ApiServices implements AutoCloseable {
       operations.close();
       events.close(
           RefusalStatus.status(
-              Code.UNAVAILABLE,
-              "NODE_STOPPING",
-              "The node is stopping: watch another one",
-              ImmutableMap.of()));
+              Code.UNAVAILABLE, "NODE_STOPPING", "The node is stopping: watch another one"));
     });
     lane.close();
   }

@@ -38,9 +38,8 @@ final class BugInterceptor implements ServerInterceptor {
 
   private static void close(ServerCall<?, ?> call, RuntimeException bug) {
     StatusRuntimeException answer = report(call.getMethodDescriptor().getFullMethodName(), bug);
-    Metadata trailers = answer.getTrailers();
     try {
-      call.close(answer.getStatus(), trailers == null ? new Metadata() : trailers);
+      var _ = RefusalStatus.refuse(call, answer);
     } catch (IllegalStateException e) {
       LOG.debug("Found the call already closed", e);
     }

@@ -1,6 +1,5 @@
 package io.understudy.node.api;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.rpc.Code;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -29,11 +28,8 @@ final class CallLimitInterceptor implements ServerInterceptor {
           RefusalStatus.status(
               Code.UNAVAILABLE,
               "TOO_MANY_CALLS",
-              "The node serves " + callsMax + " calls already: retry later",
-              ImmutableMap.of());
-      Metadata trailers = refusal.getTrailers();
-      call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
-      return new ServerCall.Listener<>() {};
+              "The node serves " + callsMax + " calls already: retry later");
+      return RefusalStatus.refuse(call, refusal);
     }
     AtomicBoolean released = new AtomicBoolean();
     Runnable release =

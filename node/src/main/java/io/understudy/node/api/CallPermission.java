@@ -1,6 +1,5 @@
 package io.understudy.node.api;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.rpc.Code;
 import io.grpc.Context;
 import io.grpc.ServerCall;
@@ -29,7 +28,6 @@ interface CallPermission {
   }
 
   static StatusRuntimeException refusal(String sentence) {
-    return RefusalStatus.status(
-        Code.UNAUTHENTICATED, "UNAUTHENTICATED", sentence, ImmutableMap.of());
+    return RefusalStatus.status(Code.UNAUTHENTICATED, "UNAUTHENTICATED", sentence);
   }
 }

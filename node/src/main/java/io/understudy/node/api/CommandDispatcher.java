@@ -111,7 +111,7 @@ public final class CommandDispatcher {
   public Optional<Refusal> code(String gateway, String code, ApiCaller caller) {
     requireRight(Action.CODE, caller);
     try {
-      var id = requests().gateway(gateway);
+      var id = services.requests().gateway(gateway);
       Secret secret = Secret.of(Requests.code(code));
       if (services.control().provideCode(id, secret)) {
         return Optional.empty();
@@ -135,7 +135,7 @@ public final class CommandDispatcher {
   }
 
   private Command command(Order order, ApiCaller caller) throws RefusedException {
-    Requests requests = requests();
+    Requests requests = services.requests();
     MutationRequest mutation = order.mutation();
     return switch (order.action()) {
       case HALT -> requests.haltTrading(mutation, caller);
@@ -156,10 +156,6 @@ public final class CommandDispatcher {
               caller);
       case CODE -> throw new IllegalArgumentException("a code is not a command");
     };
-  }
-
-  private Requests requests() {
-    return new Requests(services.control().status().gateways());
   }
 
   private static Refusal refusal(StatusRuntimeException error) {

@@ -69,7 +69,7 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
       Optional<GatewayId> filter =
           request.getGateway().isEmpty()
               ? Optional.empty()
-              : Optional.of(requests().gateway(request.getGateway()));
+              : Optional.of(services.requests().gateway(request.getGateway()));
       services.watch(call, filter);
     } catch (RefusedException e) {
       observer.onError(RefusalStatus.status(e.rejection()));
@@ -79,7 +79,7 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
   @Override
   public StreamObserver<LoginRequest> login(StreamObserver<Progress> observer) {
     return new LoginStream(
-        services, ApiCaller.current(), new GrpcProgressSink(streaming(observer)), this::requests);
+        services, ApiCaller.current(), new GrpcProgressSink(streaming(observer)));
   }
 
   @Override
@@ -130,28 +130,25 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
   @Override
   public void listHistory(
       ListHistoryRequest request, StreamObserver<ListHistoryResponse> observer) {
-    try {
-      GatewayId gateway = requests().gateway(request.getGateway());
-      ImmutableList<HistoryEntry> entries = services.control().history(gateway, limit(request));
-      ListHistoryResponse.Builder response = ListHistoryResponse.newBuilder();
-      entries.forEach(entry -> response.addEntries(ShownMessages.historyEntry(gateway, entry)));
-      observer.onNext(response.build());
-      observer.onCompleted();
-    } catch (RefusedException e) {
-      observer.onError(RefusalStatus.status(e.rejection()));
-    } catch (DriverException e) {
-      observer.onError(
-          RefusalStatus.status(
-              new Rejection.NoQuorum(
-                  "The history cannot be read now: " + e.getMessage() + "; retry later")));
-    }
+    UnaryCall.answer(observer, () -> history(request), UnaryCall.unreadable("The history"));
+  }
+
+  private ListHistoryResponse history(ListHistoryRequest request)
+      throws RefusedException, DriverException {
+    GatewayId gateway = services.requests().gateway(request.getGateway());
+    int limit =
+        Requests.limit("limit", request.getLimit(), HISTORY_LIMIT_DEFAULT, HISTORY_LIMIT_MAX);
+    ImmutableList<HistoryEntry> entries = services.control().history(gateway, limit);
+    ListHistoryResponse.Builder response = ListHistoryResponse.newBuilder();
+    entries.forEach(entry -> response.addEntries(ShownMessages.historyEntry(gateway, entry)));
+    return response.build();
   }
 
   @Override
   public void listDiscrepancies(
       ListDiscrepanciesRequest request, StreamObserver<ListDiscrepanciesResponse> observer) {
     try {
-      GatewayId gateway = requests().gateway(request.getGateway());
+      GatewayId gateway = services.requests().gateway(request.getGateway());
       observer.onNext(
           DiscrepancyPages.page(
               services.control().status().self().cell(gateway),
@@ -165,22 +162,16 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
 
   @Override
   public void getPicture(GetPictureRequest request, StreamObserver<Picture> observer) {
-    try {
-      byte[] png = services.control().picture(requests().gateway(request.getGateway()));
-      if (png.length > PICTURE_BYTES_MAX) {
-        throw DriverException.permanentError(
-            "The picture has " + png.length + " bytes, more than " + PICTURE_BYTES_MAX);
-      }
-      observer.onNext(Picture.newBuilder().setPng(ByteString.copyFrom(png)).build());
-      observer.onCompleted();
-    } catch (RefusedException e) {
-      observer.onError(RefusalStatus.status(e.rejection()));
-    } catch (DriverException e) {
-      observer.onError(
-          RefusalStatus.status(
-              new Rejection.Precondition(
-                  "NO_PICTURE", String.valueOf(e.getMessage()), Optional.empty())));
+    UnaryCall.answer(observer, () -> picture(request), UnaryCall.precondition("NO_PICTURE"));
+  }
+
+  private Picture picture(GetPictureRequest request) throws RefusedException, DriverException {
+    byte[] png = services.control().picture(services.requests().gateway(request.getGateway()));
+    if (png.length > PICTURE_BYTES_MAX) {
+      throw DriverException.permanentError(
+          "The picture has " + png.length + " bytes, more than " + PICTURE_BYTES_MAX);
     }
+    return Picture.newBuilder().setPng(ByteString.copyFrom(png)).build();
   }
 
   @Override
@@ -189,7 +180,7 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
         observer,
         "NO_SESSION",
         () -> {
-          GatewayId gateway = requests().gateway(request.getGateway());
+          GatewayId gateway = services.requests().gateway(request.getGateway());
           NodeControl control = services.control();
           return AccountMessages.holdings(
               gateway, control.status().self().node(), control.holdings(gateway));
@@ -206,9 +197,9 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
                 services
                     .control()
                     .cancelOrders(
-                        requests().gateway(request.getGateway()),
+                        services.requests().gateway(request.getGateway()),
                         ApiCaller.current().name(),
-                        Requests.reason(request))));
+                        Requests.reason(request.getReason()))));
   }
 
   @Override
@@ -220,13 +211,9 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
         () ->
             Restarts.answer(
                 services.control(),
-                requests().gateway(request.getGateway()),
+                services.requests().gateway(request.getGateway()),
                 request,
                 ApiCaller.current()));
-  }
-
-  private interface BrokerCall<T> {
-    T answer() throws RefusedException, DriverException;
   }
 
   /**
@@ -234,31 +221,15 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
    *
    * @param code the code of the refusal if the broker cannot be asked
    */
-  private static <T> void askBroker(StreamObserver<T> observer, String code, BrokerCall<T> call) {
+  private static <T> void askBroker(StreamObserver<T> observer, String code, UnaryCall<T> call) {
     // With a handler, writing to a cancelled call is ignored instead of throwing.
     ((ServerCallStreamObserver<T>) observer).setOnCancelHandler(() -> {});
-    try {
-      observer.onNext(call.answer());
-      observer.onCompleted();
-    } catch (RefusedException e) {
-      observer.onError(RefusalStatus.status(e.rejection()));
-    } catch (DriverException e) {
-      String sentence = "IBKR was not asked: " + e.getMessage() + "; see `understudy status`";
-      observer.onError(
-          RefusalStatus.status(new Rejection.Precondition(code, sentence, Optional.empty())));
-    }
+    UnaryCall.answer(observer, call, e -> notAsked(code, e));
   }
 
-  private static int limit(ListHistoryRequest request) throws RefusedException {
-    int limit = request.getLimit();
-    if (limit < 0 || limit > HISTORY_LIMIT_MAX) {
-      throw new RefusedException(
-          new Rejection.InvalidField(
-              "limit",
-              "limit: %s (expected: 0 to %d)"
-                  .formatted(Integer.toUnsignedString(limit), HISTORY_LIMIT_MAX)));
-    }
-    return limit == 0 ? HISTORY_LIMIT_DEFAULT : limit;
+  private static Rejection notAsked(String code, DriverException why) {
+    String sentence = "IBKR was not asked: " + why.getMessage() + "; see `understudy status`";
+    return new Rejection.Precondition(code, sentence, Optional.empty());
   }
 
   /** Reads a command from a request. */
@@ -273,7 +244,7 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
       sink.takeProvisional();
     }
     try {
-      services.operations().start(reading.read(requests(), ApiCaller.current()), sink);
+      services.operations().start(reading.read(services.requests(), ApiCaller.current()), sink);
     } catch (RefusedException e) {
       observer.onError(RefusalStatus.status(e.rejection()));
     }
@@ -281,9 +252,5 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
 
   private static ServerCallStreamObserver<Progress> streaming(StreamObserver<Progress> observer) {
     return (ServerCallStreamObserver<Progress>) observer;
-  }
-
-  private Requests requests() {
-    return new Requests(services.control().status().gateways());
   }
 }

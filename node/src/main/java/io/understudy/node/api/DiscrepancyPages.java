@@ -31,12 +31,7 @@ final class DiscrepancyPages {
   static ListDiscrepanciesResponse page(
       Optional<CellRecord> cell, ImmutableList<Discrepancy> all, ListDiscrepanciesRequest request)
       throws RefusedException {
-    int size = request.getPageSize() == 0 ? SIZE_DEFAULT : request.getPageSize();
-    Requests.check(
-        size > 0 && size <= SIZE_MAX,
-        "page_size",
-        "page_size: %s (expected: 0 to %d)"
-            .formatted(Integer.toUnsignedString(request.getPageSize()), SIZE_MAX));
+    int size = Requests.limit("page_size", request.getPageSize(), SIZE_DEFAULT, SIZE_MAX);
     Optional<TermResults.Failure> failure = cell.flatMap(own -> own.recorded().failure());
     if (failure.isPresent()) {
       throw refused(

@@ -80,24 +80,10 @@ record DrillRequests(Requests requests) {
       var _ = Requests.node("plan.target", plan.getTarget());
     }
     if (plan.hasRto()) {
-      Duration rto = WireTimes.duration(plan.getRto());
-      Requests.check(
-          rto.compareTo(RTO_MIN) >= 0 && rto.compareTo(DrillSettings.TIMEOUT_MAX) <= 0,
-          "plan.rto",
-          "plan.rto: %d s (expected: 1 s to %d s)"
-              .formatted(rto.toSeconds(), DrillSettings.TIMEOUT_MAX.toSeconds()));
+      timeLimit("plan.rto", WireTimes.duration(plan.getRto()), RTO_MIN);
     }
     if (plan.hasTimeout()) {
-      Duration timeout = WireTimes.duration(plan.getTimeout());
-      Requests.check(
-          timeout.compareTo(DrillSettings.TIMEOUT_MIN) >= 0
-              && timeout.compareTo(DrillSettings.TIMEOUT_MAX) <= 0,
-          "plan.timeout",
-          "plan.timeout: %d s (expected: %d s to %d s)"
-              .formatted(
-                  timeout.toSeconds(),
-                  DrillSettings.TIMEOUT_MIN.toSeconds(),
-                  DrillSettings.TIMEOUT_MAX.toSeconds()));
+      timeLimit("plan.timeout", WireTimes.duration(plan.getTimeout()), DrillSettings.TIMEOUT_MIN);
     }
     Requests.check(
         plan.getOverruleCount() <= OVERRULE_MAX
@@ -130,5 +116,15 @@ record DrillRequests(Requests requests) {
             && value.getSeconds() <= MEASURED_MAX.toSeconds();
     Requests.check(
         sound, field, field + ": malformed (expected: 0 to " + MEASURED_MAX.toHours() + " h)");
+  }
+
+  private static void timeLimit(String field, Duration value, Duration min)
+      throws RefusedException {
+    Duration max = DrillSettings.TIMEOUT_MAX;
+    Requests.check(
+        value.compareTo(min) >= 0 && value.compareTo(max) <= 0,
+        field,
+        "%s: %d s (expected: %d s to %d s)"
+            .formatted(field, value.toSeconds(), min.toSeconds(), max.toSeconds()));
   }
 }

@@ -9,11 +9,9 @@ import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.CommandAnswer;
 import io.understudy.node.core.ports.Rejection;
-import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.status.GatewayView;
 import io.understudy.node.wire.DrillMessages;
 import io.understudy.v1.AbortDrillRequest;
 import io.understudy.v1.DrillsGrpc;
@@ -104,48 +102,33 @@ final class DrillsService extends DrillsGrpc.DrillsImplBase {
 
   @Override
   public void listDrills(ListDrillsRequest request, StreamObserver<ListDrillsResponse> observer) {
-    try {
-      GatewayId gateway = gateways().gateway(request.getGateway());
-      int limit = limit(request);
-      // Reads the status first, since the last drill moves from there to the list of past ones.
-      Optional<Drill> last = last(services.control().status(), gateway);
-      ImmutableList<Drill> past = services.control().pastDrills(gateway, limit);
-      ListDrillsResponse.Builder response = ListDrillsResponse.newBuilder();
-      Stream.concat(
-              last.stream(),
-              past.stream().filter(drill -> last.filter(l -> l.id().equals(drill.id())).isEmpty()))
-          .limit(limit)
-          .forEach(drill -> response.addDrills(DrillMessages.shown(gateway, drill)));
-      observer.onNext(response.build());
-      observer.onCompleted();
-    } catch (RefusedException e) {
-      observer.onError(RefusalStatus.status(e.rejection()));
-    } catch (DriverException e) {
-      observer.onError(
-          RefusalStatus.status(
-              new Rejection.NoQuorum(
-                  "The drills cannot be read now: " + e.getMessage() + "; retry later")));
-    }
+    UnaryCall.answer(observer, () -> drills(request), UnaryCall.unreadable("The drills"));
+  }
+
+  private ListDrillsResponse drills(ListDrillsRequest request)
+      throws RefusedException, DriverException {
+    GatewayId gateway = services.requests().gateway(request.getGateway());
+    int limit = Requests.limit("limit", request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
+    // Reads the status first, since the last drill moves from there to the list of past ones.
+    Optional<Drill> last = last(services.control().status(), gateway);
+    ImmutableList<Drill> past = services.control().pastDrills(gateway, limit);
+    ListDrillsResponse.Builder response = ListDrillsResponse.newBuilder();
+    Stream.concat(
+            last.stream(),
+            past.stream().filter(drill -> last.filter(l -> l.id().equals(drill.id())).isEmpty()))
+        .limit(limit)
+        .forEach(drill -> response.addDrills(DrillMessages.shown(gateway, drill)));
+    return response.build();
   }
 
   private static Optional<Drill> last(NodeStatus status, GatewayId gateway) {
-    Optional<GatewayRecords> records = GatewayView.of(status, gateway).records();
-    return records.flatMap(all -> all.drill().value().drill());
-  }
-
-  private static int limit(ListDrillsRequest request) throws RefusedException {
-    int limit = request.getLimit();
-    Requests.check(
-        limit >= 0 && limit <= LIMIT_MAX,
-        "limit",
-        "limit: %s (expected: 0 to %d)".formatted(Integer.toUnsignedString(limit), LIMIT_MAX));
-    return limit == 0 ? LIMIT_DEFAULT : limit;
+    return status.records(gateway).flatMap(all -> all.drill().value().drill());
   }
 
   @Override
   public void getRelay(GetRelayRequest request, StreamObserver<GetRelayResponse> observer) {
     try {
-      GatewayId gateway = gateways().gateway(request.getGateway());
+      GatewayId gateway = services.requests().gateway(request.getGateway());
       HostAndPort relay = services.relays().get(gateway);
       if (relay == null) {
         boolean fenced =
@@ -194,10 +177,6 @@ final class DrillsService extends DrillsGrpc.DrillsImplBase {
   }
 
   private DrillRequests requests() {
-    return new DrillRequests(gateways());
-  }
-
-  private Requests gateways() {
-    return new Requests(services.control().status().gateways());
+    return new DrillRequests(services.requests());
   }
 }

@@ -1,7 +1,6 @@
 package io.understudy.node.api;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.rpc.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -41,8 +40,7 @@ final class EventStreams {
           RefusalStatus.status(
               Code.UNAVAILABLE,
               "TOO_MANY_CALLS",
-              "The node serves " + WATCHERS_MAX + " event streams already: retry later",
-              ImmutableMap.of()));
+              "The node serves " + WATCHERS_MAX + " event streams already: retry later"));
       return;
     }
     Watcher watcher = new Watcher(observer, standing, filter);

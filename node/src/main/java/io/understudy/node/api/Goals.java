@@ -124,11 +124,7 @@ final class Goals {
   }
 
   private static Verdict onRecord(Facts facts, String drill, String how) {
-    return new Reached(
-        ending(
-            Outcome.OUTCOME_DONE,
-            facts,
-            "The drill " + drill + " of " + facts.gateway() + " " + how));
+    return done(facts, "The drill " + drill + " of " + facts.gateway() + " " + how);
   }
 
   private static Verdict login(Facts facts) {
@@ -170,13 +166,10 @@ final class Goals {
                 .isEmpty();
     boolean underWay = claimedAnew && leading.filter(l -> onTheWay(l.cell().phase())).isPresent();
     return vanished && !underWay
-        ? new Settling(
-            ending(
-                Outcome.OUTCOME_FAILED,
-                facts,
-                "No completed switchover of %s is recorded for this request (`understudy history` names the cause if it was aborted): %s"
-                    .formatted(facts.gateway(), standing(facts))),
-            RECORDS_GRACE)
+        ? failing(
+            facts,
+            "No completed switchover of %s is recorded for this request (`understudy history` names the cause if it was aborted): %s"
+                .formatted(facts.gateway(), standing(facts)))
         : Verdict.RUNNING;
   }
 
@@ -197,12 +190,7 @@ final class Goals {
         boolean asAsked = command.target().filter(t -> !t.equals(leading.node())).isEmpty();
         yield asAsked
             ? EngineGoals.afterSwitchover(served(facts, leading), leading)
-            : new Settling(
-                ending(
-                    Outcome.OUTCOME_FAILED,
-                    facts,
-                    standing(facts) + ", but another node was requested"),
-                RECORDS_GRACE);
+            : failing(facts, standing(facts) + ", but another node was requested");
       }
       case NEEDS_OPERATOR -> needsOperator(facts, leading, Outcome.OUTCOME_DEGRADED);
       case STANDBY, CLAIMING, FENCING, LOGGING_IN, VERIFYING, RECONCILING, CEDING, SELF_FENCING ->
@@ -298,9 +286,7 @@ final class Goals {
 
   private static Verdict automation(Facts facts) {
     return facts.visible() && !facts.now().directives().paused()
-        ? new Reached(
-            ending(
-                Outcome.OUTCOME_DONE, facts, "Automation of " + facts.gateway() + " works again"))
+        ? done(facts, "Automation of " + facts.gateway() + " works again")
         : countermanded(facts);
   }
 
@@ -314,7 +300,7 @@ final class Goals {
             ? ", but orders are refused while positions differ"
             : ": the gate is open";
     return facts.now().located().anyMatch(l -> l.cell().gateOpen())
-        ? new Reached(ending(Outcome.OUTCOME_DONE, facts, allowed + open))
+        ? done(facts, allowed + open)
         : new Settling(
             ending(
                 Outcome.OUTCOME_DONE,
@@ -344,11 +330,7 @@ final class Goals {
                         .formatted(end.truncatedTo(ChronoUnit.SECONDS))
                     + " 'understudy unlock --force' allows one now")
             .orElse("");
-    return new Reached(
-        ending(
-            Outcome.OUTCOME_DONE,
-            facts,
-            "Logins of " + facts.gateway() + " are unlocked" + capped));
+    return done(facts, "Logins of " + facts.gateway() + " are unlocked" + capped);
   }
 
   /** The next login counts against the cap from its permit on. */
@@ -370,6 +352,10 @@ final class Goals {
   /** Fails unless the late record of another node shows otherwise. */
   private static Verdict failing(Facts facts, String sentence) {
     return new Settling(ending(Outcome.OUTCOME_FAILED, facts, sentence), RECORDS_GRACE);
+  }
+
+  private static Verdict done(Facts facts, String sentence) {
+    return new Reached(ending(Outcome.OUTCOME_DONE, facts, sentence));
   }
 
   /** Reports that a cell needs an operator only once its gate is known to be shut. */

@@ -11,7 +11,6 @@ import io.understudy.node.wire.ShownMessages;
 import io.understudy.v1.LoginRequest;
 import io.understudy.v1.Progress;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The request side of one Login call: the start, then one-time codes when they are asked for. gRPC
@@ -23,15 +22,12 @@ final class LoginStream implements StreamObserver<LoginRequest> {
   private final ApiCaller caller;
   private final CallPermission standing = CallPermission.KEY.get();
   private final ProgressSink sink;
-  private final Supplier<Requests> requests;
   private Optional<GatewayId> started = Optional.empty();
 
-  LoginStream(
-      ApiServices services, ApiCaller caller, ProgressSink sink, Supplier<Requests> requests) {
+  LoginStream(ApiServices services, ApiCaller caller, ProgressSink sink) {
     this.services = services;
     this.caller = caller;
     this.sink = sink;
-    this.requests = requests;
   }
 
   @Override
@@ -56,7 +52,7 @@ final class LoginStream implements StreamObserver<LoginRequest> {
     if (started.isPresent()) {
       throw refused("sent twice (expected: once, then codes)");
     }
-    Command command = requests.get().login(request.getStart(), caller);
+    Command command = services.requests().login(request.getStart(), caller);
     started = Optional.of(command.meta().gateway());
     services.operations().start(command, sink);
   }

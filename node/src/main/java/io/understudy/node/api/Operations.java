@@ -135,18 +135,9 @@ final class Operations {
         operation.accept(accepted, status);
         operation.observe(status, clock.get());
       }
-      case WouldDo(String sentence) ->
-          operation.end(
-              Result.newBuilder()
-                  .setOutcome(Outcome.OUTCOME_DRY_RUN)
-                  .setSentence(sentence)
-                  .build());
+      case WouldDo(String sentence) -> operation.end(dryRun(sentence));
       case Checked(_, ImmutableList<String> steps) ->
-          operation.end(
-              Result.newBuilder()
-                  .setOutcome(Outcome.OUTCOME_DRY_RUN)
-                  .setSentence(String.join("; ", steps))
-                  .build());
+          operation.end(dryRun(String.join("; ", steps)));
       case Rejected(Rejection rejection) -> {
         // Nothing was changed, so the id may be used again.
         forget(operation);
@@ -211,5 +202,9 @@ final class Operations {
       }
     }
     return operations.size() < REMEMBERED_MAX;
+  }
+
+  private static Result dryRun(String sentence) {
+    return Result.newBuilder().setOutcome(Outcome.OUTCOME_DRY_RUN).setSentence(sentence).build();
   }
 }

@@ -1,6 +1,5 @@
 package io.understudy.node.api;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.rpc.Code;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -175,13 +174,11 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   private static StatusRuntimeException notRelinquished(DriverException e) {
-    String sentence = e.getMessage() == null ? "The node refuses to relinquish" : e.getMessage();
+    String sentence = e.getMessage();
     return switch (e.kind()) {
-      case PERMANENT ->
-          RefusalStatus.status(
-              Code.FAILED_PRECONDITION, "STALE_EPOCH", sentence, ImmutableMap.of());
+      case PERMANENT -> RefusalStatus.status(Code.FAILED_PRECONDITION, "STALE_EPOCH", sentence);
       case TRANSIENT, UNANSWERED ->
-          RefusalStatus.status(Code.UNAVAILABLE, "NOT_CONFIRMED", sentence, ImmutableMap.of());
+          RefusalStatus.status(Code.UNAVAILABLE, "NOT_CONFIRMED", sentence);
     };
   }
 
@@ -195,8 +192,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
             Code.PERMISSION_DENIED,
             "PERMISSION_DENIED",
             "The request speaks for node '%s' but the certificate belongs to '%s': a node may only speak for itself"
-                .formatted(node, caller.name()),
-            ImmutableMap.of()));
+                .formatted(node, caller.name())));
     return false;
   }
 }

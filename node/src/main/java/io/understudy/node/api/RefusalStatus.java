@@ -6,6 +6,8 @@ import com.google.rpc.BadRequest;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.understudy.node.core.model.NodeId;
@@ -38,27 +40,24 @@ final class RefusalStatus {
     String sentence = rejection.sentence();
     return switch (rejection) {
       case InvalidField(String field, _) -> invalidField(field, sentence);
-      case UnknownNode _ -> status(Code.NOT_FOUND, "UNKNOWN_NODE", sentence, ImmutableMap.of());
-      case UnknownGateway _ ->
-          status(Code.NOT_FOUND, "UNKNOWN_GATEWAY", sentence, ImmutableMap.of());
-      case NoQuorum _ -> status(Code.UNAVAILABLE, "NO_QUORUM", sentence, ImmutableMap.of());
-      case NoLeader _ -> status(Code.UNAVAILABLE, "NO_LEADER", sentence, ImmutableMap.of());
+      case UnknownNode _ -> status(Code.NOT_FOUND, "UNKNOWN_NODE", sentence);
+      case UnknownGateway _ -> status(Code.NOT_FOUND, "UNKNOWN_GATEWAY", sentence);
+      case NoQuorum _ -> status(Code.UNAVAILABLE, "NO_QUORUM", sentence);
+      case NoLeader _ -> status(Code.UNAVAILABLE, "NO_LEADER", sentence);
       case StaleEpoch stale ->
           status(
               Code.ABORTED,
               "STALE_EPOCH",
               sentence,
               ImmutableMap.of("current_epoch", stale.current().toString()));
-      case OperationInProgress _ ->
-          status(Code.ABORTED, "OPERATION_IN_PROGRESS", sentence, ImmutableMap.of());
+      case OperationInProgress _ -> status(Code.ABORTED, "OPERATION_IN_PROGRESS", sentence);
       case NotLeader notLeader ->
           status(Code.FAILED_PRECONDITION, "NOT_LEADER", sentence, leader(notLeader));
       case Precondition(String code, _, Optional<Duration> earliest) ->
           status(Code.FAILED_PRECONDITION, code, sentence, earliest(earliest));
       case LoginBudgetSpent(_, Optional<Duration> earliest) ->
           status(Code.RESOURCE_EXHAUSTED, "LOGIN_BUDGET", sentence, earliest(earliest));
-      case OutcomeUnknown _ ->
-          status(Code.DEADLINE_EXCEEDED, "OUTCOME_UNKNOWN", sentence, ImmutableMap.of());
+      case OutcomeUnknown _ -> status(Code.DEADLINE_EXCEEDED, "OUTCOME_UNKNOWN", sentence);
     };
   }
 
@@ -69,6 +68,10 @@ final class RefusalStatus {
         "INTERNAL",
         "Internal error " + correlationId + ": see the node's log for details",
         ImmutableMap.of("correlation_id", correlationId));
+  }
+
+  static StatusRuntimeException status(Code code, String reason, String sentence) {
+    return status(code, reason, sentence, ImmutableMap.of());
   }
 
   static StatusRuntimeException status(
@@ -111,5 +114,12 @@ final class RefusalStatus {
     return earliest
         .map(duration -> ImmutableMap.of("earliest_ms", Long.toString(duration.toMillis())))
         .orElseGet(ImmutableMap::of);
+  }
+
+  /** Ends a call in an interceptor. Returns the listener that ignores the rest of it. */
+  static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, StatusRuntimeException refusal) {
+    Metadata trailers = refusal.getTrailers();
+    call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
+    return new ServerCall.Listener<>() {};
   }
 }

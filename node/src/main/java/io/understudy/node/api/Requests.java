@@ -10,7 +10,6 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.wire.ProhibitionMessages;
-import io.understudy.v1.CancelOrdersRequest;
 import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.ReconcileRequest;
@@ -18,6 +17,7 @@ import io.understudy.v1.SetAutomationRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -100,7 +100,7 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
 
   /** The id of a gateway that exists. */
   GatewayId gateway(String id) throws RefusedException {
-    GatewayId gateway = parsed(id);
+    GatewayId gateway = name("gateway", "gateway", () -> new GatewayId(id));
     if (!gateways.contains(gateway)) {
       throw new RefusedException(
           new Rejection.UnknownGateway(
@@ -159,10 +159,6 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
     return request.hasSeen() ? Optional.of(ImmutableSet.copyOf(ids)) : Optional.empty();
   }
 
-  static String reason(CancelOrdersRequest request) throws RefusedException {
-    return reason(request.getReason());
-  }
-
   static String reason(String required) throws RefusedException {
     return reason(MutationRequest.newBuilder().setReason(required).build(), ReasonRule.REQUIRED);
   }
@@ -184,28 +180,18 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
     return reason;
   }
 
-  private static GatewayId parsed(String id) throws RefusedException {
-    try {
-      return new GatewayId(id);
-    } catch (IllegalArgumentException e) {
-      throw new RefusedException(
-          new Rejection.InvalidField(
-              "gateway",
-              "gateway: not a gateway's "
-                  + "name (expected: 1 to 32 of a-z 0-9 -, beginning with a letter)"));
-    }
+  static NodeId node(String field, String id) throws RefusedException {
+    return name(field, "node", () -> new NodeId(id));
   }
 
-  static NodeId node(String field, String id) throws RefusedException {
+  private static <T> T name(String field, String owner, Supplier<T> parse) throws RefusedException {
     try {
-      return new NodeId(id);
+      return parse.get();
     } catch (IllegalArgumentException e) {
-      throw new RefusedException(
-          new Rejection.InvalidField(
-              field,
-              field
-                  + ": not a node's name (expected: 1 to 32 of a-z 0-9 -, beginning with a"
-                  + " letter)"));
+      String sentence =
+          "%s: not a %s's name (expected: 1 to 32 of a-z 0-9 -, beginning with a letter)"
+              .formatted(field, owner);
+      throw new RefusedException(new Rejection.InvalidField(field, sentence));
     }
   }
 
@@ -224,5 +210,14 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
     if (!holds) {
       throw new RefusedException(new Rejection.InvalidField(field, sentence));
     }
+  }
+
+  /** How many entries the caller wants; 0 asks for the standard number. */
+  static int limit(String field, int asked, int standard, int max) throws RefusedException {
+    check(
+        asked >= 0 && asked <= max,
+        field,
+        "%s: %s (expected: 0 to %d)".formatted(field, Integer.toUnsignedString(asked), max));
+    return asked == 0 ? standard : asked;
   }
 }

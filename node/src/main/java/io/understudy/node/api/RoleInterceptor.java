@@ -1,5 +1,7 @@
 package io.understudy.node.api;
 
+import static io.understudy.node.api.RefusalStatus.refuse;
+
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.rpc.Code;
@@ -51,12 +53,5 @@ final class RoleInterceptor implements ServerInterceptor {
         "'%s' has the role %s, and %s needs the role %s: use a certificate with that role"
             .formatted(caller.name(), caller.role().wireName(), method, needed),
         ImmutableMap.of("role", caller.role().wireName(), "needed_role", needed));
-  }
-
-  private static <Q, A> ServerCall.Listener<Q> refuse(
-      ServerCall<Q, A> call, StatusRuntimeException refusal) {
-    Metadata trailers = refusal.getTrailers();
-    call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
-    return new ServerCall.Listener<>() {};
   }
 }

@@ -69,7 +69,7 @@ final class ViewStream implements StreamObserver<ViewRequest> {
     } catch (RefusedException e) {
       fail(RefusalStatus.status(e.rejection()));
     } catch (DriverException e) {
-      fail(WindowsService.refusal("NO_VIEW", e));
+      fail(RefusalStatus.status(UnaryCall.precondition("NO_VIEW").apply(e)));
     }
   }
 
