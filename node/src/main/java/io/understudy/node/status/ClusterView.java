@@ -152,24 +152,14 @@ public final class ClusterView {
           "this node sees no quorum");
     }
     return registered(status, node)
-        ? condition(
-            "Registered",
-            ConditionStatus.CONDITION_STATUS_TRUE,
-            "SessionLives",
-            "its coordination session is alive")
-        : condition(
-            "Registered",
-            ConditionStatus.CONDITION_STATUS_FALSE,
-            "NoRecord",
-            "it has no record in coordination");
+        ? met("Registered", "SessionLives", "its coordination session is alive")
+        : unmet("Registered", "NoRecord", "it has no record in coordination");
   }
 
   private static Condition leaseCondition(Optional<Duration> lease) {
     return lease.isPresent()
-        ? condition(
-            "LeaseHeld", ConditionStatus.CONDITION_STATUS_TRUE, "Renewed", "its lease is renewed")
-        : condition(
-            "LeaseHeld", ConditionStatus.CONDITION_STATUS_FALSE, "NoLease", "it holds no lease");
+        ? met("LeaseHeld", "Renewed", "its lease is renewed")
+        : unmet("LeaseHeld", "NoLease", "it holds no lease");
   }
 
   private static Condition readyCondition(NodeRecord record) {
@@ -179,17 +169,8 @@ public final class ClusterView {
             .findFirst();
     return hindered
         .map(cell ->
-            condition(
-                "Ready",
-                ConditionStatus.CONDITION_STATUS_FALSE,
-                cell.reason().code(),
-                cell.gateway() + ": " + cell.reason().sentence()))
-        .orElseGet(() ->
-            condition(
-                "Ready",
-                ConditionStatus.CONDITION_STATUS_TRUE,
-                "CellsReady",
-                "each gateway here leads or could take over"));
+            unmet("Ready", cell.reason().code(), cell.gateway() + ": " + cell.reason().sentence()))
+        .orElseGet(() -> met("Ready", "CellsReady", "each gateway here leads or could take over"));
   }
 
   /** Only a warning, which a login from the node ends. */
@@ -198,9 +179,8 @@ public final class ClusterView {
         .filter(cell -> cell.access().untried())
         .findFirst()
         .map(cell ->
-            condition(
+            met(
                 "UntriedStandby",
-                ConditionStatus.CONDITION_STATUS_TRUE,
                 "UntriedStandby",
                 cell.gateway()
                     + ": "
@@ -210,9 +190,8 @@ public final class ClusterView {
                         .orElse("no login from this node is known")
                     + ", so IBKR may refuse it when it must take over: practise a switchover"))
         .orElseGet(() ->
-            condition(
+            unmet(
                 "UntriedStandby",
-                ConditionStatus.CONDITION_STATUS_FALSE,
                 "Tried",
                 "each gateway here leads or was logged in from here recently"));
   }
@@ -230,24 +209,25 @@ public final class ClusterView {
   /** A warning that is present only while it holds. */
   private static Condition unusableInput(String sentence) {
     String type = ReasonCode.UNUSABLE_INPUT.text();
-    return condition(type, ConditionStatus.CONDITION_STATUS_TRUE, type, sentence);
+    return met(type, type, sentence);
   }
 
   private static Condition connectedCondition(NodeStatus status) {
     return status.connected()
-        ? condition(
-            "Connected",
-            ConditionStatus.CONDITION_STATUS_TRUE,
-            "QuorumAnswers",
-            "coordination answers")
-        : condition(
-            "Connected",
-            ConditionStatus.CONDITION_STATUS_FALSE,
-            "NoQuorum",
-            "coordination does not answer");
+        ? met("Connected", "QuorumAnswers", "coordination answers")
+        : unmet("Connected", "NoQuorum", "coordination does not answer");
   }
 
-  static Condition condition(String type, ConditionStatus status, String code, String sentence) {
+  static Condition met(String type, String code, String sentence) {
+    return condition(type, ConditionStatus.CONDITION_STATUS_TRUE, code, sentence);
+  }
+
+  static Condition unmet(String type, String code, String sentence) {
+    return condition(type, ConditionStatus.CONDITION_STATUS_FALSE, code, sentence);
+  }
+
+  private static Condition condition(
+      String type, ConditionStatus status, String code, String sentence) {
     return Condition.newBuilder()
         .setType(type)
         .setStatus(status)

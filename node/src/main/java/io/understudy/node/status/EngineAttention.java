@@ -58,41 +58,28 @@ final class EngineAttention {
         .status()
         .failingService()
         .map(failing ->
-            Attention.ofGateway(
-                    Level.WARNING,
-                    located.cell().gateway().value(),
-                    "a service of the engine on %s is failing: %s"
-                        .formatted(located.node(), failing))
-                .named("EngineServiceFailing"));
+            "a service of the engine on %s is failing: %s".formatted(located.node(), failing))
+        .map(sentence -> warning(located, sentence).named("EngineServiceFailing"));
   }
 
   private static Optional<Attention> undeclared(GatewayView view) {
     return view.located()
         .filter(_ -> view.located().count() > 1)
-        .flatMap(located ->
-            located
-                .cell()
-                .engine()
-                .flatMap(engine -> engine.status().undeclared())
-                .map(places ->
-                    Attention.ofGateway(
-                        Level.WARNING,
-                        located.cell().gateway().value(),
-                        "a takeover would leave behind what the engine writes to %s; name what must move in engine.state, or write `state: []`"
-                            .formatted(places)))
-                .stream())
-        .findFirst();
+        .flatMap(located -> located.cell().engine().stream())
+        .flatMap(engine -> engine.status().undeclared().stream())
+        .findFirst()
+        .map(places ->
+            "a takeover would leave behind what the engine writes to %s; name what must move in engine.state, or write `state: []`"
+                .formatted(places))
+        .map(sentence -> Attention.ofGateway(Level.WARNING, view.gateway().value(), sentence));
   }
 
   private static Optional<Attention> lag(LocatedCell located, EngineView view) {
     return view.lag()
         .map(why ->
-            Attention.ofGateway(
-                    Level.WARNING,
-                    located.cell().gateway().value(),
-                    "no standby is in step, so after a loss of %s the engine would wait for an operator: %s"
-                        .formatted(located.node(), why))
-                .named("EngineCopyBehind"));
+            "no standby is in step, so after a loss of %s the engine would wait for an operator: %s"
+                .formatted(located.node(), why))
+        .map(sentence -> warning(located, sentence).named("EngineCopyBehind"));
   }
 
   /** A standby that is not ready because of it has that warning already. */
@@ -102,10 +89,11 @@ final class EngineAttention {
         .filter(failure ->
             gateway.located().noneMatch(each -> each.cell().reason().sentence().contains(failure)))
         .map(failure ->
-            Attention.ofGateway(
-                    Level.WARNING,
-                    located.cell().gateway().value(),
-                    "copying the engine's state fails on %s: %s".formatted(located.node(), failure))
-                .named("EngineCopyBehind"));
+            "copying the engine's state fails on %s: %s".formatted(located.node(), failure))
+        .map(sentence -> warning(located, sentence).named("EngineCopyBehind"));
+  }
+
+  private static Attention warning(LocatedCell located, String sentence) {
+    return Attention.ofGateway(Level.WARNING, located.cell().gateway().value(), sentence);
   }
 }

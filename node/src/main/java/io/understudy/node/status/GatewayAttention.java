@@ -84,6 +84,10 @@ final class GatewayAttention {
     return Attention.ofGateway(Level.WARNING, gateway.getId(), sentence);
   }
 
+  private static Attention info(Gateway gateway, String sentence) {
+    return Attention.ofGateway(Level.INFO, gateway.getId(), sentence);
+  }
+
   private static Stream<Attention> flow(Gateway gateway, OrderFlow flow) {
     return flow.toDo().isEmpty()
         ? Stream.of()
@@ -170,10 +174,7 @@ final class GatewayAttention {
     }
     if (madeForOneNode) {
       return Stream.of(
-          Attention.ofGateway(
-              Level.INFO,
-              gateway.getId(),
-              "this cluster has only one node: no orders pass while it is down"));
+          info(gateway, "this cluster has only one node: no orders pass while it is down"));
     }
     if (others.isEmpty()) {
       return cluster.getNodesList().stream().allMatch(Node::getRegistered)
@@ -240,7 +241,7 @@ final class GatewayAttention {
                 .findAny()
                 .map(_ -> "this halt has refused no order"))
         .filter(_ -> gateway.getDirectives().getTradingHalted())
-        .map(sentence -> Attention.ofGateway(Level.INFO, gateway.getId(), sentence));
+        .map(sentence -> info(gateway, sentence));
   }
 
   private static String refusedBy(Cell cell, int count, String why) {
@@ -257,9 +258,8 @@ final class GatewayAttention {
   }
 
   private static Attention undeclared(Gateway gateway, Cell cell) {
-    return Attention.ofGateway(
-        Level.INFO,
-        gateway.getId(),
+    return info(
+        gateway,
         "IB Gateway on %s may have different settings than on another node: %s"
             .formatted(cell.getNode(), cell.getSettingsRemarks()));
   }
@@ -283,9 +283,8 @@ final class GatewayAttention {
   }
 
   private static Attention drill(Gateway gateway, Drill drill, GatewayCommands commands) {
-    return Attention.ofGateway(
-        Level.INFO,
-        gateway.getId(),
+    return info(
+        gateway,
         "a %s drill is under way until %s at the latest: %s; %s ends it"
             .formatted(
                 drill.plan().kind().word(),

@@ -9,7 +9,6 @@ import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Condition;
-import io.understudy.v1.ConditionStatus;
 import io.understudy.v1.CoordinationServer;
 import io.understudy.v1.Node;
 import io.understudy.v1.PeerLink;
@@ -52,31 +51,17 @@ public final class LinkView {
 
   private static Condition reachable(PeerView peer) {
     return peer.reachable()
-        ? ClusterView.condition(
-            "Reachable",
-            ConditionStatus.CONDITION_STATUS_TRUE,
-            "ProbesAnswered",
-            "its answers to probes arrive")
-        : ClusterView.condition(
-            "Reachable",
-            ConditionStatus.CONDITION_STATUS_FALSE,
-            "ProbesLost",
-            "it does not answer probes");
+        ? ClusterView.met("Reachable", "ProbesAnswered", "its answers to probes arrive")
+        : ClusterView.unmet("Reachable", "ProbesLost", "it does not answer probes");
   }
 
   private static Condition condition(PeerView peer, PeerCondition.Type type) {
     return peer.conditions().stream()
         .filter(condition -> condition.type() == type)
         .findFirst()
-        .map(held ->
-            ClusterView.condition(
-                type.text(), ConditionStatus.CONDITION_STATUS_TRUE, type.text(), held.sentence()))
-        .orElseGet(() ->
-            ClusterView.condition(
-                type.text(),
-                ConditionStatus.CONDITION_STATUS_FALSE,
-                "NotSeen",
-                "nothing has been heard from it"));
+        .map(held -> ClusterView.met(type.text(), type.text(), held.sentence()))
+        .orElseGet(
+            () -> ClusterView.unmet(type.text(), "NotSeen", "nothing has been heard from it"));
   }
 
   static CoordinationServer server(NodeStatus status, ServerView server) {

@@ -118,11 +118,13 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   }
 
   private static OrderFlow withoutLeader() {
-    return new OrderFlow(
-        Level.CRITICAL,
-        STOPPED,
+    return stopped(
         "no node leads",
         "if that persists, `understudy cluster doctor` on the host of each node finds the cause");
+  }
+
+  private static OrderFlow stopped(String because, String toDo) {
+    return new OrderFlow(Level.CRITICAL, STOPPED, because, toDo);
   }
 
   private static OrderFlow ordered(
@@ -166,8 +168,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       case VERIFYING -> automatic(leading, "%s waits for its session with IBKR");
       case RECONCILING ->
           leading.cell().recorded().failure().isPresent()
-              ? new OrderFlow(
-                  Level.CRITICAL, STOPPED, leading.node() + " cannot compare positions", "")
+              ? stopped(leading.node() + " cannot compare positions", "")
               : automatic(leading, "%s compares positions");
       case CEDING ->
           automatic(
@@ -196,9 +197,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     }
     return leading.cell().couldLogIn()
         ? automatic(leading, "%s is about to take over")
-        : new OrderFlow(
-            Level.CRITICAL,
-            STOPPED,
+        : stopped(
             leading.node() + " cannot take over",
             leading.cell().reason().sentence() + "; " + DOCTOR);
   }
@@ -266,9 +265,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
 
   private static OrderFlow shut(LocatedCell leading, GatewayCommands commands) {
     if (leading.cell().reason().is(ReasonCode.READ_ONLY_DIFFERS)) {
-      return new OrderFlow(
-          Level.CRITICAL,
-          STOPPED,
+      return stopped(
           "on " + leading.node() + ", " + leading.cell().reason().sentence(),
           "the node keeps trying; set \"Read-Only API\" by hand in %s, or hand over with %s"
               .formatted(
@@ -276,9 +273,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
                   commands.command("failover")));
     }
     if (leading.cell().reason().is(ReasonCode.RELAY_FAILED)) {
-      return new OrderFlow(
-          Level.CRITICAL,
-          STOPPED,
+      return stopped(
           leading.node() + " cannot open its trading gate",
           leading.cell().reason().sentence() + "; " + DOCTOR);
     }
@@ -309,23 +304,16 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return Need.of(leading, commands).flow(UNTIL_OPERATOR);
     }
     if (why.is(ReasonCode.CLOCK_SKEW) || why.is(ReasonCode.CODE_STEP_FAR_AHEAD)) {
-      return new OrderFlow(
-          Level.CRITICAL, STOPPED, "the clock of " + leading.node() + " is wrong", why.sentence());
+      return stopped("the clock of " + leading.node() + " is wrong", why.sentence());
     }
     if (why.is(ReasonCode.COMPETING_SESSION)) {
-      return new OrderFlow(
-          Level.CRITICAL,
-          STOPPED,
+      return stopped(
           "another session uses the login",
           "find out who it is; %s logs in when that session has ended, and %s takes it back now"
               .formatted(leading.node(), commands.command("login")));
     }
     if (why.is(ReasonCode.TOOL_FAILED)) {
-      return new OrderFlow(
-          Level.CRITICAL,
-          STOPPED,
-          "your gateway on " + leading.node() + " has not logged in",
-          why.sentence());
+      return stopped("your gateway on " + leading.node() + " has not logged in", why.sentence());
     }
     if (why.is(ReasonCode.IBKR_AWAY)) {
       return automatic(leading, "IBKR is not accepting logins from %s for now");
