@@ -1,5 +1,6 @@
 package io.understudy.node.api;
 
+import com.google.common.base.Ascii;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -8,39 +9,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that follows operations and feeds event streams. An exception is a bug of that task:
+ * A thread that follows the status for the API or for the page. An exception is a bug of that task:
  * it is logged, and the lane continues.
  */
-final class ApiLane implements AutoCloseable {
+public final class ApiLane implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ApiLane.class);
 
   /** With more waiting tasks than this, {@link #offer} drops new ones. */
   private static final int QUEUE_MAX = 256;
 
-  private final ScheduledThreadPoolExecutor executor =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().name("api-lane").daemon(true).factory());
+  private final ScheduledThreadPoolExecutor executor;
+  private final String name;
 
   private final Ticker ticker;
 
   /** {@code tick} is repeated from {@link #start} on, and more often after each task. */
-  ApiLane(Runnable tick) {
+  public ApiLane(String name, Runnable tick) {
+    this.name = name;
+    Thread.Builder thread = Thread.ofPlatform().name(Ascii.toLowerCase(name) + "-lane").daemon();
+    executor = new ScheduledThreadPoolExecutor(1, thread.factory());
     ticker = new Ticker(executor, () -> guarded(tick));
   }
 
-  void start() {
-    ticker.start(Ticker.QUICK);
+  public void start(Duration firstTickIn) {
+    ticker.start(firstTickIn);
   }
 
   /** Runs the task later, unless the lane is closed. */
-  void execute(Runnable task) {
+  public void execute(Runnable task) {
     try {
       executor.execute(() -> {
         ticker.hurry();
         guarded(task);
       });
     } catch (RejectedExecutionException e) {
-      LOG.debug("Dropped a task of the closed API lane", e);
+      LOG.debug("Dropped a task of the closed {} lane", name, e);
     }
   }
 
@@ -52,15 +55,15 @@ final class ApiLane implements AutoCloseable {
   }
 
   /** Keeps the ticks frequent. On the lane. */
-  void hurry() {
+  public void hurry() {
     ticker.hurry();
   }
 
-  private static void guarded(Runnable task) {
+  private void guarded(Runnable task) {
     try {
       task.run();
     } catch (RuntimeException e) {
-      LOG.error("A task of the API lane failed because of a bug", e);
+      LOG.error("A task of the {} lane failed because of a bug", name, e);
     }
   }
 
@@ -80,5 +83,10 @@ final class ApiLane implements AutoCloseable {
   @Override
   public void close() {
     close(Duration.ofSeconds(1));
+  }
+
+  /** Drops the waiting tasks, and does not wait. */
+  public void closeNow() {
+    var _ = executor.shutdownNow();
   }
 }

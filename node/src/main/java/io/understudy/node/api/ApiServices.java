@@ -34,7 +34,7 @@ final class ApiServices implements AutoCloseable {
 
   private final NodeControl control;
   private final ImmutableMap<GatewayId, HostAndPort> relays;
-  private final ApiLane lane = new ApiLane(this::tick);
+  private final ApiLane lane = new ApiLane("API", this::tick);
   private final Operations operations;
   private final EventStreams events = new EventStreams();
   private final HistoryFeed history;
@@ -63,7 +63,7 @@ final class ApiServices implements AutoCloseable {
     handedOver = control.status();
     reportHealth(handedOver);
     this.subscription = control.subscribe(this::handOver);
-    lane.start();
+    lane.start(Ticker.QUICK);
   }
 
   ImmutableList<BindableService> all() {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * Repeats a task on a lane of one thread: four times a second for a while after each {@link
  * #hurry}, otherwise every five seconds.
  */
-public final class Ticker {
+final class Ticker {
   static final Duration QUICK = Duration.ofMillis(250);
   static final Duration SLOW = Duration.ofSeconds(5);
   static final int QUICK_TICKS = 20;
@@ -22,19 +22,19 @@ public final class Ticker {
   private Optional<Future<?>> slowTick = Optional.empty();
 
   /** The task must not throw. The lane's shutdown does not wait for the next tick. */
-  public Ticker(ScheduledThreadPoolExecutor lane, Runnable task) {
+  Ticker(ScheduledThreadPoolExecutor lane, Runnable task) {
     this.lane = lane;
     this.task = task;
     lane.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
   /** Call once, on any thread. */
-  public void start(Duration firstTickIn) {
+  void start(Duration firstTickIn) {
     var _ = schedule(firstTickIn);
   }
 
   /** On the lane. */
-  public void hurry() {
+  void hurry() {
     quickTicksLeft = QUICK_TICKS;
     if (slowTick.isPresent()) {
       slowTick.orElseThrow().cancel(false);

@@ -1,8 +1,8 @@
 package io.understudy.node.page;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.netty.channel.socket.SocketChannel;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * How many connections there are at once, in all and from one address; one too many is closed
@@ -12,8 +12,7 @@ final class ConnectionLimit {
   static final int IN_ALL_MAX = 64;
   static final int PER_ADDRESS_MAX = 24;
 
-  private final Map<String, Integer> byAddress = new HashMap<>();
-  private int inAll;
+  private final Multiset<String> open = HashMultiset.create();
 
   /** Counts the connection until it ends, or closes it. */
   boolean take(SocketChannel channel) {
@@ -34,17 +33,14 @@ final class ConnectionLimit {
   }
 
   private synchronized boolean enter(String address) {
-    int there = byAddress.getOrDefault(address, 0);
-    if (inAll >= IN_ALL_MAX || there >= PER_ADDRESS_MAX) {
+    if (open.size() >= IN_ALL_MAX || open.count(address) >= PER_ADDRESS_MAX) {
       return false;
     }
-    inAll++;
-    byAddress.put(address, there + 1);
+    open.add(address);
     return true;
   }
 
   private synchronized void leave(String address) {
-    inAll--;
-    byAddress.computeIfPresent(address, (_, there) -> there == 1 ? null : there - 1);
+    open.remove(address);
   }
 }

@@ -3,8 +3,8 @@ package io.understudy.node.page;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import io.understudy.node.api.ApiLane;
 import io.understudy.node.api.HistoryFeed;
-import io.understudy.node.api.Ticker;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
@@ -23,11 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows the loop and updates the viewers. The loop hands each status over and continues; one
@@ -36,17 +32,13 @@ import org.slf4j.LoggerFactory;
  * the newest one anyway.
  */
 final class PageFeed implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PageFeed.class);
   private static final int TICKS_PER_PULSE = 4;
   private static final int STATUSES_WAITING_MAX = 64;
   static final int VIEWERS_MAX = 32;
 
   private final NodeControl control;
-  private final ScheduledThreadPoolExecutor lane =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().name("page-lane").daemon(true).factory());
+  private final ApiLane lane = new ApiLane("page", this::tick);
   private final BlockingQueue<NodeStatus> statuses = new ArrayBlockingQueue<>(STATUSES_WAITING_MAX);
-  private final Ticker ticker = new Ticker(lane, () -> guarded(this::tick));
   private final HistoryFeed history;
   private final List<ViewerStream> viewers = new ArrayList<>();
   private final Semaphore places = new Semaphore(VIEWERS_MAX);
@@ -93,9 +85,9 @@ final class PageFeed implements AutoCloseable {
 
   PageFeed(NodeControl control) {
     this.control = control;
-    this.history = new HistoryFeed(control, this::execute, (_, _) -> {});
+    this.history = new HistoryFeed(control, lane::execute, (_, _) -> {});
     this.handedOver = control.status();
-    ticker.start(Duration.ZERO);
+    lane.start(Duration.ZERO);
     this.subscription = control.subscribe(this::handOver);
   }
 
@@ -105,7 +97,7 @@ final class PageFeed implements AutoCloseable {
         places.availablePermits() < VIEWERS_MAX || HistoryFeed.mayHaveGrown(handedOver, status);
     handedOver = status;
     if (wanted && statuses.offer(status)) {
-      execute(this::catchUp);
+      lane.execute(this::catchUp);
     }
   }
 
@@ -131,7 +123,7 @@ final class PageFeed implements AutoCloseable {
 
   /** Shows everything to a new viewer, who has a slot. */
   void add(ViewerStream viewer) {
-    execute(() -> {
+    lane.execute(() -> {
       NodeStatus status = control.status();
       viewers.add(viewer);
       viewer.offer(Kind.PICTURE, ClusterJson.picture(cluster(status), status).toString());
@@ -155,7 +147,7 @@ final class PageFeed implements AutoCloseable {
     observe(status);
     history.tick();
     if (!viewers.isEmpty()) {
-      ticker.hurry();
+      lane.hurry();
     }
     ticks++;
     if (ticks % TICKS_PER_PULSE == 0 && !viewers.isEmpty()) {
@@ -209,28 +201,9 @@ final class PageFeed implements AutoCloseable {
     }
   }
 
-  private void execute(Runnable task) {
-    try {
-      lane.execute(() -> {
-        ticker.hurry();
-        guarded(task);
-      });
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Dropped a task of the closed page lane", e);
-    }
-  }
-
-  private static void guarded(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException e) {
-      LOG.error("A task of the page lane failed because of a bug", e);
-    }
-  }
-
   @Override
   public void close() {
     subscription.close();
-    var _ = lane.shutdownNow();
+    lane.closeNow();
   }
 }

@@ -22,6 +22,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.understudy.node.page.Admission.Verdict;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -142,12 +143,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
     if (path.equals("/api/visit")) {
       FullHttpResponse response = json(api.status(admitted.caller()));
-      admitted
-          .visit()
-          .ifPresent(id ->
-              response
-                  .headers()
-                  .set(HttpHeaderNames.SET_COOKIE, cookie(id, ViewerToken.PASS_LASTS.toSeconds())));
+      admitted.visit().ifPresent(id -> setCookie(response, id, ViewerToken.PASS_LASTS));
       return CompletableFuture.completedFuture(response);
     }
     // A browser shows its certificate also under a foreign name that resolves to this node.
@@ -240,7 +236,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       case "/sign-in" -> signIn(context, request);
       case "/sign-out" -> {
         FullHttpResponse response = redirect();
-        response.headers().set(HttpHeaderNames.SET_COOKIE, cookie("", 0));
+        setCookie(response, "", Duration.ZERO);
         send(context, request, response);
       }
       default -> send(context, request, text(HttpResponseStatus.NOT_FOUND, "nothing to do here"));
@@ -261,12 +257,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
             FullHttpResponse redirect = redirect();
             token
                 .pass(clock.instant())
-                .ifPresent(pass ->
-                    redirect
-                        .headers()
-                        .set(
-                            HttpHeaderNames.SET_COOKIE,
-                            cookie(pass, ViewerToken.PASS_LASTS.toSeconds())));
+                .ifPresent(pass -> setCookie(redirect, pass, ViewerToken.PASS_LASTS));
             yield redirect;
           }
           case Verdict.Refused(String sentence) ->
@@ -282,9 +273,11 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     return origin == null || origin.equals("https://" + headers.get(HttpHeaderNames.HOST));
   }
 
-  private static String cookie(String value, long seconds) {
-    return "%s=%s; Path=/; Max-Age=%d; Secure; HttpOnly; SameSite=Strict"
-        .formatted(Admission.COOKIE, value, seconds);
+  private static void setCookie(HttpResponse response, String value, Duration lasts) {
+    String cookie =
+        "%s=%s; Path=/; Max-Age=%d; Secure; HttpOnly; SameSite=Strict"
+            .formatted(Admission.COOKIE, value, lasts.toSeconds());
+    response.headers().set(HttpHeaderNames.SET_COOKIE, cookie);
   }
 
   private static FullHttpResponse redirect() {

@@ -1,16 +1,15 @@
 package io.understudy.node.page;
 
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import io.understudy.node.spi.Secret;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The token of viewers, and the passes that it is exchanged for. A pass is its expiry time with a
@@ -20,7 +19,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class ViewerToken {
   static final Duration PASS_LASTS = Duration.ofHours(12);
-  private static final String ALGORITHM = "HmacSHA256";
   private static final String PURPOSE = "understudy status page, pass until ";
 
   private final Supplier<Optional<Secret>> token;
@@ -64,24 +62,15 @@ final class ViewerToken {
   }
 
   private static String code(Secret secret, long end) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(digest(secret.reveal()), ALGORITHM));
-      byte[] code = mac.doFinal((PURPOSE + end).getBytes(StandardCharsets.UTF_8));
-      return Base64.getUrlEncoder().withoutPadding().encodeToString(code);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
-    }
+    HashFunction mac = Hashing.hmacSha256(digest(secret.reveal()));
+    byte[] code = mac.hashString(PURPOSE + end, StandardCharsets.UTF_8).asBytes();
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(code);
   }
 
   /**
    * The digest has a fixed length, so that a comparison does not reveal the length of the token.
    */
   private static byte[] digest(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).asBytes();
   }
 }
