@@ -3,6 +3,7 @@ package io.understudy.node.core.drill;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.model.Epoch;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param versions the version of each registered node when it began
  */
 @Immutable
+@RecordBuilder
 public record Drill(
     String id,
     DrillPlan plan,
@@ -44,7 +46,8 @@ public record Drill(
     DrillSight before,
     Optional<DrillSight> after,
     Optional<DrillMeasurement> measurement,
-    ImmutableSortedMap<NodeId, String> versions) {
+    ImmutableSortedMap<NodeId, String> versions)
+    implements DrillBuilder.With {
   public static final int MARKS_MAX = 64;
   private static final String WAY_BACK = "/back";
 
@@ -94,7 +97,7 @@ public record Drill(
   // ---- updates
 
   public Drill at(DrillStage next, String why) {
-    return with(next, why, endedAt, marks, after, measurement);
+    return with().stage(next).sentence(why).build();
   }
 
   /** With the marks that it does not have yet, up to the limit. */
@@ -104,13 +107,7 @@ public record Drill(
             .addAll(marks)
             .addAll(more.stream().filter(mark -> !marks.contains(mark)).toList())
             .build();
-    return with(
-        stage,
-        sentence,
-        endedAt,
-        all.subList(0, Math.min(MARKS_MAX, all.size())),
-        after,
-        measurement);
+    return withMarks(all.subList(0, Math.min(MARKS_MAX, all.size())));
   }
 
   public Drill marked(DrillMark mark) {
@@ -118,41 +115,14 @@ public record Drill(
   }
 
   public Drill seenAfter(DrillSight sight) {
-    return with(stage, sentence, endedAt, marks, Optional.of(sight), measurement);
+    return withAfter(Optional.of(sight));
   }
 
   public Drill ended(DrillStage end, Instant at, String verdict) {
-    return with(end, verdict, Optional.of(at), marks, after, measurement);
+    return at(end, verdict).withEndedAt(Optional.of(at));
   }
 
   public Drill measured(DrillMeasurement value) {
-    return with(stage, sentence, endedAt, marks, after, Optional.of(value));
-  }
-
-  private Drill with(
-      DrillStage nextStage,
-      String nextSentence,
-      Optional<Instant> end,
-      ImmutableList<DrillMark> nextMarks,
-      Optional<DrillSight> sight,
-      Optional<DrillMeasurement> measured) {
-    return new Drill(
-        id,
-        plan,
-        operator,
-        reason,
-        startedAt,
-        deadline,
-        end,
-        nextStage,
-        nextSentence,
-        origin,
-        originInstance,
-        originEpoch,
-        nextMarks,
-        before,
-        sight,
-        measured,
-        versions);
+    return withMeasurement(Optional.of(value));
   }
 }

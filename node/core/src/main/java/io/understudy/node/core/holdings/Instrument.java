@@ -2,6 +2,7 @@ package io.understudy.node.core.holdings;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.Immutable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.understudy.node.core.model.Sentence;
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param multiplier the size of a future or option, where it is known
  */
 @Immutable
+@RecordBuilder
 public record Instrument(
     String symbol,
     String instrumentClass,
@@ -29,7 +31,8 @@ public record Instrument(
     String strike,
     String right,
     String otherMonth,
-    Optional<String> multiplier) {
+    Optional<String> multiplier)
+    implements InstrumentBuilder.With {
   private static final ImmutableSet<String> OPTIONS = ImmutableSet.of("OPT", "FOP", "WAR");
   private static final int TEXT_MAX = 40;
 
@@ -89,15 +92,7 @@ public record Instrument(
   public Instrument sized(String size) {
     return size.isEmpty() || !(instrumentClass.isEmpty() || isDerivative(instrumentClass))
         ? this
-        : new Instrument(
-            symbol,
-            instrumentClass,
-            currency,
-            expiry,
-            strike,
-            right,
-            otherMonth,
-            Optional.of(size));
+        : withMultiplier(Optional.of(size));
   }
 
   /** As yyyyMM; empty if it has no expiry. */

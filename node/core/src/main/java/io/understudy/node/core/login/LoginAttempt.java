@@ -62,18 +62,6 @@ public record LoginAttempt(
     return verdict != Verdict.SUCCEEDED && verdict != Verdict.NOT_SUBMITTED;
   }
 
-  LoginAttempt withIbkrFault() {
-    return withIbkrFault(true);
-  }
-
-  LoginAttempt withSecondCode() {
-    return withSecondCode(true);
-  }
-
-  LoginAttempt withOverruled() {
-    return withOverruled(true);
-  }
-
   /** How many failed logins IBKR may count for it. */
   int submissions() {
     return byTool ? LoginBudget.SUBMISSIONS_OF_A_TOOL : secondCode ? 2 : 1;

@@ -94,15 +94,15 @@ public record LoginLedger(
 
   /** With the note that IBKR gave the attempt of that id no clear answer. */
   public LoginLedger withIbkrFault(String id) {
-    return changing(id, LoginAttempt::withIbkrFault);
+    return changing(id, attempt -> attempt.withIbkrFault(true));
   }
 
   public LoginLedger withSecondCode(String id) {
-    return changing(id, LoginAttempt::withSecondCode);
+    return changing(id, attempt -> attempt.withSecondCode(true));
   }
 
   LoginLedger withOverruled(String id) {
-    return changing(id, LoginAttempt::withOverruled);
+    return changing(id, attempt -> attempt.withOverruled(true));
   }
 
   private LoginLedger changing(String id, UnaryOperator<LoginAttempt> change) {
@@ -216,13 +216,9 @@ public record LoginLedger(
    * With the verdict on the attempt of that id; an attempt that is no longer kept changes nothing.
    */
   public LoginLedger withVerdict(String id, LoginAttempt.Verdict verdict, Instant at) {
-    ImmutableList<LoginAttempt> settled =
-        attempts.stream()
-            .map(attempt -> attempt.id().equals(id) ? attempt.withVerdict(verdict) : attempt)
-            .collect(ImmutableList.toImmutableList());
     boolean succeeded = verdict == LoginAttempt.Verdict.SUCCEEDED;
-    return with()
-        .attempts(settled)
+    return changing(id, attempt -> attempt.withVerdict(verdict))
+        .with()
         .lastSuccess(succeeded ? Optional.of(at) : lastSuccess)
         .logins(
             attempt(id)

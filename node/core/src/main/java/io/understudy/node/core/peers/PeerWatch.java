@@ -86,17 +86,14 @@ public record PeerWatch(
   public PeerWatch probed(PeerProbe probe, Now now) {
     int missed = probe.answer().isPresent() ? 0 : Math.min(misses + 1, MISSES_MAX);
     boolean reached = probe.answer().isPresent() || (reachable && missed < MISSES_MAX);
-    return new PeerWatch(
-        node,
-        address,
-        reached,
-        missed,
-        reached == reachable ? since : now.wall(),
-        reached ? latest(probe) : ImmutableList.of(),
-        probe.answer().isPresent() ? Optional.of(probe.sentAt()) : answeredAt,
-        latest(probe.tunnel()),
-        goneSince,
-        doubts);
+    return with()
+        .reachable(reached)
+        .misses(missed)
+        .since(reached == reachable ? since : now.wall())
+        .answers(reached ? latest(probe) : ImmutableList.of())
+        .answeredAt(probe.answer().isPresent() ? Optional.of(probe.sentAt()) : answeredAt)
+        .handshakeAt(latest(probe.tunnel()))
+        .build();
   }
 
   /** A tunnel that was set up again keeps the age of the last handshake until it has one. */
