@@ -177,36 +177,32 @@ final class CellLanes implements AutoCloseable {
   }
 
   void call(Effect.CallFormerHolder call) {
-    peer.run(() ->
-        EffectRunner.finish(
-            mailbox,
-            call.id(),
-            () ->
-                peers.relinquish(
-                    call.node(), call.address(), call.gateway(), call.epoch(), call.timeout())));
+    peer.finish(
+        call.id(),
+        () ->
+            peers.relinquish(
+                call.node(), call.address(), call.gateway(), call.epoch(), call.timeout()));
   }
 
   void start(EffectId id) {
     patient = null;
-    action.run(() ->
-        EffectRunner.finish(
-            mailbox,
-            id,
-            () -> {
-              try {
-                secrets.check();
-                cell.secrets().check();
-                trials.start();
-              } catch (DriverException e) {
-                if (!stopping) {
-                  log.warn(
-                      "Could not start the gateway program gateway={} reason=\"{}\"",
-                      cell.id(),
-                      e.getMessage());
-                }
-                throw e;
-              }
-            }));
+    action.finish(
+        id,
+        () -> {
+          try {
+            secrets.check();
+            cell.secrets().check();
+            trials.start();
+          } catch (DriverException e) {
+            if (!stopping) {
+              log.warn(
+                  "Could not start the gateway program gateway={} reason=\"{}\"",
+                  cell.id(),
+                  e.getMessage());
+            }
+            throw e;
+          }
+        });
   }
 
   private void startUnlessStopping() throws DriverException {
@@ -294,23 +290,20 @@ final class CellLanes implements AutoCloseable {
 
   void reopen(Effect.ReopenSession reopen) {
     patient = null;
-    action.run(() ->
-        EffectRunner.finish(
-            mailbox,
-            reopen.id(),
-            () -> {
-              if (!guard.permits(cell.id(), reopen.epoch())) {
-                throw DriverException.transientError("this node no longer leads");
-              }
-              GatewayStatus status = cell.gateway().reopen(reopen.compete());
-              log.debug("Reopened gateway={} session={}", cell.id(), status.session());
-            }));
+    action.finish(
+        reopen.id(),
+        () -> {
+          if (!guard.permits(cell.id(), reopen.epoch())) {
+            throw DriverException.transientError("this node no longer leads");
+          }
+          GatewayStatus status = cell.gateway().reopen(reopen.compete());
+          log.debug("Reopened gateway={} session={}", cell.id(), status.session());
+        });
   }
 
   void logout(EffectId id) {
     patient = null;
-    action.run(
-        () -> EffectRunner.finish(mailbox, id, () -> cell.gateway().logout(cell.logoutTimeout())));
+    action.finish(id, () -> cell.gateway().logout(cell.logoutTimeout()));
   }
 
   void fence(EffectId id) {
@@ -319,7 +312,7 @@ final class CellLanes implements AutoCloseable {
     if (current != null) {
       current.refuse("the gateway is being stopped");
     }
-    fence.run(() -> EffectRunner.finish(mailbox, id, () -> cell.gateway().fence(fenceTimeout())));
+    fence.finish(id, () -> cell.gateway().fence(fenceTimeout()));
   }
 
   /**
@@ -450,49 +443,45 @@ final class CellLanes implements AutoCloseable {
 
   /** Only while this node still leads: otherwise the fault would be no drill. */
   void inject(Effect.InjectFault fault) {
-    drill.run(() ->
-        EffectRunner.finish(
-            mailbox,
-            fault.id(),
-            () -> {
-              if (!guard.permits(cell.id(), fault.epoch())) {
-                throw DriverException.transientError("this node no longer leads");
-              }
-              log.warn(
-                  "Began the fault of a drill gateway={} kind={} drill={} seconds={}",
-                  cell.id(),
-                  fault.kind(),
-                  fault.drill(),
-                  fault.lasting().toSeconds());
-              switch (fault.kind()) {
-                case CRASH -> cell.faults().crash();
-                case PARTITION -> cell.faults().partition(fault.lasting());
-                case GATEWAY_CRASH -> cell.gateway().kill();
-                case SWITCHOVER, LOGIN_ONLY ->
-                    throw new IllegalStateException("no fault to make: " + fault.kind());
-              }
-            }));
+    drill.finish(
+        fault.id(),
+        () -> {
+          if (!guard.permits(cell.id(), fault.epoch())) {
+            throw DriverException.transientError("this node no longer leads");
+          }
+          log.warn(
+              "Began the fault of a drill gateway={} kind={} drill={} seconds={}",
+              cell.id(),
+              fault.kind(),
+              fault.drill(),
+              fault.lasting().toSeconds());
+          switch (fault.kind()) {
+            case CRASH -> cell.faults().crash();
+            case PARTITION -> cell.faults().partition(fault.lasting());
+            case GATEWAY_CRASH -> cell.gateway().kill();
+            case SWITCHOVER, LOGIN_ONLY ->
+                throw new IllegalStateException("no fault to make: " + fault.kind());
+          }
+        });
   }
 
   void openRelay(Effect.OpenRelay open) {
     relayOpened = true;
     // An opening that fails has shut what was there before.
     routeForgotten = true;
-    relay.run(() ->
-        EffectRunner.finish(
-            mailbox,
-            open.id(),
-            () -> {
-              // If this fails, the core takes the relay for shut, so nothing may open it again.
-              openedUnder = Optional.empty();
-              open(open);
-              openedUnder = Optional.of(open);
-              if (open.readsOnly()) {
-                log.info("Opened the relay for reads gateway={} epoch={}", cell.id(), open.epoch());
-              } else {
-                log.info("Opened the gate gateway={} epoch={}", cell.id(), open.epoch());
-              }
-            }));
+    relay.finish(
+        open.id(),
+        () -> {
+          // If this fails, the core takes the relay for shut, so nothing may open it again.
+          openedUnder = Optional.empty();
+          open(open);
+          openedUnder = Optional.of(open);
+          if (open.readsOnly()) {
+            log.info("Opened the relay for reads gateway={} epoch={}", cell.id(), open.epoch());
+          } else {
+            log.info("Opened the gate gateway={} epoch={}", cell.id(), open.epoch());
+          }
+        });
   }
 
   private void open(Effect.OpenRelay open) throws DriverException {

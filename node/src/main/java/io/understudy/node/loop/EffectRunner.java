@@ -116,8 +116,7 @@ final class EffectRunner implements AutoCloseable {
               line.id(), line.gateway(), () -> coordination.record(line.gateway(), line.entry()));
       case Effect.CallFormerHolder call -> cell(call.gateway()).call(call);
       case Effect.ProbePeer probe -> peers.probe(probe);
-      case Effect.SaveProhibitions save ->
-          prohibitionLane.run(() -> finish(mailbox, save.id(), () -> save(save)));
+      case Effect.SaveProhibitions save -> prohibitionLane.finish(save.id(), () -> save(save));
       case Effect.StartGateway start -> cell(start.gateway()).start(start.id());
       case Effect.ProbeGateway probe -> cell(probe.gateway()).probe(probe);
       case Effect.Login login -> cell(login.gateway()).login(login);

@@ -149,19 +149,17 @@ final class EngineLanes implements AutoCloseable {
   }
 
   private void finish(Lane lane, Effect effect, String what, EffectRunner.Action action) {
-    lane.run(() ->
-        EffectRunner.finish(
-            mailbox,
-            effect.id(),
-            () -> {
-              try {
-                action.run();
-                told.remove(what);
-              } catch (DriverException e) {
-                tellOnce(what, e.getMessage());
-                throw e;
-              }
-            }));
+    lane.finish(
+        effect.id(),
+        () -> {
+          try {
+            action.run();
+            told.remove(what);
+          } catch (DriverException e) {
+            tellOnce(what, e.getMessage());
+            throw e;
+          }
+        });
   }
 
   /** Logs a lasting failure when it begins and when it changes. */

@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.core.model.EffectId;
 import io.understudy.node.desk.CallQueue;
 import io.understudy.node.spi.DriverException;
 import java.time.Duration;
@@ -53,6 +54,11 @@ final class Lane implements CallQueue, AutoCloseable {
         mailbox.fail(bug);
       }
     });
+  }
+
+  /** Runs the action of an effect, and tells the loop how it ended. */
+  void finish(EffectId effect, EffectRunner.Action action) {
+    run(() -> EffectRunner.finish(mailbox, effect, action));
   }
 
   /**
