@@ -63,15 +63,6 @@ public final class ApiServer implements AutoCloseable {
       ImmutableMap<GatewayId, HostAndPort> relays) {
     public static final Duration OPERATION_TIMEOUT_DEFAULT = Duration.ofMinutes(5);
 
-    /** Settings without relay addresses. */
-    public Settings(
-        ImmutableList<InetSocketAddress> addresses,
-        Reloaded<TlsMaterial> tls,
-        Supplier<ImmutableSet<BigInteger>> revoked,
-        Duration operationTimeout) {
-      this(addresses, tls, revoked, operationTimeout, ImmutableMap.of());
-    }
-
     public Settings {
       if (addresses.isEmpty()) {
         throw new IllegalArgumentException("api addresses: none (expected: at least one)");

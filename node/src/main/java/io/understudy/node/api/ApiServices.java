@@ -45,10 +45,6 @@ final class ApiServices implements AutoCloseable {
   private volatile boolean watched;
   private NodeStatus handedOver;
 
-  ApiServices(NodeControl control, Duration operationTimeout) {
-    this(control, operationTimeout, ImmutableMap.of());
-  }
-
   /** {@code relays}: where trading clients connect to this node. */
   ApiServices(
       NodeControl control, Duration operationTimeout, ImmutableMap<GatewayId, HostAndPort> relays) {

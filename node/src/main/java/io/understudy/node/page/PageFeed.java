@@ -79,7 +79,8 @@ final class PageFeed implements AutoCloseable {
           Optional.empty(),
           Optional.empty(),
           peer.version(),
-          peer.conditions());
+          peer.conditions(),
+          ImmutableList.of());
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -58,7 +59,8 @@ class CertificateRotationTest {
                 ImmutableList.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                 material,
                 ImmutableSet::of,
-                Duration.ofSeconds(30)),
+                Duration.ofSeconds(30),
+                ImmutableMap.of()),
             control);
     standing = channel(caller);
   }

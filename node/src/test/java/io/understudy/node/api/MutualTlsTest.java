@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
@@ -201,7 +202,11 @@ class MutualTlsTest {
 
   private ApiServer.Settings settings(InetSocketAddress address) throws DriverException {
     return new ApiServer.Settings(
-        ImmutableList.of(address), own().material(), revoked::get, Duration.ofSeconds(30));
+        ImmutableList.of(address),
+        own().material(),
+        revoked::get,
+        Duration.ofSeconds(30),
+        ImmutableMap.of());
   }
 
   private PemFiles own() {

@@ -182,7 +182,8 @@ class ReadsTest {
             Optional.of("0.1.0"),
             ImmutableList.of(
                 new PeerCondition(
-                    PeerCondition.Type.PEER_UNREACHABLE_BUT_REGISTERED, "it does not answer"))));
+                    PeerCondition.Type.PEER_UNREACHABLE_BUT_REGISTERED, "it does not answer")),
+            ImmutableList.of()));
     script.servers(new ServerView("10.77.0.3:2281", false, "does not answer: timeout"));
     control.publish(script.status());
 

@@ -51,7 +51,9 @@ class EpochGuardTest {
                   new LoginBudget(3, Duration.ofSeconds(1), Duration.ofSeconds(5)),
                   3,
                   ImmutableList.of(),
-                  DrillSettings.DEFAULT)));
+                  DrillSettings.DEFAULT)),
+          /* alone= */ false,
+          Optional.empty());
 
   private final EpochGuard guard = new EpochGuard(NOW::monotonic);
   private int withdrawals;

@@ -124,7 +124,9 @@ final class TestNode {
             name + ":1",
             "test",
             LeaseTimings.of(sessionTimeout),
-            ImmutableList.of(cell));
+            ImmutableList.of(cell),
+            /* alone= */ false,
+            Optional.empty());
     AtomicReference<LeaseGuard> given = new AtomicReference<>();
     loop =
         new ControlLoop(

@@ -84,7 +84,8 @@ final class BusyNode implements AutoCloseable {
                 Optional.of(Duration.ofSeconds(40)),
                 Optional.of("0.1.0"),
                 ImmutableList.of(
-                    new PeerCondition(PeerCondition.Type.SPLIT_VIEW, "b says that b leads"))))
+                    new PeerCondition(PeerCondition.Type.SPLIT_VIEW, "b says that b leads")),
+                ImmutableList.of()))
         .servers(new ServerView("10.0.0.1:2281", true, "leader"))
         .drill(SampleDrill.of("drill-1", DrillStage.PASSED, cluster.now()));
     publish();

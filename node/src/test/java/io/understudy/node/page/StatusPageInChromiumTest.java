@@ -96,6 +96,7 @@ class StatusPageInChromiumTest {
         Optional.of(Duration.ofMillis(-3)),
         Optional.of(Duration.ofSeconds(74)),
         Optional.of("0.1.0"),
+        ImmutableList.of(),
         ImmutableList.of());
   }
 

@@ -383,6 +383,7 @@ class AttentionTest {
         Optional.of(Duration.ofMillis(-3)),
         Optional.empty(),
         Optional.of("0.2.0"),
-        ImmutableList.copyOf(conditions));
+        ImmutableList.copyOf(conditions),
+        ImmutableList.of());
   }
 }

@@ -441,7 +441,8 @@ public final class ClusterScript {
             new Versioned<>(ledger, version),
             new Versioned<>(directives, version),
             new Versioned<>(marks, version),
-            new Versioned<>(drill, version));
+            new Versioned<>(drill, version),
+            new Versioned<>(Optional.empty(), 0));
     return new CoordinationSnapshot(nodes.buildOrThrow(), ImmutableMap.of(LIVE, records));
   }
 

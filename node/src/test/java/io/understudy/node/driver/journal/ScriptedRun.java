@@ -56,7 +56,9 @@ final class ScriptedRun {
                   new LoginBudget(3, Duration.ofSeconds(1), Duration.ofSeconds(5)),
                   3,
                   ImmutableList.of(),
-                  DrillSettings.DEFAULT)));
+                  DrillSettings.DEFAULT)),
+          /* alone= */ false,
+          Optional.empty());
   private Now now = new Now(Instant.parse("2026-11-20T10:00:00Z"), new MonotonicTime(1_000));
   private Observations seen = Observations.none(now.monotonic());
   private NodeState state = NodeState.initial(settings, now);

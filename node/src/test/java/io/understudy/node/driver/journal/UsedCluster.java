@@ -81,7 +81,8 @@ final class UsedCluster implements Function<Now, CoordinationSnapshot> {
         new Versioned<>(ledger(), 99),
         new Versioned<>(directives(commands), commands),
         new Versioned<>(HighWaterMarks.NONE, 0),
-        new Versioned<>(LastDrill.NONE, 0));
+        new Versioned<>(LastDrill.NONE, 0),
+        new Versioned<>(Optional.empty(), 0));
   }
 
   private static LoginLedger ledger() {

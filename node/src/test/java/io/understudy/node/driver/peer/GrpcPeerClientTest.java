@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.api.ApiServer;
 import io.understudy.node.core.leadership.Compliance;
@@ -76,7 +77,8 @@ class GrpcPeerClientTest {
             ImmutableList.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
             own.material(),
             revoked::get,
-            PATIENCE),
+            PATIENCE,
+            ImmutableMap.of()),
         control);
   }
 

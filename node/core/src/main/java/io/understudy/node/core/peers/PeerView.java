@@ -30,27 +30,4 @@ public record PeerView(
     Optional<Duration> handshakeAge,
     Optional<String> version,
     ImmutableList<PeerCondition> conditions,
-    ImmutableList<GatewaySight> gateways) {
-
-  /** A peer that has said nothing about its gateways. */
-  public PeerView(
-      NodeId node,
-      boolean reachable,
-      Instant since,
-      Optional<Duration> roundTrip,
-      Optional<Duration> clockOffset,
-      Optional<Duration> handshakeAge,
-      Optional<String> version,
-      ImmutableList<PeerCondition> conditions) {
-    this(
-        node,
-        reachable,
-        since,
-        roundTrip,
-        clockOffset,
-        handshakeAge,
-        version,
-        conditions,
-        ImmutableList.of());
-  }
-}
+    ImmutableList<GatewaySight> gateways) {}

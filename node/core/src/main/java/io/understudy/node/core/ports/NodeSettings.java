@@ -23,15 +23,4 @@ public record NodeSettings(
     LeaseTimings lease,
     ImmutableList<CellSettings> cells,
     boolean alone,
-    Optional<Instant> addressSince) {
-  /** One of several nodes. */
-  public NodeSettings(
-      NodeId self,
-      InstanceId instance,
-      String peerAddress,
-      String version,
-      LeaseTimings lease,
-      ImmutableList<CellSettings> cells) {
-    this(self, instance, peerAddress, version, lease, cells, false, Optional.empty());
-  }
-}
+    Optional<Instant> addressSince) {}

@@ -31,25 +31,6 @@ public record GatewayRecords(
     Versioned<LastDrill> drill,
     Versioned<Optional<EngineHolder>> engine)
     implements GatewayRecordsBuilder.With {
-  /** The records of a gateway whose engine has never run. */
-  public GatewayRecords(
-      ElectionView election,
-      Versioned<Optional<Claim>> claim,
-      Versioned<Optional<Custody>> custody,
-      Versioned<LoginLedger> ledger,
-      Versioned<Directives> directives,
-      Versioned<HighWaterMarks> marks,
-      Versioned<LastDrill> drill) {
-    this(
-        election,
-        claim,
-        custody,
-        ledger,
-        directives,
-        marks,
-        drill,
-        new Versioned<>(Optional.empty(), 0));
-  }
 
   GatewayRecords withSteps(ImmutableList<TotpStep> used) {
     LoginLedger all = ledger.value();

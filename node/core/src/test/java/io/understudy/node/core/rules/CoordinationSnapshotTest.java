@@ -40,7 +40,8 @@ class CoordinationSnapshotTest {
                 new Versioned<>(ledger, version),
                 new Versioned<>(Directives.NONE, 0),
                 new Versioned<>(HighWaterMarks.NONE, 0),
-                new Versioned<>(LastDrill.NONE, 0))));
+                new Versioned<>(LastDrill.NONE, 0),
+                new Versioned<>(Optional.empty(), 0))));
   }
 
   private Optional<TotpStep> lastStepAfter(CoordinationSnapshot... reads) {

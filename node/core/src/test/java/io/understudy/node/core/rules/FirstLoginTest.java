@@ -113,7 +113,8 @@ class FirstLoginTest {
             new Versioned<>(LoginLedger.EMPTY, 0),
             new Versioned<>(Directives.NONE, 0),
             new Versioned<>(HighWaterMarks.NONE, 0),
-            new Versioned<>(LastDrill.NONE, 0));
+            new Versioned<>(LastDrill.NONE, 0),
+            new Versioned<>(Optional.empty(), 0));
 
     assertThat(led.withFirstLoginOnRequest()).isEqualTo(led);
     assertThat(led.awaitsFirstLogin()).isFalse();

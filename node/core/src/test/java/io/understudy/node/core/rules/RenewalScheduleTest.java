@@ -18,6 +18,7 @@ import io.understudy.node.core.ports.NodeSettings;
 import io.understudy.node.core.ports.Observation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** When renewals go out, on a node without gateways; a regular one every second. */
@@ -29,7 +30,9 @@ final class RenewalScheduleTest {
           "a:1",
           "test",
           LeaseTimings.of(Duration.ofSeconds(12)),
-          ImmutableList.of());
+          ImmutableList.of(),
+          /* alone= */ false,
+          Optional.empty());
   private static final SessionId SESSION = new SessionId(0x1000);
 
   private Observations seen =
