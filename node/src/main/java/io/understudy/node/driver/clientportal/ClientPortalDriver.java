@@ -150,9 +150,7 @@ public final class ClientPortalDriver implements GatewayDriver {
   }
 
   private Optional<Upstream> upstream() {
-    return host.running()
-        .filter(gateway -> !ending && gateway.process().isAlive())
-        .map(gateway -> new ProgramUpstream(gateway.calls()));
+    return alive().filter(_ -> !ending).map(gateway -> new ProgramUpstream(gateway.calls()));
   }
 
   /** Describes how to recognise the processes that a driver with these settings starts. */
@@ -174,7 +172,7 @@ public final class ClientPortalDriver implements GatewayDriver {
   @Override
   public GatewayStatus start() throws DriverException {
     AbortSignal.Work work = aborts.begin();
-    Optional<Running> present = host.running().filter(gateway -> gateway.process().isAlive());
+    Optional<Running> present = alive();
     if (present.isPresent()) {
       // With cookies that IBKR still takes, the page would open a session without a permit.
       boolean stale = mayHoldSession && signedOff;
@@ -283,10 +281,7 @@ public final class ClientPortalDriver implements GatewayDriver {
 
   @Override
   public Reach reach() {
-    return host.running()
-        .filter(gateway -> !ending && gateway.process().isAlive() && !hangs)
-        .map(this::reachThrough)
-        .orElse(Reach.UNKNOWN);
+    return alive().filter(_ -> !ending && !hangs).map(this::reachThrough).orElse(Reach.UNKNOWN);
   }
 
   /** The login page is a second sign: other servers than the API's may fail. */
@@ -325,7 +320,7 @@ public final class ClientPortalDriver implements GatewayDriver {
         return LoginResult.of(LoginResult.Kind.LOCAL_FAILURE, String.valueOf(e.getMessage()));
       }
     }
-    Optional<Running> present = host.running().filter(gateway -> gateway.process().isAlive());
+    Optional<Running> present = alive();
     if (present.isEmpty()) {
       return LoginResult.of(
           LoginResult.Kind.LOCAL_FAILURE,
@@ -390,8 +385,7 @@ public final class ClientPortalDriver implements GatewayDriver {
     ending = true;
     logins.cutShort();
     Optional<String> doubt =
-        host.running()
-            .filter(gateway -> gateway.process().isAlive())
+        alive()
             .flatMap(gateway -> {
               gateway.calls().cutWaiting();
               // Half of the time is left for ending the program.
@@ -424,8 +418,7 @@ public final class ClientPortalDriver implements GatewayDriver {
     ending = true;
     aborts.abort();
     logins.cutShort();
-    host.running()
-        .filter(gateway -> gateway.process().isAlive())
+    alive()
         .ifPresent(gateway -> {
           gateway.calls().cutWaiting();
           // The process is ended next anyway; its cookies go first in case that takes long.
@@ -531,9 +524,12 @@ public final class ClientPortalDriver implements GatewayDriver {
     return gateway.calls().get("/clear", timeout) instanceof Reply.Answered;
   }
 
+  private Optional<Running> alive() {
+    return host.running().filter(gateway -> gateway.process().isAlive());
+  }
+
   private Running requireRunning() throws DriverException {
-    return host.running()
-        .filter(gateway -> gateway.process().isAlive())
+    return alive()
         .orElseThrow(() -> DriverException.transientError("The gateway program is not running"));
   }
 
