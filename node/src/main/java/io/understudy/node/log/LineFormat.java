@@ -3,6 +3,7 @@ package io.understudy.node.log;
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.base.Strings;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -13,47 +14,33 @@ import java.util.Map;
 /** The format of a line. Each ends with a line feed. */
 enum LineFormat {
   /** For a file or a screen: time, level, class, words, {@code key=value}. */
-  TEXT {
-    @Override
-    String print(LogLine line) {
-      return TIME.format(line.time()) + " " + padded(line.level()) + " " + body(line);
-    }
-  },
+  TEXT,
 
   /** As {@link #TEXT}, without the fields that systemd's journal adds itself. */
-  JOURNAL_TEXT {
-    @Override
-    String print(LogLine line) {
-      return ServiceJournal.marked(line.level(), body(line));
-    }
-  },
+  JOURNAL_TEXT,
 
   /** One object for each line, with fixed names. */
-  JSON {
-    @Override
-    String print(LogLine line) {
-      return object(line);
-    }
-  },
+  JSON,
 
   /** As {@link #JSON}, with a priority mark, which the journal removes. */
-  JOURNAL_JSON {
-    @Override
-    String print(LogLine line) {
-      return ServiceJournal.marked(line.level(), object(line));
-    }
-  };
+  JOURNAL_JSON;
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
   private static final JsonFactory FACTORY = new JsonFactory();
   private static final int LEVEL_WIDTH = 5;
 
-  abstract String print(LogLine line);
+  String print(LogLine line) {
+    return switch (this) {
+      case TEXT -> TIME.format(line.time()) + " " + padded(line.level()) + " " + body(line);
+      case JOURNAL_TEXT -> ServiceJournal.marked(line.level(), body(line));
+      case JSON -> object(line);
+      case JOURNAL_JSON -> ServiceJournal.marked(line.level(), object(line));
+    };
+  }
 
   private static String padded(Level level) {
-    String name = level.toString();
-    return name + " ".repeat(Math.max(0, LEVEL_WIDTH - name.length()));
+    return Strings.padEnd(level.toString(), LEVEL_WIDTH, ' ');
   }
 
   private static String body(LogLine line) {
