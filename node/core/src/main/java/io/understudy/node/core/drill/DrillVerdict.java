@@ -80,18 +80,8 @@ public record DrillVerdict(boolean passed, String sentence) {
   private static ImmutableList<String> faults(Drill drill) {
     List<String> faults = new ArrayList<>();
     Duration rto = drill.plan().rto().orElse(DrillSettings.DEFAULT.rto());
-    recovery(drill)
-        .filter(took -> took.compareTo(rto) > 0)
-        .ifPresent(took ->
-            faults.add("took " + seconds(took) + ", longer than the objective of " + seconds(rto)));
-    wayBack(drill)
-        .filter(took -> took.compareTo(rto) > 0)
-        .ifPresent(took ->
-            faults.add(
-                "the way back took "
-                    + seconds(took)
-                    + ", longer than the objective of "
-                    + seconds(rto)));
+    overrun(recovery(drill), rto).ifPresent(faults::add);
+    overrun(wayBack(drill), rto).ifPresent(fault -> faults.add("the way back " + fault));
     if (recovery(drill).isEmpty() || drill.after().isEmpty()) {
       faults.add("no node served again");
       return ImmutableList.copyOf(faults);
@@ -146,5 +136,10 @@ public record DrillVerdict(boolean passed, String sentence) {
 
   private static String seconds(Duration duration) {
     return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1000.0);
+  }
+
+  private static Optional<String> overrun(Optional<Duration> leg, Duration rto) {
+    return leg.filter(took -> took.compareTo(rto) > 0)
+        .map(took -> "took " + seconds(took) + ", longer than the objective of " + seconds(rto));
   }
 }
