@@ -23,6 +23,7 @@ module.exports = class {
   placesOnce = true;
   childName = childName;
   sessionSeen = 0;
+  sockets = 0;
 
   constructor(node, settings, engine) {
     this.node = node;
@@ -128,6 +129,8 @@ module.exports = class {
     const { host, port } = this.node;
     const headers = body ? { 'Content-Type': 'application/json' } : {};
     return new Promise((resolve, reject) => {
+      // The agent would connect again by itself, and so hide a quick takeover.
+      if (this.lost) throw new Error('all connections have ended');
       const options = { host, port, method, path: '/v1/api' + page, headers, agent: this.agent, signal: AbortSignal.timeout(SILENCE_MAX) };
       const request = https.request(options, async answer => {
         try {
@@ -142,6 +145,8 @@ module.exports = class {
         if (socket.authorized) return;
         const handshake = setTimeout(() => request.destroy(new Error('no handshake')), HANDSHAKE_MAX);
         socket.once('secureConnect', () => clearTimeout(handshake));
+        this.sockets++;
+        socket.once('close', () => { this.lost ||= --this.sockets === 0; });
       });
       request.on('error', reject).end(body && JSON.stringify(body));
     });
