@@ -31,7 +31,7 @@ final class LayeringTest {
           .put("runbook", BASE)
           .put("upgrade", BASE)
           .put("alert", BASE)
-          .put("demo", BASE)
+          .put("demo", ImmutableList.of("process", "cluster", "trading", "week"))
           .buildOrThrow();
 
   /** A line of jdeps: the one package uses the other. */

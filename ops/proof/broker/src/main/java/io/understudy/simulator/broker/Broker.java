@@ -453,7 +453,8 @@ public final class Broker implements AutoCloseable {
     node.put("caller", call.caller().label()).put("address", call.address());
     session.ifPresent(present -> node.put("user", present.user().name()));
     switch (answer) {
-      case HttpResponse response -> node.put("status", response.status());
+      case HttpResponse response ->
+          node.put("status", response.status()).put("bytes", response.body().length);
       case Answer.Hang _ -> node.put("answer", "none");
       case Answer.Drop _ -> node.put("answer", "dropped");
       case Answer.TakeOver _ -> node.put("answer", "taken over");

@@ -158,6 +158,7 @@ final class DesktopApi {
     String use = body.path("use").asText("");
     if (!use.isEmpty()) {
       used(desktop, use, now);
+      journal(use, desktop.session().user().name(), desktop.session().source(), now);
     }
     User user = desktop.session().user();
     ObjectNode answer = sessions.toJson(desktop);

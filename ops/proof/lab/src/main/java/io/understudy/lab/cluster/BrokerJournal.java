@@ -31,7 +31,9 @@ public record BrokerJournal(ImmutableList<JsonNode> events) {
   public static BrokerJournal read(Path directory) {
     ImmutableList.Builder<JsonNode> events = ImmutableList.builder();
     try {
-      for (String line : Files.readAllLines(file(directory))) {
+      String text = Files.readString(file(directory));
+      // The broker may be writing the last line.
+      for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
         events.add(JSON.readTree(line));
       }
     } catch (IOException e) {

@@ -98,6 +98,13 @@ public final class LabCluster implements AutoCloseable {
         LabWorld.start(processes, installation, daemons, directory, settings), daemons);
   }
 
+  /** Only daemons and undertakers are of the other build, so it must accept today's settings. */
+  public static LabCluster startWithDaemons(
+      LabProcesses processes, Installation daemons, Path directory, LabSettings settings) {
+    return new LabCluster(
+        LabWorld.start(processes, Installation.find(), directory, settings), daemons);
+  }
+
   public LabSettings settings() {
     return world.settings();
   }

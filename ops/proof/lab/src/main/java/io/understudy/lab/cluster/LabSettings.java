@@ -137,6 +137,30 @@ public record LabSettings(
     FIRST_LEADS
   }
 
+  /** For programs that send an unanswered order again. */
+  public LabSettings withOrdersOnce() {
+    return new LabSettings(
+        nodes,
+        witness,
+        broker,
+        secondFactor,
+        sessionTimeout,
+        timing,
+        ensembleLeader,
+        reach,
+        start,
+        drivers,
+        drillMeans,
+        shortcuts,
+        books,
+        windows,
+        desktop,
+        account,
+        onHalt,
+        ImmutableList.of("orders-once"),
+        daemonOptions);
+  }
+
   /** How many gateways each node runs. */
   public int gateways() {
     return drivers.size();

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,33 +20,9 @@ public final class PhaseLog {
               + LabCluster.GATEWAY
               + " from=\\S+ to=(\\S+) .*");
 
-  private static final Pattern TAKEOVER =
-      Pattern.compile(
-          "(\\S+) INFO +ControlLoop Took over gateway="
-              + LabCluster.GATEWAY
-              + " epoch=\\S+ steps=(\\S+).*");
-
   private static final String LOGIN_PAGE = " ReadyBrowser ";
 
   private PhaseLog() {}
-
-  /** The steps of the node's first takeover after the given moment, as its daemon recorded them. */
-  public static Optional<String> stepsAfter(LabNode node, Instant moment) {
-    return stepsAfter(node.daemon().log(), moment);
-  }
-
-  static Optional<String> stepsAfter(Path log, Instant moment) {
-    try (Stream<String> lines = Files.lines(log)) {
-      return lines
-          .map(TAKEOVER::matcher)
-          .filter(Matcher::matches)
-          .filter(line -> !Instant.parse(line.group(1)).isBefore(moment))
-          .map(line -> line.group(2))
-          .findFirst();
-    } catch (IOException e) {
-      throw new UncheckedIOException("Cannot read " + log, e);
-    }
-  }
 
   /** When the node entered each phase for the first time after the given moment, in that order. */
   public static ImmutableMap<String, Instant> phasesAfter(LabNode node, Instant moment) {

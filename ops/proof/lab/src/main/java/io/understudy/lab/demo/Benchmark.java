@@ -13,32 +13,37 @@ import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.LoopbackRun;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
  * Measures what the project promises to be fast, with the settings of an installed cluster. Each
- * driver has a cluster. Two run at a time and take turns, so that one is measured while the other
- * waits for the next time step of one-time codes.
+ * driver has a cluster. Several run at a time, because a takeover mostly waits.
  */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
     description = "Figures of clusters of real processes on this machine.")
 public final class Benchmark implements Callable<Integer> {
-  private static final int CLUSTERS_MAX = 2;
+
   private static final int STATUS_RUNS = 5;
   private static final int SCRAPE_RUNS = 20;
 
@@ -77,7 +82,16 @@ public final class Benchmark implements Callable<Integer> {
       description = "Only these: status, relay, idle, takeovers")
   private Set<Part> parts = EnumSet.allOf(Part.class);
 
-  private final List<String> failures = new ArrayList<>();
+  @Option(names = "--clusters", description = "How many run at a time. Default: 2")
+  private int clustersMax = 2;
+
+  @Option(
+      names = "--before",
+      paramLabel = "FOLDER",
+      description = "Runs the daemons of that built checkout.")
+  private Optional<Path> before = Optional.empty();
+
+  private final List<String> failures = new CopyOnWriteArrayList<>();
 
   private Benchmark() {}
 
@@ -90,18 +104,24 @@ public final class Benchmark implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (switchovers < 0 || crashes < 0 || gateways < 0 || idleSeconds < 1) {
-      System.err.println("A count must not be negative, and --idle must be at least 1");
+    if (switchovers < 0 || crashes < 0 || gateways < 0 || idleSeconds < 1 || clustersMax < 1) {
+      System.err.println(
+          "A count must not be negative, and --idle and --clusters must be at least 1");
       return picocli.CommandLine.ExitCode.USAGE;
     }
+    before.ifPresent(root -> System.out.println("The daemons are those of " + root));
     return LoopbackRun.of(System.out, gateways > 0 ? this::manyGateways : this::oneGateway);
+  }
+
+  private Installation daemons() {
+    return before.map(Path::toAbsolutePath).map(Installation::new).orElseGet(Installation::find);
   }
 
   private void manyGateways(LabProcesses processes, LabDirectory directory) {
     FigureTable table = new FigureTable(System.out);
     try (LabCluster cluster =
-        LabCluster.start(
-            processes, Installation.find(), directory.path(), LabSettings.loopback(gateways))) {
+        LabCluster.startWithDaemons(
+            processes, daemons(), directory.path(), LabSettings.loopback(gateways))) {
       table.head(cluster.differences());
       new LoadRun(cluster, table).measure();
       judge(List.of(cluster), new Results(System.out, List.of()));
@@ -116,17 +136,15 @@ public final class Benchmark implements Callable<Integer> {
             Stream.concat(chosen.stream().map(Driver::toString), Stream.of(Results.PEER)).toList());
     try {
       if (parts.contains(Part.RELAY)) {
-        RelayRace race = new RelayRace(processes, Installation.find(), directory.path());
-        var _ =
-            attempt("relay", processes, () -> race.measure(chosen.getFirst().toString(), results));
+        RelayRace race = new RelayRace(processes, daemons(), directory.path());
+        attempt("relay", processes, () -> race.measure(chosen.getFirst().toString(), results));
       }
       if (!parts.equals(Set.of(Part.RELAY))) {
-        for (List<Driver> together : Lists.partition(chosen, CLUSTERS_MAX)) {
-          var _ =
-              attempt(
-                  together.toString(),
-                  processes,
-                  () -> measure(together, processes, directory, results));
+        for (List<Driver> together : Lists.partition(chosen, clustersMax)) {
+          attempt(
+              together.toString(),
+              processes,
+              () -> measure(together, processes, directory, results));
           // Closing a cluster leaves its ZooKeeper servers and its broker running.
           processes.stopAll();
         }
@@ -140,17 +158,17 @@ public final class Benchmark implements Callable<Integer> {
   }
 
   /** A failure costs only the figures that depend on it, and fails the run at its end. */
-  private boolean attempt(String what, LabProcesses processes, Runnable measurement) {
+  private void attempt(String what, LabProcesses processes, Runnable measurement) {
     try {
       measurement.run();
-      return true;
+
     } catch (LabException | UncheckedIOException e) {
       if (processes.interrupted()) {
         throw e;
       }
-      failures.add(what + ": " + e.getMessage());
-      System.out.println(failures.getLast());
-      return false;
+      String failure = what + ": " + e.getMessage();
+      failures.add(failure);
+      System.out.println(failure);
     }
   }
 
@@ -162,22 +180,19 @@ public final class Benchmark implements Callable<Integer> {
         // One letter, because the path of a socket below it may have only 107 bytes.
         Path home = directory.path().resolve(driver.toString().substring(0, 1));
         LabCluster cluster =
-            LabCluster.start(processes, Installation.find(), home, LabSettings.asInstalled(driver));
+            LabCluster.startWithDaemons(
+                processes, daemons(), home, LabSettings.asInstalled(driver).withOrdersOnce());
         clusters.add(cluster);
         cluster.differences().lines().forEach(line -> results.note(driver + ": " + line));
         cluster.logIn();
         var _ = TakeoverSeries.awaitPair(cluster);
       }
       List<TakeoverSeries> series =
-          parts.contains(Part.TAKEOVERS)
-              ? clusters.stream()
-                  .map(cluster -> new TakeoverSeries(cluster, results, switchovers, crashes))
-                  .toList()
-              : List.of();
+          parts.contains(Part.TAKEOVERS) ? series(clusters, results) : List.of();
       if (parts.contains(Part.STATUS) || parts.contains(Part.IDLE)) {
-        var _ = attempt("status and idle cost", processes, () -> atRest(clusters, results));
+        attempt("status and idle cost", processes, () -> atRest(clusters, results));
       }
-      takeTurns(series, processes);
+      takeovers(series, processes);
       judge(clusters, results);
     } finally {
       clusters.forEach(LabCluster::close);
@@ -219,22 +234,33 @@ public final class Benchmark implements Callable<Integer> {
     return found;
   }
 
-  /** A cluster without codes fills the time in which no other one is due. */
-  private void takeTurns(List<TakeoverSeries> all, LabProcesses processes) {
-    while (all.stream().anyMatch(series -> series.left() > 0)) {
-      all.stream()
-          .filter(TakeoverSeries::due)
-          .max(
-              Comparator.comparing(TakeoverSeries::usesCodes)
-                  .thenComparingInt(TakeoverSeries::left))
-          .ifPresentOrElse(
-              series -> {
-                if (!attempt(series.driver() + " takeovers", processes, series::next)) {
-                  series.abandon();
-                }
-              },
-              () -> Waiting.pause(Duration.ofMillis(100)));
+  private List<TakeoverSeries> series(List<LabCluster> clusters, Results results) {
+    Path traces =
+        PrivateFiles.directory(
+            Installation.find()
+                .root()
+                .resolve(before.isEmpty() ? "target/lab/bench" : "target/lab/bench-before"));
+    results.note("The table has each takeover's median (worst). The traces are in " + traces);
+    Lock processors = new ReentrantLock(true);
+    return clusters.stream()
+        .map(cluster -> new TakeoverSeries(cluster, results, traces, processors))
+        .toList();
+  }
+
+  private void takeovers(List<TakeoverSeries> all, LabProcesses processes) {
+    List<CompletableFuture<Void>> runs = new ArrayList<>();
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (TakeoverSeries series : all) {
+        Runnable measurement = () -> series.measure(switchovers, crashes);
+        runs.add(
+            CompletableFuture.runAsync(
+                () -> attempt(series.driver() + " takeovers", processes, measurement), threads));
+      }
     }
+    if (processes.interrupted()) {
+      throw new LabException("Interrupted");
+    }
+    runs.forEach(CompletableFuture::join);
   }
 
   /** Figures that came from breaking one of IBKR's rules are worth nothing. */

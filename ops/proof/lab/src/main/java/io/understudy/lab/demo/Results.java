@@ -37,6 +37,13 @@ final class Results {
     return List.copyOf(all);
   }
 
+  /** Adds a sample to a cell that shows the median and the worst. Threads may call it at once. */
+  synchronized void addTime(String row, String column, Duration time) {
+    List<Double> all = pool(row, column, List.of(seconds(time)));
+    rows.computeIfAbsent(row, _ -> new HashMap<>())
+        .put(column, "%s (%s)".formatted(number(median(all), 1), number(Collections.max(all), 1)));
+  }
+
   void note(String sentence) {
     out.println(sentence);
   }

@@ -7,22 +7,20 @@ import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.Operator;
 import io.understudy.lab.cluster.PhaseLog;
-import io.understudy.lab.process.LabException;
+import io.understudy.lab.demo.TakeoverRound.Kind;
 import io.understudy.lab.process.Narrator;
+import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
-import io.understudy.lab.trading.OrderStream;
+import io.understudy.lab.week.Traders;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.Collectors;
 
-/** The takeovers of one cluster, one at a time, so that several clusters can take turns. */
+/** The takeovers of one cluster. One thread; those of other clusters may run beside it. */
 final class TakeoverSeries {
-  /** A later start could bring the code into the last 8 s of a time step, when none is sent. */
-  private static final Duration LATEST_START = Duration.ofSeconds(16);
 
   /** The default {@code pre-submit-delay}, which a standby spends before a takeover. */
   private static final Duration FORM_REST = Duration.ofSeconds(5);
@@ -30,122 +28,102 @@ final class TakeoverSeries {
   /** A standby without Chromium opens no page. */
   private static final Duration LOGIN_PAGE_LIMIT = Duration.ofSeconds(30);
 
-  private static final int ORDERS_BEFORE = 3;
-
-  enum Kind {
-    SWITCHOVER("switchover"),
-    DAEMON_KILLED("daemon killed"),
-    HOST_LOST("host lost");
-
-    private final String words;
-
-    Kind(String words) {
-      this.words = words;
-    }
-  }
-
   private final LabCluster cluster;
   private final Driver driver;
   private final Results results;
-  private final Deque<Kind> open = new ArrayDeque<>();
-  private Instant lastCode = Instant.now();
+  private final Path traces;
+  private final Lock processors;
+  private Instant lastLogin;
   private Instant readyAt = Instant.now();
   private LabNode leader;
 
-  /** Waits until the cluster is ready. */
-  TakeoverSeries(LabCluster cluster, Results results, int switchovers, int crashes) {
+  /**
+   * Waits until the cluster is ready.
+   *
+   * @param traces the folder for each round's {@link TakeoverTrace}
+   * @param processors held from a fault to the new session, and for a restart, so that these do not
+   *     slow each other. The rest of a round mostly waits
+   */
+  TakeoverSeries(LabCluster cluster, Results results, Path traces, Lock processors) {
     this.cluster = cluster;
     this.driver = cluster.settings().drivers().getFirst();
     this.results = results;
-    open.addAll(Collections.nCopies(switchovers, Kind.SWITCHOVER));
-    open.addAll(Collections.nCopies(crashes, Kind.DAEMON_KILLED));
-    open.addAll(Collections.nCopies(crashes, Kind.HOST_LOST));
+    this.traces = traces;
+    this.processors = processors;
     leader = awaitStandby();
-  }
-
-  int left() {
-    return open.size();
+    lastLogin =
+        PhaseLog.phasesAfter(leader, Instant.EPOCH).getOrDefault("RECONCILING", Instant.now());
   }
 
   Driver driver() {
     return driver;
   }
 
-  /** Skips the remaining takeovers. */
-  void abandon() {
-    open.clear();
-  }
-
-  boolean usesCodes() {
-    return driver != Driver.WEB_API && driver != Driver.EXTERNAL;
-  }
-
-  /** Whether the next takeover, if it began now, would not wait for a time step. */
-  boolean due() {
-    if (open.isEmpty() || !usesCodes()) {
-      return !open.isEmpty();
+  void measure(int switchovers, int crashes) {
+    try (Traders traders = new Traders(cluster)) {
+      TakeoverRound.await("the first orders", () -> traders.tradeSince(Instant.EPOCH));
+      // So that the books have an execution to name.
+      traders.fillOneOrder();
+      for (Kind kind : Kind.values()) {
+        for (int number = 1;
+            number <= (kind == Kind.SWITCHOVER ? switchovers : crashes);
+            number++) {
+          round(traders, kind, number);
+        }
+      }
     }
-    // The login cannot begin before the session of a lost host has expired.
-    Instant login =
-        Instant.now()
-            .plus(open.getFirst() == Kind.HOST_LOST ? cluster.sessionTimeout() : Duration.ZERO);
-    Instant step = BrokerJournal.stepStart(login);
-    return Instant.now().isAfter(readyAt)
-        && step.isAfter(lastCode)
-        && login.isBefore(step.plus(LATEST_START));
   }
 
-  /** Returns when the cluster is quiet again. */
-  void next() {
-    Kind kind = open.removeFirst();
-    LabNode successor = cluster.other(leader);
-    Operator operator = new Operator(cluster.commandLine(), Narrator.silent());
-    OrderStream.Gap gap;
-    Optional<Instant> firstWithId;
-    Optional<OrderStream> withIds = OrderStream.startWithIds(driver, successor);
-    try (OrderStream orders = OrderStream.start(driver, successor)) {
-      withIds.ifPresent(OrderStream::awaitNext);
-      for (int i = 0; i < ORDERS_BEFORE; i++) {
-        orders.awaitNext();
-      }
-      long begin = System.nanoTime();
-      switch (kind) {
-        case SWITCHOVER -> {
-          var _ =
-              operator.types(
-                  0,
-                  Waiting.PATIENCE,
-                  "failover",
-                  "--to",
-                  successor.id(),
-                  "--reason",
-                  "benchmark",
-                  "--yes");
-        }
-        case DAEMON_KILLED -> {
-          leader.killDaemon();
-          int status = leader.bury();
-          if (status != 0) {
-            throw new LabException("The undertaker ended with status " + status);
-          }
-        }
-        case HOST_LOST -> leader.kill();
-      }
-      orders.awaitNext();
-      gap = orders.longestGap(begin);
-      withIds.ifPresent(OrderStream::awaitNext);
-      firstWithId = withIds.map(stream -> stream.longestGap(begin).end());
+  private void round(Traders traders, Kind kind, int number) {
+    if (kind == Kind.HOST_LOST_BUSY) {
+      traders.fillEachSecond();
+    }
+    int fills = traders.fills();
+    alone(this::restore);
+    TakeoverRound.await(
+        "programs that trade with current books",
+        () -> isDue(kind) && traders.tradeSince(lastLogin) && traders.booked() >= fills);
+    TakeoverRound round = new TakeoverRound(cluster, traders, kind, leader);
+    try (round) {
+      alone(round::strike);
+      lastLogin = Instant.now();
+      record(kind, round.measure());
     } finally {
-      withIds.ifPresent(OrderStream::close);
+      PrivateFiles.write(
+          traces.resolve("%s %s %d.txt".formatted(driver, kind, number).replace(' ', '-')),
+          TakeoverTrace.of(cluster, traders.logs(), round.start()));
     }
-    lastCode = gap.end();
-    record(kind, successor, gap, firstWithId);
-    if (kind != Kind.SWITCHOVER) {
+    traders.checkOrders();
+  }
+
+  /** The last round's code must not hold this one up. Nothing else avoids the wait for a code. */
+  private boolean isDue(Kind kind) {
+    boolean usesCodes = driver != Driver.WEB_API && driver != Driver.EXTERNAL;
+    Instant login = Instant.now().plus(kind.losesHost() ? cluster.sessionTimeout() : Duration.ZERO);
+    return Instant.now().isAfter(readyAt)
+        && (!usesCodes || login.isAfter(lastLogin.plus(BrokerJournal.TIME_STEP)));
+  }
+
+  private void alone(Runnable work) {
+    processors.lock();
+    try {
+      work.run();
+    } finally {
+      processors.unlock();
+    }
+  }
+
+  /** Makes the last round's leader a standby. */
+  private void restore() {
+    if (!leader.daemon().isAlive()) {
       leader.restart();
       // The pause after many sessions that were lost soon would be part of the next figure.
-      var _ = operator.types(0, Waiting.PATIENCE, "unlock", "--reason", "benchmark", "--yes");
+      var _ =
+          new Operator(cluster.commandLine(), Narrator.silent())
+              .types(0, Waiting.PATIENCE, "unlock", "--reason", "benchmark", "--yes");
       leader.awaitReady();
     }
+    TakeoverRound.await("the former leader to be ready", () -> leader.answers("/readyz"));
     leader = awaitStandby();
   }
 
@@ -162,27 +140,13 @@ final class TakeoverSeries {
     return serving;
   }
 
-  private void record(
-      Kind kind, LabNode successor, OrderStream.Gap gap, Optional<Instant> firstWithId) {
-    Duration codeWait =
-        BrokerJournal.read(cluster.directory()).timeStepWait(successor.id(), gap.from(), gap.end());
-    Duration taken = gap.length().minus(codeWait);
+  private void record(Kind kind, Map<String, Duration> rows) {
+    rows.forEach(
+        (row, time) -> results.addTime(kind + ": " + row + ", s", driver.toString(), time));
     results.note(
-        "%s: %s: %d ms, and %d ms for a time step (%s)"
-            .formatted(
-                driver,
-                kind.words,
-                taken.toMillis(),
-                codeWait.toMillis(),
-                PhaseLog.stepsAfter(successor, gap.from()).orElse("the daemon logged no steps")));
-    put(kind.words + ", s", taken);
-    firstWithId.ifPresent(at ->
-        put(kind.words + ", order with an id, s", taken.plus(Duration.between(gap.end(), at))));
-  }
-
-  private void put(String row, Duration taken) {
-    List<Double> all = results.pool(row, driver.toString(), List.of(Results.seconds(taken)));
-    results.put(row, driver.toString(), Results.spread(all, 2));
+        rows.entrySet().stream()
+            .map(row -> row.getKey() + " " + Narrator.seconds(row.getValue()))
+            .collect(Collectors.joining("; ", driver + ": " + kind + ": ", "")));
   }
 
   /** Waits until one node serves and the other could take over; returns the one that serves. */

@@ -7,66 +7,41 @@ import io.understudy.lab.process.Waiting;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
 
 /**
  * A trading program that places one limit order after the other through the relay of one node. Owns
  * one thread; closing ends it.
  */
 public final class OrderStream implements AutoCloseable {
-  /** Both kinds together stay within the daemon's budget, so that no order waits for it. */
+  /** Within the daemon's budget, so that no order waits for it. */
   private static final Duration ORDER_PAUSE = Duration.ofMillis(200);
 
-  private static final Duration ORDER_WITH_ID_PAUSE = Duration.ofSeconds(1);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
   private static final Duration ANSWER_LIMIT = Duration.ofMinutes(1);
   private static final int TWS_TIMEOUT_MILLIS = 5_000;
 
   private final LabNode through;
-  private final boolean withIds;
+
   private final String prefix = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-  private final List<Placed> placed = new CopyOnWriteArrayList<>();
+
+  /** When the last answered order was sent, by {@link System#nanoTime}. */
+  private volatile long lastPassed = System.nanoTime();
+
   private volatile String lastFailure = "none";
   private volatile boolean closed;
   private int count;
-
-  /** Both times by {@link System#nanoTime}. */
-  private record Placed(long sent, long answered) {}
-
-  /** The time between two answered orders. */
-  public record Gap(Instant from, Duration length) {
-    public Instant end() {
-      return from.plus(length);
-    }
-  }
 
   private interface Way {
     boolean place(String id) throws IOException;
   }
 
-  private OrderStream(LabNode through, boolean withIds) {
+  private OrderStream(LabNode through) {
     this.through = through;
-    this.withIds = withIds;
   }
 
   /** Orders without a {@code cOID}. */
   public static OrderStream start(Driver driver, LabNode through) {
-    return start(driver, new OrderStream(through, false));
-  }
-
-  /** Orders with a {@code cOID}; empty for the TWS API, which has none. */
-  public static Optional<OrderStream> startWithIds(Driver driver, LabNode through) {
-    return driver.speaksTws()
-        ? Optional.empty()
-        : Optional.of(start(driver, new OrderStream(through, true)));
-  }
-
-  private static OrderStream start(Driver driver, OrderStream stream) {
+    OrderStream stream = new OrderStream(through);
     var _ = Thread.ofPlatform().daemon().name("orders").start(() -> stream.run(driver));
     return stream;
   }
@@ -74,8 +49,7 @@ public final class OrderStream implements AutoCloseable {
   /** Waits for the answer to an order that is sent from now on. */
   public void awaitNext() {
     long now = System.nanoTime();
-    if (!Waiting.until(
-        ANSWER_LIMIT, () -> !placed.isEmpty() && placed.getLast().sent() - now > 0)) {
+    if (!Waiting.until(ANSWER_LIMIT, () -> lastPassed - now > 0)) {
       throw new LabException(
           "No order passed through node "
               + through.id()
@@ -83,20 +57,6 @@ public final class OrderStream implements AutoCloseable {
               + lastFailure
               + through.daemon().last());
     }
-  }
-
-  /** The longest gap that ended after the given time by {@link System#nanoTime}. */
-  public Gap longestGap(long after) {
-    Instant wall = Instant.now();
-    long now = System.nanoTime();
-    return IntStream.range(1, placed.size())
-        .filter(i -> placed.get(i).answered() - after > 0)
-        .mapToObj(i ->
-            new Gap(
-                wall.plusNanos(placed.get(i - 1).answered() - now),
-                Duration.ofNanos(placed.get(i).answered() - placed.get(i - 1).answered())))
-        .max(Comparator.comparing(Gap::length))
-        .orElseThrow();
   }
 
   @Override
@@ -130,9 +90,8 @@ public final class OrderStream implements AutoCloseable {
 
   private void overWebApi() throws IOException {
     try (RestProgram program = new RestProgram()) {
-      trade(id -> {
-        RestProgram.Answer answer =
-            withIds ? program.place(through, id) : program.placeWithoutId(through);
+      trade(_ -> {
+        RestProgram.Answer answer = program.placeWithoutId(through);
         if (answer.orderNumber().isEmpty()) {
           lastFailure = answer.toString();
         }
@@ -142,15 +101,15 @@ public final class OrderStream implements AutoCloseable {
   }
 
   private void trade(Way way) throws IOException {
-    Duration pause = withIds ? ORDER_WITH_ID_PAUSE : ORDER_PAUSE;
+
     while (!closed) {
       long sent = System.nanoTime();
       count++;
       boolean answered = way.place(prefix + "-" + count);
       if (answered) {
-        placed.add(new Placed(sent, System.nanoTime()));
+        lastPassed = sent;
       }
-      Waiting.pause(answered ? pause : RETRY_PAUSE);
+      Waiting.pause(answered ? ORDER_PAUSE : RETRY_PAUSE);
     }
   }
 }

@@ -12,21 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PhaseLogTest {
   @Test
-  void findsTheStepsOfTheNextTakeover(@TempDir Path directory) throws IOException {
-    Path log =
-        Files.writeString(
-            directory.resolve("understudyd.log"),
-            """
-            2026-12-22T22:23:18.668Z INFO  ControlLoop Took over gateway=live epoch=1 steps=claim:9ms
-            2026-12-22T22:24:19.117Z INFO  ControlLoop Took over gateway=live epoch=3 steps=detect:6010ms,claim:8ms
-            """);
-
-    assertThat(PhaseLog.stepsAfter(log, Instant.parse("2026-12-22T22:24:00Z")))
-        .contains("detect:6010ms,claim:8ms");
-    assertThat(PhaseLog.stepsAfter(log, Instant.parse("2026-12-22T22:25:00Z"))).isEmpty();
-  }
-
-  @Test
   void aLoginPageCountsOnlyIfItWasOpenedAfterTheNodeBecameAStandby(@TempDir Path directory)
       throws IOException {
     String standby =
