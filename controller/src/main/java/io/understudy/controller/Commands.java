@@ -1,7 +1,5 @@
 package io.understudy.controller;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import com.google.protobuf.util.Durations;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
@@ -9,6 +7,7 @@ import io.understudy.controller.output.DocumentPrinter;
 import io.understudy.controller.output.OutputFormat;
 import io.understudy.controller.output.Style;
 import io.understudy.controller.output.Times;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.text.Spans;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
@@ -250,22 +249,12 @@ final class Commands {
     };
   }
 
-  private static Struct data(Failure failure) {
-    Struct.Builder error =
-        Struct.newBuilder()
-            .putFields("reason", text(failure.reason()))
-            .putFields("sentence", text(failure.sentence()));
+  private static Fields data(Failure failure) {
+    Fields error = Fields.of("reason", failure.reason()).put("sentence", failure.sentence());
     failure
         .earliest()
         .ifPresent(span ->
-            error.putFields(
-                "earliest", text(Durations.toString(Durations.fromMillis(span.toMillis())))));
-    return Struct.newBuilder()
-        .putFields("error", Value.newBuilder().setStructValue(error).build())
-        .build();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+            error.put("earliest", Durations.toString(Durations.fromMillis(span.toMillis()))));
+    return Fields.of("error", error);
   }
 }

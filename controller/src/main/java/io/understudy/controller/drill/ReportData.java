@@ -1,16 +1,11 @@
 package io.understudy.controller.drill;
 
-import com.google.protobuf.ListValue;
-import com.google.protobuf.NullValue;
 import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
+import io.understudy.controller.text.Fields;
 import io.understudy.v1.Drill;
 import io.understudy.v1.DrillMark;
 import io.understudy.v1.DrillPlan;
 import io.understudy.v1.DrillSight;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -25,152 +20,99 @@ final class ReportData {
 
   static Struct of(DrillReport report) {
     Drill drill = report.drill();
-    return Struct.newBuilder()
-        .putFields("schema", number(SCHEMA))
-        .putFields("drill", struct(asked(drill)))
-        .putFields("verdict", struct(verdict(report)))
-        .putFields("nodes", struct(nodes(report.nodes())))
-        .putFields("client", report.client().map(view -> struct(client(view))).orElse(NOTHING))
-        .putFields("before", drill.hasBefore() ? struct(sight(drill.getBefore())) : NOTHING)
-        .putFields("after", drill.hasAfter() ? struct(sight(drill.getAfter())) : NOTHING)
-        .putFields("timeline", list(drill.getMarksList().stream().map(ReportData::mark).toList()))
-        .putFields("versions", struct(versions(report)))
-        .build();
+    return Fields.of("schema", SCHEMA)
+        .put("drill", asked(drill))
+        .put("verdict", verdict(report))
+        .put("nodes", nodes(report.nodes()))
+        .put("client", report.client().map(ReportData::client))
+        .put("before", drill.hasBefore() ? sight(drill.getBefore()) : Optional.empty())
+        .put("after", drill.hasAfter() ? sight(drill.getAfter()) : Optional.empty())
+        .put("timeline", drill.getMarksList().stream().map(ReportData::mark))
+        .put("versions", versions(report))
+        .struct();
   }
 
-  private static Struct.Builder asked(Drill drill) {
+  private static Fields asked(Drill drill) {
     DrillPlan plan = drill.getPlan();
-    return Struct.newBuilder()
-        .putFields("id", text(drill.getId()))
-        .putFields("gateway", text(drill.getGateway()))
-        .putFields("kind", text(DrillWords.kind(plan.getKind())))
-        .putFields("target", plan.getTarget().isEmpty() ? NOTHING : text(plan.getTarget()))
-        .putFields("fallBack", Value.newBuilder().setBoolValue(plan.getFallBack()).build())
-        .putFields(
-            "overruled", list(plan.getOverruleList().stream().map(ReportData::text).toList()))
-        .putFields("operator", text(drill.getOperator()))
-        .putFields("reason", text(drill.getReason()))
-        .putFields("origin", text(drill.getOrigin()))
-        .putFields("originEpoch", text(Long.toUnsignedString(drill.getOriginEpoch())))
-        .putFields("startedAt", time(DrillWords.instant(drill.getStartedAt())))
-        .putFields("deadline", time(DrillWords.instant(drill.getDeadline())))
-        .putFields(
-            "endedAt", drill.hasEndedAt() ? time(DrillWords.instant(drill.getEndedAt())) : NOTHING);
+    return Fields.of("id", drill.getId())
+        .put("gateway", drill.getGateway())
+        .put("kind", DrillWords.kind(plan.getKind()))
+        .put("target", plan.getTarget().isEmpty() ? Optional.empty() : plan.getTarget())
+        .put("fallBack", plan.getFallBack())
+        .put("overruled", plan.getOverruleList())
+        .put("operator", drill.getOperator())
+        .put("reason", drill.getReason())
+        .put("origin", drill.getOrigin())
+        .put("originEpoch", Long.toUnsignedString(drill.getOriginEpoch()))
+        .put("startedAt", DrillWords.instant(drill.getStartedAt()))
+        .put("deadline", DrillWords.instant(drill.getDeadline()))
+        .put(
+            "endedAt",
+            drill.hasEndedAt() ? DrillWords.instant(drill.getEndedAt()) : Optional.empty());
   }
 
-  private static Struct.Builder verdict(DrillReport report) {
+  private static Fields verdict(DrillReport report) {
     Drill drill = report.drill();
-    return Struct.newBuilder()
-        .putFields("stage", text(DrillWords.stage(drill.getStage())))
-        .putFields("passed", Value.newBuilder().setBoolValue(DrillWords.passed(drill)).build())
-        .putFields("sentence", text(drill.getSentence()))
-        .putFields("rto", seconds(report.rto()))
-        .putFields("recovery", seconds(report.nodes().recovery()));
+    return Fields.of("stage", DrillWords.stage(drill.getStage()))
+        .put("passed", DrillWords.passed(drill))
+        .put("sentence", drill.getSentence())
+        .put("rto", report.rto())
+        .put("recovery", report.nodes().recovery());
   }
 
-  private static Struct.Builder nodes(NodesView nodes) {
-    return Struct.newBuilder()
-        .putFields("fault", nodes.fault().map(ReportData::time).orElse(NOTHING))
-        .putFields("servedOn", seconds(nodes.waiting()))
-        .putFields("there", passage(nodes.there()))
-        .putFields("back", passage(nodes.back()));
+  private static Fields nodes(NodesView nodes) {
+    return Fields.of("fault", nodes.fault())
+        .put("servedOn", nodes.waiting())
+        .put("there", nodes.there().map(ReportData::passage))
+        .put("back", nodes.back().map(ReportData::passage));
   }
 
-  private static Struct.Builder client(ClientView client) {
-    return Struct.newBuilder()
-        .putFields("host", text(client.client()))
-        .putFields("interval", seconds(client.interval()))
-        .putFields("probes", number(client.probes()))
-        .putFields("answered", number(client.answered()))
-        .putFields("doubled", number(client.doubled()))
-        .putFields("outage", seconds(client.outage()))
-        .putFields("fallBackOutage", seconds(client.fallBackOutage()))
-        .putFields("there", passage(client.there()))
-        .putFields("back", passage(client.back()))
-        .putFields("stretches", list(client.stretches().stream().map(ReportData::stretch).toList()))
-        .putFields("remarks", list(client.remarks().stream().map(ReportData::text).toList()));
+  private static Fields client(ClientView client) {
+    return Fields.of("host", client.client())
+        .put("interval", client.interval())
+        .put("probes", client.probes())
+        .put("answered", client.answered())
+        .put("doubled", client.doubled())
+        .put("outage", client.outage())
+        .put("fallBackOutage", client.fallBackOutage())
+        .put("there", client.there().map(ReportData::passage))
+        .put("back", client.back().map(ReportData::passage))
+        .put("stretches", client.stretches().stream().map(ReportData::stretch))
+        .put("remarks", client.remarks());
   }
 
-  private static Value stretch(ClientView.Stretch stretch) {
-    return struct(
-        Struct.newBuilder()
-            .putFields("node", text(stretch.node()))
-            .putFields("from", time(stretch.from()))
-            .putFields("to", time(stretch.to())));
+  private static Fields stretch(ClientView.Stretch stretch) {
+    return Fields.of("node", stretch.node()).put("from", stretch.from()).put("to", stretch.to());
   }
 
-  private static Value passage(Optional<Passage> passage) {
-    return passage.map(ReportData::passage).orElse(NOTHING);
+  private static Fields passage(Passage passage) {
+    Fields phases = new Fields();
+    passage.parts().forEach(part -> phases.put(part.name(), part.duration()));
+    return Fields.of("from", passage.from())
+        .put("to", passage.to())
+        .put("whole", passage.whole())
+        .put("phases", phases);
   }
 
-  private static Value passage(Passage passage) {
-    Struct.Builder phases = Struct.newBuilder();
-    passage.parts().forEach(part -> phases.putFields(part.name(), seconds(part.duration())));
-    return struct(
-        Struct.newBuilder()
-            .putFields("from", time(passage.from()))
-            .putFields("to", time(passage.to()))
-            .putFields("whole", seconds(passage.whole()))
-            .putFields("phases", struct(phases)));
+  private static Fields sight(DrillSight sight) {
+    return Fields.of("at", DrillWords.instant(sight.getAt()))
+        .put("node", sight.getNode())
+        .put("epoch", Long.toUnsignedString(sight.getEpoch()))
+        .put("positionsCompared", sight.getPositionsCompared())
+        .put("discrepancies", sight.getDiscrepancies())
+        .put("openOrders", sight.hasOpenOrders() ? sight.getOpenOrders() : Optional.empty())
+        .put("sessions", sight.getSessions());
   }
 
-  private static Struct.Builder sight(DrillSight sight) {
-    return Struct.newBuilder()
-        .putFields("at", time(DrillWords.instant(sight.getAt())))
-        .putFields("node", text(sight.getNode()))
-        .putFields("epoch", text(Long.toUnsignedString(sight.getEpoch())))
-        .putFields("positionsCompared", number(sight.getPositionsCompared()))
-        .putFields("discrepancies", number(sight.getDiscrepancies()))
-        .putFields("openOrders", sight.hasOpenOrders() ? number(sight.getOpenOrders()) : NOTHING)
-        .putFields("sessions", number(sight.getSessions()));
+  private static Fields mark(DrillMark mark) {
+    return Fields.of("at", DrillWords.instant(mark.getAt()))
+        .put("node", mark.getNode())
+        .put("epoch", Long.toUnsignedString(mark.getEpoch()))
+        .put("what", mark.getWhat());
   }
 
-  private static Value mark(DrillMark mark) {
-    return struct(
-        Struct.newBuilder()
-            .putFields("at", time(DrillWords.instant(mark.getAt())))
-            .putFields("node", text(mark.getNode()))
-            .putFields("epoch", text(Long.toUnsignedString(mark.getEpoch())))
-            .putFields("what", text(mark.getWhat())));
-  }
-
-  private static Struct.Builder versions(DrillReport report) {
-    Struct.Builder nodes = Struct.newBuilder();
-    new TreeMap<>(report.drill().getVersionsMap())
-        .forEach((node, version) -> nodes.putFields(node, text(version)));
-    return Struct.newBuilder()
-        .putFields("nodes", struct(nodes))
-        .putFields("commandLine", text(report.version()));
-  }
-
-  private static final Value NOTHING =
-      Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build();
-
-  private static Value seconds(Optional<Duration> duration) {
-    return duration.map(ReportData::seconds).orElse(NOTHING);
-  }
-
-  private static Value seconds(Duration duration) {
-    return Value.newBuilder().setNumberValue(duration.toMillis() / 1000.0).build();
-  }
-
-  private static Value time(Instant instant) {
-    return text(instant.toString());
-  }
-
-  private static Value list(List<Value> values) {
-    return Value.newBuilder().setListValue(ListValue.newBuilder().addAllValues(values)).build();
-  }
-
-  private static Value struct(Struct.Builder keys) {
-    return Value.newBuilder().setStructValue(keys).build();
-  }
-
-  private static Value number(int number) {
-    return Value.newBuilder().setNumberValue(number).build();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+  private static Fields versions(DrillReport report) {
+    return Fields.of("nodes", new TreeMap<>(report.drill().getVersionsMap()))
+        .put("commandLine", report.version());
   }
 }

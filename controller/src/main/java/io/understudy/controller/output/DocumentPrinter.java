@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
+import io.understudy.controller.text.Fields;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Drill;
@@ -116,8 +117,8 @@ public final class DocumentPrinter implements Printer {
   }
 
   @Override
-  public void fact(String text, Struct data) {
-    show(data, false);
+  public void fact(String text, Fields data) {
+    show(data.struct(), false);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.understudy.controller.output;
 
-import com.google.protobuf.Struct;
+import io.understudy.controller.text.Fields;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Discrepancy;
 import io.understudy.v1.Drill;
@@ -50,5 +50,5 @@ public interface Printer {
   void drill(Drill drill);
 
   /** A short text, and the same as data for programs. */
-  void fact(String text, Struct data);
+  void fact(String text, Fields data);
 }

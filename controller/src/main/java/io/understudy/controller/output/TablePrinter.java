@@ -1,6 +1,6 @@
 package io.understudy.controller.output;
 
-import com.google.protobuf.Struct;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.text.Spans;
 import io.understudy.controller.text.Words;
 import io.understudy.v1.Cluster;
@@ -161,7 +161,7 @@ public final class TablePrinter implements Printer {
   }
 
   @Override
-  public void fact(String text, Struct data) {
+  public void fact(String text, Fields data) {
     canvas.text(text);
   }
 

@@ -1,13 +1,12 @@
 package io.understudy.controller.verb.cluster;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.AuthorityException;
 import io.understudy.bundle.authority.Step;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Plan;
 import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
@@ -90,15 +89,9 @@ final class AuthorityOperation {
     root.printer()
         .fact(
             prefix + step.will() + "\n\nNext: " + step.next(),
-            Struct.newBuilder()
-                .putFields("changed", Value.newBuilder().setBoolValue(!options.dryRun()).build())
-                .putFields("before", text(step.before()))
-                .putFields("what", text(step.will()))
-                .putFields("next", text(step.next()))
-                .build());
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+            Fields.of("changed", !options.dryRun())
+                .put("before", step.before())
+                .put("what", step.will())
+                .put("next", step.next()));
   }
 }

@@ -3,9 +3,6 @@ package io.understudy.controller.verb.cluster;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.VoterChange;
 import io.understudy.bundle.cluster.ClusterFile;
@@ -22,6 +19,7 @@ import io.understudy.controller.apply.Sources;
 import io.understudy.controller.apply.Target;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.gateway.Driver;
@@ -253,15 +251,7 @@ final class ClusterApplyVerb implements Callable<Integer> {
   }
 
   private void report(String text, ImmutableList<String> plan, boolean changed) {
-    ListValue.Builder steps = ListValue.newBuilder();
-    plan.forEach(step -> steps.addValues(Value.newBuilder().setStringValue(step)));
-    root.printer()
-        .fact(
-            text,
-            Struct.newBuilder()
-                .putFields("changed", Value.newBuilder().setBoolValue(changed).build())
-                .putFields("plan", Value.newBuilder().setListValue(steps).build())
-                .build());
+    root.printer().fact(text, Fields.of("changed", changed).put("plan", plan));
   }
 
   private Sources sources(Path bundles) throws IOException {

@@ -1,9 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
+import com.google.common.collect.Maps;
 import com.google.common.net.HostAndPort;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.Host;
@@ -13,6 +11,7 @@ import io.understudy.bundle.doctor.check.LoneKeys;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.output.ClusterTables;
 import io.understudy.controller.output.OutputFormat;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.ConfigException.Problem;
@@ -58,7 +57,8 @@ final class ClusterCheckVerb implements Callable<Integer> {
     } catch (ConfigException e) {
       root.environment().tell(ClusterOptions.sentence(e));
       if (root.output() != OutputFormat.table) {
-        root.printer().fact("", problems(e.problems()));
+        root.printer()
+            .fact("", Fields.of("problems", e.problems().stream().map(ClusterCheckVerb::data)));
       }
       return ExitCode.USAGE.number();
     }
@@ -112,72 +112,37 @@ final class ClusterCheckVerb implements Callable<Integer> {
                 : operator.name());
   }
 
-  private static Struct data(ClusterFile cluster) {
-    Struct.Builder hosts = Struct.newBuilder();
-    for (Host host : cluster.hosts().values()) {
-      Struct.Builder keys =
-          Struct.newBuilder()
-              .putFields("role", text(Format.printConstant(host.role())))
-              .putFields("address", text(host.address()));
-      host.endpoint().ifPresent(endpoint -> keys.putFields("endpoint", text(endpoint.toString())));
-      hosts.putFields(host.id(), struct(keys));
-    }
-    Struct.Builder gateways = Struct.newBuilder();
-    for (Gateway gateway : cluster.gateways().values()) {
-      gateways.putFields(
-          gateway.name(),
-          struct(
-              Struct.newBuilder()
-                  .putFields("driver", text(Format.printConstant(gateway.driver())))
-                  .putFields("mode", text(Format.printConstant(gateway.mode())))
-                  .putFields("relay-port", number(gateway.relayPort()))
-                  .putFields("program-port", number(gateway.programPort()))
-                  .putFields("second-factor", text(Format.printConstant(gateway.secondFactor())))
-                  .putFields("positions", text(Format.printConstant(gateway.positionsSource())))));
-    }
-    Struct.Builder operators = Struct.newBuilder();
-    for (Operator operator : cluster.operators().values()) {
-      operators.putFields(
-          operator.name(),
-          struct(
-              Struct.newBuilder()
-                  .putFields("role", text(Format.printConstant(operator.role())))
-                  .putFields("host", text(operator.host()))));
-    }
-    return Struct.newBuilder()
-        .putFields("cluster", text(cluster.name()))
-        .putFields("hosts", struct(hosts))
-        .putFields("gateways", struct(gateways))
-        .putFields("operators", struct(operators))
-        .putFields("problems", list(List.of()))
-        .build();
+  private static Fields data(ClusterFile cluster) {
+    return Fields.of("cluster", cluster.name())
+        .put("hosts", Maps.transformValues(cluster.hosts(), ClusterCheckVerb::data))
+        .put("gateways", Maps.transformValues(cluster.gateways(), ClusterCheckVerb::data))
+        .put("operators", Maps.transformValues(cluster.operators(), ClusterCheckVerb::data))
+        .put("problems", List.of());
   }
 
-  private static Struct problems(List<Problem> problems) {
-    return Struct.newBuilder()
-        .putFields("problems", list(problems.stream().map(ClusterCheckVerb::data).toList()))
-        .build();
+  private static Fields data(Host host) {
+    Fields keys =
+        Fields.of("role", Format.printConstant(host.role())).put("address", host.address());
+    host.endpoint().ifPresent(endpoint -> keys.put("endpoint", endpoint.toString()));
+    return keys;
   }
 
-  private static Value data(Problem problem) {
-    Struct.Builder keys = Struct.newBuilder().putFields("key", text(problem.path()));
-    problem.line().ifPresent(line -> keys.putFields("line", number(line)));
-    return struct(keys.putFields("sentence", text(problem.sentence())));
+  private static Fields data(Gateway gateway) {
+    return Fields.of("driver", Format.printConstant(gateway.driver()))
+        .put("mode", Format.printConstant(gateway.mode()))
+        .put("relay-port", gateway.relayPort())
+        .put("program-port", gateway.programPort())
+        .put("second-factor", Format.printConstant(gateway.secondFactor()))
+        .put("positions", Format.printConstant(gateway.positionsSource()));
   }
 
-  private static Value list(List<Value> values) {
-    return Value.newBuilder().setListValue(ListValue.newBuilder().addAllValues(values)).build();
+  private static Fields data(Operator operator) {
+    return Fields.of("role", Format.printConstant(operator.role())).put("host", operator.host());
   }
 
-  private static Value struct(Struct.Builder keys) {
-    return Value.newBuilder().setStructValue(keys).build();
-  }
-
-  private static Value number(int number) {
-    return Value.newBuilder().setNumberValue(number).build();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+  private static Fields data(Problem problem) {
+    Fields keys = Fields.of("key", problem.path());
+    problem.line().ifPresent(line -> keys.put("line", line));
+    return keys.put("sentence", problem.sentence());
   }
 }

@@ -1,12 +1,10 @@
 package io.understudy.controller.verb.cluster;
 
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.render.BundleDiff;
 import io.understudy.bundle.render.BundleException;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.Format;
 import java.nio.file.Path;
@@ -63,28 +61,16 @@ final class ClusterDiffVerb implements Callable<Integer> {
     return text.append(diff.text()).toString().stripTrailing();
   }
 
-  private static Struct data(RenderedCluster rendered, BundleDiff diff) {
-    ListValue.Builder changes = ListValue.newBuilder();
-    for (BundleDiff.Change change : diff.changes()) {
-      changes.addValues(
-          Value.newBuilder()
-              .setStructValue(
-                  Struct.newBuilder()
-                      .putFields("host", text(change.host()))
-                      .putFields("path", text(change.path()))
-                      .putFields("kind", text(Format.printConstant(change.kind())))
-                      .putFields("details", text(change.details()))));
-    }
-    ListValue.Builder made = ListValue.newBuilder();
-    rendered.made().forEach(each -> made.addValues(text(each)));
-    return Struct.newBuilder()
-        .putFields("changes", Value.newBuilder().setListValue(changes).build())
-        .putFields("would-be-made", Value.newBuilder().setListValue(made).build())
-        .putFields("refusal", text(rendered.refusal().orElse("")))
-        .build();
+  private static Fields data(RenderedCluster rendered, BundleDiff diff) {
+    return Fields.of("changes", diff.changes().stream().map(ClusterDiffVerb::data))
+        .put("would-be-made", rendered.made())
+        .put("refusal", rendered.refusal().orElse(""));
   }
 
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+  private static Fields data(BundleDiff.Change change) {
+    return Fields.of("host", change.host())
+        .put("path", change.path())
+        .put("kind", Format.printConstant(change.kind()))
+        .put("details", change.details());
   }
 }

@@ -1,9 +1,6 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.check.Doctor;
@@ -15,6 +12,7 @@ import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.output.FindingList;
 import io.understudy.controller.output.OutputFormat;
 import io.understudy.controller.output.Style;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Environment;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
@@ -136,28 +134,19 @@ public final class ClusterDoctorVerb implements Callable<Integer> {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  public static Struct data(HostManifest manifest, ImmutableList<Finding> findings) {
-    ListValue.Builder list = ListValue.newBuilder();
-    for (Finding finding : findings) {
-      Struct.Builder keys =
-          Struct.newBuilder()
-              .putFields("level", text(lower(finding.severity())))
-              .putFields("finding", text(finding.symptom().word()))
-              .putFields("subject", text(finding.subject()))
-              .putFields("sentence", text(finding.sentence()))
-              .putFields("remedy", text(finding.remedy()));
-      list.addValues(Value.newBuilder().setStructValue(keys));
-    }
-    return Struct.newBuilder()
-        .putFields("cluster", text(manifest.cluster()))
-        .putFields("host", text(manifest.host()))
-        .putFields("role", text(lower(manifest.role())))
-        .putFields("healthy", Value.newBuilder().setBoolValue(healthy(findings)).build())
-        .putFields("findings", Value.newBuilder().setListValue(list).build())
-        .build();
+  public static Fields data(HostManifest manifest, ImmutableList<Finding> findings) {
+    return Fields.of("cluster", manifest.cluster())
+        .put("host", manifest.host())
+        .put("role", lower(manifest.role()))
+        .put("healthy", healthy(findings))
+        .put("findings", findings.stream().map(ClusterDoctorVerb::data));
   }
 
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+  private static Fields data(Finding finding) {
+    return Fields.of("level", lower(finding.severity()))
+        .put("finding", finding.symptom().word())
+        .put("subject", finding.subject())
+        .put("sentence", finding.sentence())
+        .put("remedy", finding.remedy());
   }
 }

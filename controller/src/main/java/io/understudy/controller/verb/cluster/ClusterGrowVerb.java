@@ -1,8 +1,6 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.ClusterFile;
@@ -14,6 +12,7 @@ import io.understudy.bundle.foreign.HostTools;
 import io.understudy.bundle.foreign.StateProposal;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
@@ -162,13 +161,7 @@ final class ClusterGrowVerb implements Callable<Integer> {
   }
 
   private int report(String text, String added) {
-    root.printer()
-        .fact(
-            text,
-            Struct.newBuilder()
-                .putFields("file", Value.newBuilder().setStringValue(file.toString()).build())
-                .putFields("added", Value.newBuilder().setStringValue(added).build())
-                .build());
+    root.printer().fact(text, Fields.of("file", file).put("added", added));
     return ExitCode.DONE.number();
   }
 

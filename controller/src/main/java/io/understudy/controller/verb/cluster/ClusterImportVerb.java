@@ -1,9 +1,6 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.GitIgnore;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
@@ -11,6 +8,7 @@ import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.bundle.foreign.Import;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.text.Words;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.files.AtomicFile;
@@ -251,36 +249,18 @@ final class ClusterImportVerb implements Callable<Integer> {
             Format.printConstant(gateway.secondFactor()));
   }
 
-  private Struct data(Import taken) {
-    return Struct.newBuilder()
-        .putFields("file", text(out.toString()))
-        .putFields("secrets", text(secrets.toString()))
-        .putFields("program", text(taken.program()))
-        .putFields("missing", texts(taken.missing()))
-        .putFields("read", texts(names(taken.files())))
-        .putFields("changes", texts(taken.changes()))
-        .putFields("to-check", reasons(taken.checks()))
-        .putFields("not-taken-over", reasons(taken.remarks()))
-        .build();
+  private Fields data(Import taken) {
+    return Fields.of("file", out)
+        .put("secrets", secrets)
+        .put("program", taken.program())
+        .put("missing", taken.missing())
+        .put("read", names(taken.files()))
+        .put("changes", taken.changes())
+        .put("to-check", taken.checks())
+        .put("not-taken-over", taken.remarks());
   }
 
   private static List<String> names(List<Path> files) {
     return files.stream().map(Path::toString).toList();
-  }
-
-  private static Value texts(List<String> texts) {
-    ListValue.Builder all = ListValue.newBuilder();
-    texts.forEach(each -> all.addValues(text(each)));
-    return Value.newBuilder().setListValue(all).build();
-  }
-
-  private static Value reasons(Map<String, String> reasons) {
-    Struct.Builder all = Struct.newBuilder();
-    reasons.forEach((name, why) -> all.putFields(name, text(why)));
-    return Value.newBuilder().setStructValue(all).build();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
   }
 }

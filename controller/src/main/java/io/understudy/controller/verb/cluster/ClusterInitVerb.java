@@ -1,14 +1,13 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.bundle.cluster.Subnet;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
@@ -159,9 +158,7 @@ final class ClusterInitVerb implements Callable<Integer> {
                 + ". Every key that it leaves out has a default, see docs/reference/cluster-file.md.\n"
                 + "Next: understudy cluster check"
                 + (file.equals(Path.of(ClusterOptions.FILE_DEFAULT)) ? "" : " " + file),
-            Struct.newBuilder()
-                .putFields("file", Value.newBuilder().setStringValue(file.toString()).build())
-                .build());
+            Fields.of("file", file));
     return ExitCode.DONE.number();
   }
 

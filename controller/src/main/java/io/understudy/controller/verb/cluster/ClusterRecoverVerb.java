@@ -2,12 +2,11 @@ package io.understudy.controller.verb.cluster;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import com.google.protobuf.util.Structs;
-import com.google.protobuf.util.Values;
 import io.understudy.bundle.authority.Revisions;
 import io.understudy.controller.apply.NodeCopies;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +37,7 @@ final class ClusterRecoverVerb implements Callable<Integer> {
   public Integer call() {
     ClusterFolder folder = ClusterFolder.in(root.environment().home());
     try (HostAccess access = new HostAccess(root)) {
-      root.printer()
-          .fact(recover(access, folder), Structs.of("folder", Values.of("" + folder.path())));
+      root.printer().fact(recover(access, folder), Fields.of("folder", folder.path()));
     } catch (IOException e) {
       throw Failure.usage("%s cannot be rebuilt: %s.".formatted(folder.path(), e.getMessage()));
     }

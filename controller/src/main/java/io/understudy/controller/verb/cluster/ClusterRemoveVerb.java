@@ -1,7 +1,5 @@
 package io.understudy.controller.verb.cluster;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.render.BundleException;
@@ -11,6 +9,7 @@ import io.understudy.controller.apply.RemovalRecord;
 import io.understudy.controller.apply.Shell;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,12 +42,7 @@ final class ClusterRemoveVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (access) {
       String text = remove(options.cluster().read(), new RemovalRecord(options.cluster().file()));
-      root.printer()
-          .fact(
-              text,
-              Struct.newBuilder()
-                  .putFields("report", Value.newBuilder().setStringValue(text).build())
-                  .build());
+      root.printer().fact(text, Fields.of("report", text));
       return ExitCode.DONE.number();
     } catch (IOException | BundleException e) {
       throw Failure.usage("A file cannot be used: " + e.getMessage());

@@ -1,14 +1,12 @@
 package io.understudy.controller.verb.cluster;
 
 import com.google.common.collect.ImmutableList;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.authority.VoterChange;
 import io.understudy.bundle.render.BundleException;
 import io.understudy.bundle.render.BundleWriter;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -88,12 +86,10 @@ final class ClusterRenderVerb implements Callable<Integer> {
     root.printer()
         .fact(
             text.toString(),
-            Struct.newBuilder()
-                .putFields("folder", text(out.toString()))
-                .putFields("authority-made", truth(rendered.authorityIsNew()))
-                .putFields("changed", list(changed))
-                .putFields("warnings", list(rendered.warnings()))
-                .build());
+            Fields.of("folder", out)
+                .put("authority-made", rendered.authorityIsNew())
+                .put("changed", changed)
+                .put("warnings", rendered.warnings()));
   }
 
   private static String next(String folder, boolean device) {
@@ -101,19 +97,5 @@ final class ClusterRenderVerb implements Callable<Integer> {
         ? "\nNext: copy %s to that device, or show it to its camera with `understudy cluster qr %s/understudy.conf`"
             .formatted(folder, folder)
         : "\nNext: copy %s to its host and run its install.sh".formatted(folder);
-  }
-
-  private static Value list(ImmutableList<String> texts) {
-    ListValue.Builder values = ListValue.newBuilder();
-    texts.forEach(each -> values.addValues(text(each)));
-    return Value.newBuilder().setListValue(values).build();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
-  }
-
-  private static Value truth(boolean truth) {
-    return Value.newBuilder().setBoolValue(truth).build();
   }
 }

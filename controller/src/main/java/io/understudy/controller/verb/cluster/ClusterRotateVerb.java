@@ -1,14 +1,12 @@
 package io.understudy.controller.verb.cluster;
 
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.authority.Progress;
 import io.understudy.bundle.authority.Rotation;
 import io.understudy.bundle.authority.Signal;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.output.OutputFormat;
 import io.understudy.controller.output.RotationTable;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +94,8 @@ final class ClusterRotateVerb implements Runnable {
       progress.forEach(each -> table.add(each.what(), each.stage(), each.meaning(), each.next()));
       table.print();
     } else {
-      root.printer().fact("", data(progress));
+      root.printer()
+          .fact("", Fields.of("rotations", progress.stream().map(ClusterRotateVerb::data)));
     }
     return ExitCode.DONE.number();
   }
@@ -109,24 +108,10 @@ final class ClusterRotateVerb implements Runnable {
             (authority, cluster) -> authority.carryOut(rotation, signal, cluster));
   }
 
-  private static Struct data(List<Progress> progress) {
-    ListValue.Builder rotations = ListValue.newBuilder();
-    for (Progress each : progress) {
-      rotations.addValues(
-          Value.newBuilder()
-              .setStructValue(
-                  Struct.newBuilder()
-                      .putFields("what", text(each.what()))
-                      .putFields("stage", text(each.stage()))
-                      .putFields("meaning", text(each.meaning()))
-                      .putFields("next", text(each.next()))));
-    }
-    return Struct.newBuilder()
-        .putFields("rotations", Value.newBuilder().setListValue(rotations).build())
-        .build();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+  private static Fields data(Progress rotation) {
+    return Fields.of("what", rotation.what())
+        .put("stage", rotation.stage())
+        .put("meaning", rotation.meaning())
+        .put("next", rotation.next());
   }
 }

@@ -1,9 +1,5 @@
 package io.understudy.controller.verb.drill;
 
-import com.google.protobuf.ListValue;
-import com.google.protobuf.NullValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ClusterSnapshot;
 import io.understudy.controller.client.ExitCode;
@@ -13,10 +9,10 @@ import io.understudy.controller.drill.ReportFiles;
 import io.understudy.controller.drill.Trend;
 import io.understudy.controller.output.DrillTables;
 import io.understudy.controller.output.OutputFormat;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.v1.Drill;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -101,13 +97,11 @@ final class DrillReportVerb implements Callable<Integer> {
     root.printer()
         .fact(
             "Wrote %s, with .json and .svg beside it.".formatted(files.markdown()),
-            Struct.newBuilder()
-                .putFields("drill", text(drill.getId()))
-                .putFields("stage", text(DrillWords.stage(drill.getStage())))
-                .putFields("markdown", text(files.markdown().toString()))
-                .putFields("json", text(files.json().toString()))
-                .putFields("svg", text(files.svg().toString()))
-                .build());
+            Fields.of("drill", drill.getId())
+                .put("stage", DrillWords.stage(drill.getStage()))
+                .put("markdown", files.markdown())
+                .put("json", files.json())
+                .put("svg", files.svg()));
   }
 
   private void show(String gateway, Trend shown) {
@@ -115,43 +109,22 @@ final class DrillReportVerb implements Callable<Integer> {
       DrillTables.trend(root.environment().page(), shown);
       return;
     }
-    ListValue.Builder rows = ListValue.newBuilder();
-    shown.rows().forEach(row -> rows.addValues(data(row)));
+
     root.printer()
         .fact(
             "",
-            Struct.newBuilder()
-                .putFields("gateway", text(gateway))
-                .putFields("quarters", Value.newBuilder().setListValue(rows).build())
-                .build());
+            Fields.of("gateway", gateway)
+                .put("quarters", shown.rows().stream().map(DrillReportVerb::data)));
   }
 
-  private static Value data(Trend.Row row) {
-    return Value.newBuilder()
-        .setStructValue(
-            Struct.newBuilder()
-                .putFields("quarter", text(row.quarter().toString()))
-                .putFields("kind", text(DrillWords.kind(row.kind())))
-                .putFields("drills", number(row.drills()))
-                .putFields("passed", number(row.passed()))
-                .putFields("medianRecovery", seconds(row.recovery()))
-                .putFields("change", seconds(row.change()))
-                .putFields("worstRecovery", seconds(row.worst()))
-                .putFields("worstOutage", seconds(row.outage())))
-        .build();
-  }
-
-  private static Value seconds(Optional<Duration> duration) {
-    return duration
-        .map(known -> number(known.toMillis() / 1000.0))
-        .orElse(Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build());
-  }
-
-  private static Value number(double number) {
-    return Value.newBuilder().setNumberValue(number).build();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+  private static Fields data(Trend.Row row) {
+    return Fields.of("quarter", row.quarter().toString())
+        .put("kind", DrillWords.kind(row.kind()))
+        .put("drills", row.drills())
+        .put("passed", row.passed())
+        .put("medianRecovery", row.recovery())
+        .put("change", row.change())
+        .put("worstRecovery", row.worst())
+        .put("worstOutage", row.outage());
   }
 }

@@ -1,10 +1,9 @@
 package io.understudy.controller.verb.drill;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.drill.Quarter;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -51,11 +50,9 @@ final class DrillScheduleVerb implements Callable<Integer> {
             For a systemd timer: OnCalendar=%s\
             """
                 .formatted(chosen, times(slot), Quarter.ON_CALENDAR),
-            Struct.newBuilder()
-                .putFields("quarter", text(chosen.toString()))
-                .putFields("at", text(slot.toInstant().toString()))
-                .putFields("onCalendar", text(Quarter.ON_CALENDAR))
-                .build());
+            Fields.of("quarter", chosen.toString())
+                .put("at", slot.toInstant().toString())
+                .put("onCalendar", Quarter.ON_CALENDAR));
     return ExitCode.DONE.number();
   }
 
@@ -70,9 +67,5 @@ final class DrillScheduleVerb implements Callable<Integer> {
     return Quarter.parse(text)
         .orElseThrow(() ->
             Failure.usage("--quarter: " + text + " (expected: a year and a quarter, as 2027Q1)."));
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
   }
 }

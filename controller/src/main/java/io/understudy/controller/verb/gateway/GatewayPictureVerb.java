@@ -1,11 +1,10 @@
 package io.understudy.controller.verb.gateway;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ClusterSnapshot;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,12 +53,7 @@ final class GatewayPictureVerb implements Callable<Integer> {
     } catch (IOException e) {
       throw Failure.usage("The file " + file + " cannot be written: " + e.getMessage() + ".");
     }
-    root.printer()
-        .fact(
-            "Saved " + file + ".",
-            Struct.newBuilder()
-                .putFields("file", Value.newBuilder().setStringValue(file.toString()).build())
-                .build());
+    root.printer().fact("Saved " + file + ".", Fields.of("file", file));
     return ExitCode.DONE.number();
   }
 }

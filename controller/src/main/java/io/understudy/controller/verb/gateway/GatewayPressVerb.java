@@ -1,10 +1,9 @@
 package io.understudy.controller.verb.gateway;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ClusterSnapshot;
 import io.understudy.controller.client.ExitCode;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.text.Words;
 import io.understudy.controller.verb.RequestOptions;
 import io.understudy.controller.verb.Understudy;
@@ -59,12 +58,7 @@ final class GatewayPressVerb implements Callable<Integer> {
                   .setReason(reason)
                   .build());
     }
-    root.printer()
-        .fact(
-            "Pressed \"" + Words.visible(button) + "\".",
-            Struct.newBuilder()
-                .putFields("pressed", Value.newBuilder().setStringValue(button).build())
-                .build());
+    root.printer().fact("Pressed \"" + Words.visible(button) + "\".", Fields.of("pressed", button));
     return ExitCode.DONE.number();
   }
 }

@@ -1,11 +1,10 @@
 package io.understudy.controller.verb.gateway;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ClusterSnapshot;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.text.Spans;
 import io.understudy.controller.text.Words;
 import io.understudy.controller.verb.RequestOptions;
@@ -97,11 +96,7 @@ final class GatewayViewVerb implements Callable<Integer> {
                     view.password(),
                     leads ? "" : "That node does not lead, so it takes no input. ",
                     Spans.word(length)),
-            Struct.newBuilder()
-                .putFields("port", Value.newBuilder().setNumberValue(view.port()).build())
-                .putFields("password", Value.newBuilder().setStringValue(view.password()).build())
-                .putFields("leads", Value.newBuilder().setBoolValue(leads).build())
-                .build());
+            Fields.of("port", view.port()).put("password", view.password()).put("leads", leads));
     root.environment().out().flush();
   }
 

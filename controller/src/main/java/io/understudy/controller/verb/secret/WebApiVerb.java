@@ -1,9 +1,8 @@
 package io.understudy.controller.verb.secret;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.controller.webapi.IbkrClient;
 import io.understudy.controller.webapi.KeyFolder;
@@ -66,7 +65,7 @@ public final class WebApiVerb implements Runnable {
             Activating a new consumer key usually takes IBKR a day, and has taken two weeks.\
             """
                 .formatted(directory, REGISTRATION),
-            fields("directory", directory.toString()));
+            Fields.of("directory", directory));
     return ExitCode.DONE.number();
   }
 
@@ -124,7 +123,7 @@ public final class WebApiVerb implements Runnable {
                     + (keys instanceof ConsumerKeys
                         ? "--ask-ibkr says."
                         : "the first login shows."),
-            fields("consumerKey", keys.name()));
+            Fields.of("consumerKey", keys.name()));
     return ExitCode.DONE.number();
   }
 
@@ -140,13 +139,7 @@ public final class WebApiVerb implements Runnable {
         .fact(
             "The keys of %s are in %s. Keep it as secret as a password."
                 .formatted(keys.name(), file),
-            fields("file", file.toString()));
+            Fields.of("file", file));
     return ExitCode.DONE.number();
-  }
-
-  private static Struct fields(String name, String value) {
-    return Struct.newBuilder()
-        .putFields(name, Value.newBuilder().setStringValue(value).build())
-        .build();
   }
 }

@@ -1,8 +1,6 @@
 package io.understudy.controller.verb.shell;
 
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
+import com.google.common.collect.Maps;
 import io.understudy.controller.client.ContextFile;
 import io.understudy.controller.client.Contexts;
 import io.understudy.controller.client.Credentials;
@@ -11,6 +9,7 @@ import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.output.ContextTable;
 import io.understudy.controller.output.OutputFormat;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ public final class ConfigVerb implements Runnable {
   int currentContext() {
     Contexts contexts = root.contexts();
     String name = contexts.select(root.contextName()).name();
-    root.printer().fact(name, Struct.newBuilder().putFields("name", text(name)).build());
+    root.printer().fact(name, Fields.of("name", name));
     return ExitCode.DONE.number();
   }
 
@@ -87,37 +86,21 @@ public final class ConfigVerb implements Runnable {
     if (!contexts.current().equals(Optional.of(name))) {
       ContextFile.write(contexts.withCurrent(name));
     }
-    root.printer()
-        .fact(
-            "The current context is " + name + ".",
-            Struct.newBuilder().putFields("name", text(name)).build());
+    root.printer().fact("The current context is " + name + ".", Fields.of("name", name));
     return ExitCode.DONE.number();
   }
 
-  private static Struct data(Contexts contexts) {
-    Struct.Builder byName = Struct.newBuilder();
-    contexts
-        .byName()
-        .forEach((name, settings) -> {
-          ListValue.Builder endpoints = ListValue.newBuilder();
-          settings.endpoints().forEach(endpoint -> endpoints.addValues(text(endpoint)));
-          Struct.Builder keys =
-              Struct.newBuilder()
-                  .putFields("endpoints", Value.newBuilder().setListValue(endpoints).build())
-                  .putFields("certificate", text(settings.certificate()))
-                  .putFields("key", text(settings.key()))
-                  .putFields("authority", text(settings.authority()));
-          byName.putFields(name, Value.newBuilder().setStructValue(keys).build());
-        });
-    return Struct.newBuilder()
-        .putFields("file", text(contexts.file().toString()))
-        .putFields("current-context", text(contexts.current().orElse("")))
-        .putFields("contexts", Value.newBuilder().setStructValue(byName).build())
-        .build();
+  private static Fields data(Contexts contexts) {
+    return Fields.of("file", contexts.file())
+        .put("current-context", contexts.current().orElse(""))
+        .put("contexts", Maps.transformValues(contexts.byName(), ConfigVerb::data));
   }
 
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
+  private static Fields data(Contexts.Settings settings) {
+    return Fields.of("endpoints", settings.endpoints())
+        .put("certificate", settings.certificate())
+        .put("key", settings.key())
+        .put("authority", settings.authority());
   }
 
   /** Makes or changes one context. */
@@ -173,9 +156,7 @@ public final class ConfigVerb implements Runnable {
       }
       ContextFile.write(changed);
       root.printer()
-          .fact(
-              "Context " + name + " is set in " + changed.file() + ".",
-              Struct.newBuilder().putFields("name", text(name)).build());
+          .fact("Context " + name + " is set in " + changed.file() + ".", Fields.of("name", name));
       warn(changed);
       return ExitCode.DONE.number();
     }

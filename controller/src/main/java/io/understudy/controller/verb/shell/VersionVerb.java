@@ -1,9 +1,8 @@
 package io.understudy.controller.verb.shell;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.controller.client.ClusterClient;
 import io.understudy.controller.client.ExitCode;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.controller.verb.Version;
 import io.understudy.v1.Cluster;
@@ -28,25 +27,21 @@ public final class VersionVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     StringBuilder text = new StringBuilder("understudy " + Version.current());
-    Struct.Builder data = Struct.newBuilder().putFields("client", text(Version.current()));
+    Fields data = Fields.of("client", Version.current());
     boolean configured = root.contextName().isPresent() || Files.exists(root.contextsFile());
     if (!clientOnly && configured) {
       try (ClusterClient client = root.connect()) {
         Cluster cluster = client.snapshot().cluster();
-        Struct.Builder nodes = Struct.newBuilder();
+        Fields nodes = new Fields();
         for (Node node : cluster.getNodesList()) {
           String version = node.getVersion().isEmpty() ? "unknown" : node.getVersion();
           text.append("\n").append("node ").append(node.getId()).append(' ').append(version);
-          nodes.putFields(node.getId(), text(version));
+          nodes.put(node.getId(), version);
         }
-        data.putFields("nodes", Value.newBuilder().setStructValue(nodes).build());
+        data.put("nodes", nodes);
       }
     }
-    root.printer().fact(text.toString(), data.build());
+    root.printer().fact(text.toString(), data);
     return ExitCode.DONE.number();
-  }
-
-  private static Value text(String text) {
-    return Value.newBuilder().setStringValue(text).build();
   }
 }

@@ -1,8 +1,5 @@
 package io.understudy.controller.verb.support;
 
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.check.Doctor;
 import io.understudy.bundle.doctor.machine.Answer;
@@ -12,6 +9,7 @@ import io.understudy.controller.client.Failure;
 import io.understudy.controller.output.DocumentPrinter;
 import io.understudy.controller.support.LocalNode;
 import io.understudy.controller.support.SupportBundle;
+import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.controller.verb.Version;
 import io.understudy.controller.verb.cluster.ClusterDoctorVerb;
@@ -91,17 +89,12 @@ public final class SupportBundleVerb implements Callable<Integer> {
   }
 
   private void tell(Path file, SupportBundle.Report report) {
-    ListValue.Builder missing = ListValue.newBuilder();
-    report.missing().forEach(each -> missing.addValues(Value.newBuilder().setStringValue(each)));
+
     root.printer()
         .fact(
             "Wrote %s: %d parts, %d missing (MISSING.txt says why). Review it before you send it."
                 .formatted(file, report.parts(), report.missing().size()),
-            Struct.newBuilder()
-                .putFields("file", Value.newBuilder().setStringValue(file.toString()).build())
-                .putFields("parts", Value.newBuilder().setNumberValue(report.parts()).build())
-                .putFields("missing", Value.newBuilder().setListValue(missing).build())
-                .build());
+            Fields.of("file", file).put("parts", report.parts()).put("missing", report.missing()));
   }
 
   private static String versions() {
