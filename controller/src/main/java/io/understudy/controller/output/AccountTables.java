@@ -8,7 +8,6 @@ import io.understudy.v1.Holdings;
 import io.understudy.v1.InstrumentDescription;
 import io.understudy.v1.ListExtent;
 import io.understudy.v1.WorkingOrder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -16,13 +15,6 @@ import java.util.stream.Stream;
 
 /** Positions, orders and executions, and the result of cancelling orders. */
 final class AccountTables {
-  private static final List<String> POSITION_HEADERS =
-      List.of("ACCOUNT", "CONID", "SYMBOL", "CLASS", "CURRENCY", "QUANTITY");
-  private static final List<String> ORDER_HEADERS =
-      List.of("ORDER", "ACCOUNT", "CONID", "SYMBOL", "SIDE", "QUANTITY", "REFERENCE");
-  private static final List<String> EXECUTION_HEADERS =
-      List.of(
-          "TIME", "ACCOUNT", "CONID", "SYMBOL", "QUANTITY", "PRICE", "ORDER", "BY", "REFERENCE");
 
   private AccountTables() {}
 
@@ -34,19 +26,17 @@ final class AccountTables {
                 holdings.getNode(),
                 Times.dateTime(holdings.getReadAt(), canvas.zone())));
     heading(canvas, "Positions", holdings.getPositionsExtent(), holdings.getPositionsCount());
-    table(canvas, POSITION_HEADERS, holdings.getPositionsList(), AccountTables::row);
+    positions(holdings.getPositionsList()).printUnlessEmpty(canvas);
     heading(canvas, "Open orders", holdings.getOrdersExtent(), holdings.getOrdersCount());
-    table(
-        canvas,
-        with(ORDER_HEADERS, "STATUS"),
-        holdings.getOrdersList(),
-        order -> with(row(order), Cell.of(order.getStatus())));
+    orders(holdings.getOrdersList(), order -> order)
+        .text("STATUS", WorkingOrder::getStatus)
+        .printUnlessEmpty(canvas);
     heading(
         canvas,
         "Executions since " + Times.dateTime(holdings.getExecutionsSince(), canvas.zone()),
         holdings.getExecutionsExtent(),
         holdings.getExecutionsCount());
-    table(canvas, EXECUTION_HEADERS, holdings.getExecutionsList(), each -> row(canvas, each));
+    executions(canvas, holdings.getExecutionsList()).printUnlessEmpty(canvas);
   }
 
   static void cancellation(Canvas canvas, String gateway, Cancellation cancellation) {
@@ -57,11 +47,9 @@ final class AccountTables {
             + gateway
             + "): "
             + cancellation.getSentence());
-    table(
-        canvas,
-        with(ORDER_HEADERS, "RESULT"),
-        cancellation.getEntriesList(),
-        entry -> with(row(entry.getOrder()), result(entry)));
+    orders(cancellation.getEntriesList(), Cancellation.Entry::getOrder)
+        .column("RESULT", AccountTables::result)
+        .printUnlessEmpty(canvas);
     if (cancellation.getCount() > cancellation.getEntriesCount()) {
       canvas.println("and " + (cancellation.getCount() - cancellation.getEntriesCount()) + " more");
     }
@@ -76,52 +64,46 @@ final class AccountTables {
     canvas.println(canvas.paint(Style.BOLD, title) + ": " + amount);
   }
 
-  private static <T> void table(
-      Canvas canvas, List<String> headers, List<T> entries, Function<T, List<Cell>> row) {
-    if (!entries.isEmpty()) {
-      Table table = new Table(headers);
-      entries.forEach(entry -> table.row(row.apply(entry)));
-      table.print(canvas);
-    }
+  private static Table<Holding> positions(List<Holding> holdings) {
+    return new Table<>(holdings)
+        .text("ACCOUNT", Holding::getAccount)
+        .text("CONID", Holding::getInstrument)
+        .text("SYMBOL", holding -> symbol(holding.getDescription()))
+        .text("CLASS", holding -> holding.getDescription().getInstrumentClass())
+        .text("CURRENCY", holding -> holding.getDescription().getCurrency())
+        .number("QUANTITY", Holding::getQuantity);
   }
 
-  private static List<Cell> row(Holding holding) {
-    return List.of(
-        Cell.of(holding.getAccount()),
-        Cell.of(holding.getInstrument()),
-        symbol(holding.getDescription()),
-        Cell.of(holding.getDescription().getInstrumentClass()),
-        Cell.of(holding.getDescription().getCurrency()),
-        Cell.number(holding.getQuantity()));
+  private static <T> Table<T> orders(List<T> entries, Function<T, WorkingOrder> order) {
+    return new Table<>(entries)
+        .text("ORDER", order.andThen(WorkingOrder::getId))
+        .text("ACCOUNT", order.andThen(WorkingOrder::getAccount))
+        .text("CONID", order.andThen(WorkingOrder::getInstrument))
+        .text("SYMBOL", order.andThen(each -> symbol(each.getDescription())))
+        .text("SIDE", order.andThen(WorkingOrder::getSide))
+        .number("QUANTITY", order.andThen(WorkingOrder::getQuantity))
+        .text("REFERENCE", order.andThen(WorkingOrder::getReference));
   }
 
-  private static List<Cell> row(WorkingOrder order) {
-    return List.of(
-        Cell.of(order.getId()),
-        Cell.of(order.getAccount()),
-        Cell.of(order.getInstrument()),
-        symbol(order.getDescription()),
-        Cell.of(order.getSide()),
-        Cell.number(order.getQuantity()),
-        Cell.of(order.getReference()));
+  private static Table<Execution> executions(Canvas canvas, List<Execution> executions) {
+    return new Table<>(executions)
+        .text("TIME", execution -> Times.word(execution.getAt(), canvas.zone()))
+        .text("ACCOUNT", Execution::getAccount)
+        .text("CONID", Execution::getInstrument)
+        .text("SYMBOL", execution -> symbol(execution.getDescription()))
+        .number("QUANTITY", Execution::getQuantity)
+        .number("PRICE", Execution::getPrice)
+        .text("ORDER", Execution::getOrderId)
+        .text("BY", AccountTables::origin)
+        .text("REFERENCE", Execution::getReference);
   }
 
-  private static List<Cell> row(Canvas canvas, Execution execution) {
-    return List.of(
-        Cell.of(Times.word(execution.getAt(), canvas.zone())),
-        Cell.of(execution.getAccount()),
-        Cell.of(execution.getInstrument()),
-        symbol(execution.getDescription()),
-        Cell.number(execution.getQuantity()),
-        Cell.number(execution.getPrice()),
-        Cell.of(execution.getOrderId()),
-        Cell.of(
-            switch (execution.getOrigin()) {
-              case ORIGIN_API -> "API";
-              case ORIGIN_OTHER -> "other";
-              case ORIGIN_UNSPECIFIED, UNRECOGNIZED -> "unknown";
-            }),
-        Cell.of(execution.getReference()));
+  private static String origin(Execution execution) {
+    return switch (execution.getOrigin()) {
+      case ORIGIN_API -> "API";
+      case ORIGIN_OTHER -> "other";
+      case ORIGIN_UNSPECIFIED, UNRECOGNIZED -> "unknown";
+    };
   }
 
   private static Cell result(Cancellation.Entry entry) {
@@ -136,20 +118,10 @@ final class AccountTables {
   }
 
   /** For example "SPY 20261120 600 C". */
-  private static Cell symbol(InstrumentDescription contract) {
-    return Cell.of(
-        Stream.of(
-                contract.getSymbol(),
-                contract.getExpiry(),
-                contract.getStrike(),
-                contract.getRight())
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining(" ")));
-  }
-
-  private static <T> List<T> with(List<T> first, T last) {
-    List<T> all = new ArrayList<>(first);
-    all.add(last);
-    return all;
+  private static String symbol(InstrumentDescription contract) {
+    return Stream.of(
+            contract.getSymbol(), contract.getExpiry(), contract.getStrike(), contract.getRight())
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(" "));
   }
 }

@@ -24,30 +24,30 @@ public final class DrillTables {
   private DrillTables() {}
 
   static void preflight(Canvas canvas, DrillPlan plan, PreflightResponse response) {
-    Table table = new Table(List.of("CHECK", "RESULT", "FOUND"));
-    for (PreflightCheck check : response.getChecksList()) {
-      boolean overruled = Preflights.overruled(plan, check);
-      table.row(
-          List.of(
-              Table.Cell.of(check.getCode()),
-              check.getPassed()
-                  ? Table.Cell.of("ok", Style.GOOD)
-                  : overruled
-                      ? Table.Cell.of("overruled", Style.BUSY)
-                      : Table.Cell.of("no", Style.BAD),
-              Table.Cell.of(
-                  check.getSentence()
-                      + (check.getPassed() || overruled || !check.getMayOverrule()
-                          ? ""
-                          : " (may be overruled: --overrule " + check.getCode() + ")"))));
-    }
-    table.print(canvas);
+    new Table<>(response.getChecksList())
+        .text("CHECK", PreflightCheck::getCode)
+        .column("RESULT", check -> result(plan, check))
+        .text("FOUND", check -> found(plan, check))
+        .print(canvas);
     int number = 1;
     for (String step : response.getStepsList()) {
       canvas.println("  " + number++ + ". " + step);
     }
     canvas.println(verdict(canvas, plan, response));
     canvas.stream().flush();
+  }
+
+  private static Table.Cell result(DrillPlan plan, PreflightCheck check) {
+    if (Preflights.overruled(plan, check)) {
+      return Table.Cell.of("overruled", Style.BUSY);
+    }
+    return check.getPassed() ? Table.Cell.of("ok", Style.GOOD) : Table.Cell.of("no", Style.BAD);
+  }
+
+  private static String found(DrillPlan plan, PreflightCheck check) {
+    return check.getPassed() || Preflights.overruled(plan, check) || !check.getMayOverrule()
+        ? check.getSentence()
+        : check.getSentence() + " (may be overruled: --overrule " + check.getCode() + ")";
   }
 
   private static String verdict(Canvas canvas, DrillPlan plan, PreflightResponse response) {
@@ -61,23 +61,17 @@ public final class DrillTables {
   }
 
   static void drills(Canvas canvas, List<Drill> drills) {
-    Table table =
-        new Table(
-            List.of("BEGAN", "GATEWAY", "KIND", "STAGE", "RECOVERY", "OUTAGE", "BY", "ID", "WHY"));
-    for (Drill drill : drills) {
-      table.row(
-          List.of(
-              Table.Cell.of(Times.word(drill.getStartedAt(), canvas.zone())),
-              Table.Cell.of(drill.getGateway()),
-              Table.Cell.of(DrillWords.kind(drill.getPlan().getKind())),
-              Table.Cell.of(DrillWords.stage(drill.getStage()), style(drill.getStage())),
-              Table.Cell.number(word(NodesView.of(drill).recovery())),
-              Table.Cell.number(word(ClientView.of(drill).flatMap(ClientView::outage))),
-              Table.Cell.of(drill.getOperator()),
-              Table.Cell.of(drill.getId()),
-              Table.Cell.of(DrillWords.sentence(drill))));
-    }
-    table.print(canvas);
+    new Table<>(drills)
+        .text("BEGAN", drill -> Times.word(drill.getStartedAt(), canvas.zone()))
+        .text("GATEWAY", Drill::getGateway)
+        .text("KIND", drill -> DrillWords.kind(drill.getPlan().getKind()))
+        .text("STAGE", each -> DrillWords.stage(each.getStage()), each -> style(each.getStage()))
+        .number("RECOVERY", drill -> word(NodesView.of(drill).recovery()))
+        .number("OUTAGE", drill -> word(ClientView.of(drill).flatMap(ClientView::outage)))
+        .text("BY", Drill::getOperator)
+        .text("ID", Drill::getId)
+        .text("WHY", DrillWords::sentence)
+        .print(canvas);
     canvas.stream().flush();
   }
 
@@ -97,22 +91,16 @@ public final class DrillTables {
 
   /** Drills by quarter. */
   public static void trend(Canvas canvas, Trend trend) {
-    Table table =
-        new Table(
-            List.of("QUARTER", "KIND", "DRILLS", "PASSED", "MEDIAN", "CHANGE", "WORST", "OUTAGE"));
-    for (Trend.Row row : trend.rows()) {
-      table.row(
-          List.of(
-              Table.Cell.of(row.quarter().toString()),
-              Table.Cell.of(DrillWords.kind(row.kind())),
-              Table.Cell.number(Integer.toString(row.drills())),
-              Table.Cell.number(Integer.toString(row.passed())),
-              Table.Cell.number(word(row.recovery())),
-              Table.Cell.number(row.change().map(DrillTables::change).orElse(NONE)),
-              Table.Cell.number(word(row.worst())),
-              Table.Cell.number(word(row.outage()))));
-    }
-    table.print(canvas);
+    new Table<>(trend.rows())
+        .text("QUARTER", row -> row.quarter().toString())
+        .text("KIND", row -> DrillWords.kind(row.kind()))
+        .number("DRILLS", Trend.Row::drills)
+        .number("PASSED", Trend.Row::passed)
+        .number("MEDIAN", row -> word(row.recovery()))
+        .number("CHANGE", row -> row.change().map(DrillTables::change).orElse(NONE))
+        .number("WORST", row -> word(row.worst()))
+        .number("OUTAGE", row -> word(row.outage()))
+        .print(canvas);
     canvas.println(
         "  Recovery times are the times out of service, by the nodes' clocks; CHANGE compares the"
             + " median with the previous quarter; OUTAGE is the longest that a client saw.");

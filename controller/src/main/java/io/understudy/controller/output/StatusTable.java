@@ -2,7 +2,6 @@ package io.understudy.controller.output;
 
 import com.google.protobuf.Timestamp;
 import io.understudy.controller.text.Spans;
-import io.understudy.v1.BrokerageSession;
 import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.Directives;
@@ -15,12 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A cluster as a table: a row for each gateway and node, and below it what else matters. */
 final class StatusTable {
-  private static final List<String> HEADERS =
-      List.of("GATEWAY", "NODE", "ROLE", "PHASE", "EPOCH", "LEASE", "GATE", "SESSION", "WHY");
   private static final String NONE = "-";
 
   /** A lock that ends later than this does not end by itself. */
@@ -37,11 +35,21 @@ final class StatusTable {
   }
 
   void print() {
-    Table table = new Table(HEADERS);
+    List<Row> rows = new ArrayList<>();
     for (Gateway gateway : cluster.getGatewaysList()) {
-      cluster.getNodesList().forEach(node -> table.row(row(gateway, node)));
+      cluster.getNodesList().forEach(node -> rows.add(new Row(gateway, node)));
     }
-    table.print(canvas);
+    new Table<>(rows)
+        .text("GATEWAY", row -> row.gateway().getId(), _ -> Style.BOLD)
+        .text("NODE", row -> row.node().getId())
+        .column("ROLE", row -> row.reported(cell -> role(row.gateway(), cell)))
+        .column("PHASE", row -> row.reported(StatusTable::phase))
+        .number("EPOCH", row -> row.cell().map(StatusTable::epoch).orElse(NONE))
+        .number("LEASE", row -> lease(row.node()))
+        .column("GATE", row -> row.reported(StatusTable::gate))
+        .column("SESSION", row -> row.reported(StatusTable::session))
+        .column("WHY", Row::why)
+        .print(canvas);
     canvas.println("");
     cluster.getGatewaysList().forEach(this::details);
     labelled("cluster", List.of(source()));
@@ -68,37 +76,40 @@ final class StatusTable {
         + (cluster.getStale() ? ", STALE for " + Spans.text(Times.duration(cluster.getAge())) : "");
   }
 
-  private List<Table.Cell> row(Gateway gateway, Node node) {
-    Optional<Cell> found =
-        gateway.getCellsList().stream()
-            .filter(cell -> cell.getNode().equals(node.getId()))
-            .findFirst();
-    String lease =
-        node.hasLeaseRemaining() ? Spans.word(Times.duration(node.getLeaseRemaining())) : NONE;
-    if (found.isEmpty()) {
-      return List.of(
-          Table.Cell.of(gateway.getId(), Style.BOLD),
-          Table.Cell.of(node.getId()),
-          Table.Cell.of(NONE),
-          Table.Cell.of(NONE),
-          Table.Cell.number(NONE),
-          Table.Cell.number(lease),
-          Table.Cell.of(NONE),
-          Table.Cell.of(NONE),
-          Table.Cell.of(absence(node), node.getRegistered() ? Style.PLAIN : Style.BAD));
+  /** A gateway on a node, which may not have reported it. */
+  private record Row(Gateway gateway, Node node) {
+    Optional<Cell> cell() {
+      return gateway.getCellsList().stream()
+          .filter(cell -> cell.getNode().equals(node.getId()))
+          .findFirst();
     }
-    Cell cell = found.get();
-    boolean leads = cell.getLeader() || gateway.getLeader().equals(node.getId());
-    return List.of(
-        Table.Cell.of(gateway.getId(), Style.BOLD),
-        Table.Cell.of(node.getId()),
-        Table.Cell.of(leads ? "leader" : "standby", leads ? Style.BOLD : Style.PLAIN),
-        Table.Cell.of(PhaseWords.name(cell.getPhase()), PhaseWords.style(cell.getPhase())),
-        Table.Cell.number(cell.getEpoch() == 0 ? NONE : Long.toUnsignedString(cell.getEpoch())),
-        Table.Cell.number(lease),
-        gate(cell),
-        Table.Cell.of(session(cell.getSession()), sessionStyle(cell.getSession())),
-        Table.Cell.of(cell.getWhy().getSentence()));
+
+    Table.Cell reported(Function<Cell, Table.Cell> shown) {
+      return cell().map(shown).orElse(Table.Cell.of(NONE));
+    }
+
+    Table.Cell why() {
+      return cell()
+          .map(cell -> Table.Cell.of(cell.getWhy().getSentence()))
+          .orElse(Table.Cell.of(absence(node), node.getRegistered() ? Style.PLAIN : Style.BAD));
+    }
+  }
+
+  private static Table.Cell role(Gateway gateway, Cell cell) {
+    boolean leads = cell.getLeader() || gateway.getLeader().equals(cell.getNode());
+    return leads ? Table.Cell.of("leader", Style.BOLD) : Table.Cell.of("standby");
+  }
+
+  private static Table.Cell phase(Cell cell) {
+    return Table.Cell.of(PhaseWords.name(cell.getPhase()), PhaseWords.style(cell.getPhase()));
+  }
+
+  private static String epoch(Cell cell) {
+    return cell.getEpoch() == 0 ? NONE : Long.toUnsignedString(cell.getEpoch());
+  }
+
+  private static String lease(Node node) {
+    return node.hasLeaseRemaining() ? Spans.word(Times.duration(node.getLeaseRemaining())) : NONE;
   }
 
   private static Table.Cell gate(Cell cell) {
@@ -278,27 +289,14 @@ final class StatusTable {
     return budget.hasLockedUntil() && after(budget.getLockedUntil(), cluster.getAt());
   }
 
-  private static String session(BrokerageSession session) {
-    return switch (session) {
-      case BROKERAGE_SESSION_ESTABLISHED -> "established";
-      case BROKERAGE_SESSION_LOGGED_OUT -> "logged-out";
-      case BROKERAGE_SESSION_NOT_ESTABLISHED -> "not-established";
-      case BROKERAGE_SESSION_COMPETING -> "competing";
-      case BROKERAGE_SESSION_UNKNOWN -> "unknown";
-      case BROKERAGE_SESSION_UNSPECIFIED, UNRECOGNIZED -> NONE;
-    };
-  }
-
-  private static Style sessionStyle(BrokerageSession session) {
-    return switch (session) {
-      case BROKERAGE_SESSION_ESTABLISHED -> Style.GOOD;
-      case BROKERAGE_SESSION_COMPETING -> Style.BAD;
-      case BROKERAGE_SESSION_LOGGED_OUT,
-          BROKERAGE_SESSION_NOT_ESTABLISHED,
-          BROKERAGE_SESSION_UNKNOWN,
-          BROKERAGE_SESSION_UNSPECIFIED,
-          UNRECOGNIZED ->
-          Style.PLAIN;
+  private static Table.Cell session(Cell cell) {
+    return switch (cell.getSession()) {
+      case BROKERAGE_SESSION_ESTABLISHED -> Table.Cell.of("established", Style.GOOD);
+      case BROKERAGE_SESSION_LOGGED_OUT -> Table.Cell.of("logged-out");
+      case BROKERAGE_SESSION_NOT_ESTABLISHED -> Table.Cell.of("not-established");
+      case BROKERAGE_SESSION_COMPETING -> Table.Cell.of("competing", Style.BAD);
+      case BROKERAGE_SESSION_UNKNOWN -> Table.Cell.of("unknown");
+      case BROKERAGE_SESSION_UNSPECIFIED, UNRECOGNIZED -> Table.Cell.of(NONE);
     };
   }
 

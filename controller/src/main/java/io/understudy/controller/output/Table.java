@@ -3,12 +3,13 @@ package io.understudy.controller.output;
 import io.understudy.controller.text.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Rows below a header. For programs each row is one line, and no column but the last one is empty.
  * On a screen that is too narrow, the columns that do not fit stand below the others, indented.
  */
-final class Table {
+public final class Table<T> {
   private static final String GAP = "  ";
   private static final String INDENT = "    ";
   private static final String EMPTY = "-";
@@ -16,11 +17,13 @@ final class Table {
   /** With less room than this the last column, which has sentences, stands below. */
   private static final int LAST_COLUMN_MIN = 40;
 
-  private final List<String> headers;
-  private final List<List<Cell>> rows = new ArrayList<>();
+  private final List<T> entries;
+  private final List<String> headers = new ArrayList<>();
+  private final List<Function<T, Cell>> columns = new ArrayList<>();
 
-  Table(List<String> headers) {
-    this.headers = headers;
+  /** A table with a row for each entry. */
+  public Table(List<T> entries) {
+    this.entries = entries;
   }
 
   /** One field; numbers stand at the right. */
@@ -37,34 +40,53 @@ final class Table {
       return new Cell(text, style, false);
     }
 
-    static Cell number(String text) {
-      return new Cell(text, Style.PLAIN, true);
-    }
-
     private Cell filled() {
       return text.isEmpty() ? new Cell(EMPTY, Style.PLAIN, number) : this;
     }
   }
 
-  void row(List<Cell> cells) {
-    if (cells.size() != headers.size()) {
-      throw new IllegalArgumentException(
-          "cells: " + cells.size() + " (expected: " + headers.size() + ")");
-    }
-    int last = cells.size() - 1;
-    List<Cell> filled = new ArrayList<>(cells.subList(0, last).stream().map(Cell::filled).toList());
-    filled.add(cells.get(last));
-    rows.add(filled);
+  public Table<T> text(String header, Function<T, String> text) {
+    return text(header, text, _ -> Style.PLAIN);
   }
 
-  void print(Canvas canvas) {
-    int[] widths = widths();
+  public Table<T> text(String header, Function<T, String> text, Function<T, Style> style) {
+    return column(header, entry -> Cell.of(text.apply(entry), style.apply(entry)));
+  }
+
+  /** Adds a column that is aligned to the right. */
+  public Table<T> number(String header, Function<T, ?> number) {
+    return column(
+        header, entry -> new Cell(String.valueOf(number.apply(entry)), Style.PLAIN, true));
+  }
+
+  Table<T> column(String header, Function<T, Cell> cell) {
+    headers.add(header);
+    columns.add(cell);
+    return this;
+  }
+
+  private List<Cell> row(T entry) {
+    List<Cell> cells = new ArrayList<>();
+    columns.forEach(column -> cells.add(column.apply(entry)));
+    cells.subList(0, cells.size() - 1).replaceAll(Cell::filled);
+    return cells;
+  }
+
+  void printUnlessEmpty(Canvas canvas) {
+    if (!entries.isEmpty()) {
+      print(canvas);
+    }
+  }
+
+  public void print(Canvas canvas) {
+    List<List<Cell>> rows = entries.stream().map(this::row).toList();
+    int[] widths = widths(rows);
     List<Integer> begins = begins(widths, canvas.columns().orElse(Integer.MAX_VALUE));
-    print(canvas, widths, begins, headerCells());
+    print(canvas, widths, begins, headerCells(rows));
     rows.forEach(row -> print(canvas, widths, begins, row));
   }
 
-  private List<Cell> headerCells() {
+  private List<Cell> headerCells(List<List<Cell>> rows) {
     List<Cell> cells = new ArrayList<>();
     for (int column = 0; column < headers.size(); column++) {
       int index = column;
@@ -74,7 +96,7 @@ final class Table {
     return cells;
   }
 
-  private int[] widths() {
+  private int[] widths(List<List<Cell>> rows) {
     int[] widths = new int[headers.size()];
     for (int column = 0; column < widths.length; column++) {
       widths[column] = Words.width(headers.get(column));

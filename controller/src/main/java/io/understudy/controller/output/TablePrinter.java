@@ -20,10 +20,6 @@ import java.util.stream.Collectors;
 
 /** For people. Its layout is not stable for programs. */
 public final class TablePrinter implements Printer {
-  private static final List<String> HISTORY_HEADERS =
-      List.of("TIME", "GATEWAY", "NODE", "EPOCH", "KIND", "WHO", "WHAT");
-  private static final List<String> DISCREPANCY_HEADERS =
-      List.of("ID", "ACCOUNT", "INSTRUMENT", "CLASS", "ACTUAL", "EXPECTED", "TOLERANCE");
 
   private final Canvas canvas;
   private final Remedies remedies;
@@ -44,36 +40,28 @@ public final class TablePrinter implements Printer {
 
   @Override
   public void history(List<HistoryEntry> entries) {
-    Table table = new Table(HISTORY_HEADERS);
-    for (HistoryEntry entry : entries) {
-      table.row(
-          List.of(
-              Table.Cell.of(Times.word(entry.getAt(), canvas.zone())),
-              Table.Cell.of(entry.getGateway()),
-              Table.Cell.of(entry.getNode()),
-              Table.Cell.number(Long.toUnsignedString(entry.getEpoch())),
-              Table.Cell.of(entry.getKind()),
-              Table.Cell.of(StatusTable.operator(entry).orElse("")),
-              Table.Cell.of(entry.getSentence())));
-    }
-    table.print(canvas);
+    new Table<>(entries)
+        .text("TIME", entry -> Times.word(entry.getAt(), canvas.zone()))
+        .text("GATEWAY", HistoryEntry::getGateway)
+        .text("NODE", HistoryEntry::getNode)
+        .number("EPOCH", entry -> Long.toUnsignedString(entry.getEpoch()))
+        .text("KIND", HistoryEntry::getKind)
+        .text("WHO", entry -> StatusTable.operator(entry).orElse(""))
+        .text("WHAT", HistoryEntry::getSentence)
+        .print(canvas);
   }
 
   @Override
   public void discrepancies(String gateway, List<Discrepancy> discrepancies) {
-    Table table = new Table(DISCREPANCY_HEADERS);
-    for (Discrepancy discrepancy : discrepancies) {
-      table.row(
-          List.of(
-              Table.Cell.of(discrepancy.getId()),
-              Table.Cell.of(discrepancy.getAccount()),
-              Table.Cell.of(discrepancy.getInstrument()),
-              Table.Cell.of(discrepancy.getInstrumentClass()),
-              Table.Cell.number(discrepancy.getActual()),
-              Table.Cell.number(discrepancy.getExpected()),
-              Table.Cell.number(discrepancy.getTolerance())));
-    }
-    table.print(canvas);
+    new Table<>(discrepancies)
+        .text("ID", Discrepancy::getId)
+        .text("ACCOUNT", Discrepancy::getAccount)
+        .text("INSTRUMENT", Discrepancy::getInstrument)
+        .text("CLASS", Discrepancy::getInstrumentClass)
+        .number("ACTUAL", Discrepancy::getActual)
+        .number("EXPECTED", Discrepancy::getExpected)
+        .number("TOLERANCE", Discrepancy::getTolerance)
+        .print(canvas);
   }
 
   @Override

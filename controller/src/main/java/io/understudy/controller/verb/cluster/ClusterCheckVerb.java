@@ -9,8 +9,10 @@ import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.doctor.check.Finding;
 import io.understudy.bundle.doctor.check.LoneKeys;
 import io.understudy.controller.client.ExitCode;
-import io.understudy.controller.output.ClusterTables;
+import io.understudy.controller.output.Canvas;
 import io.understudy.controller.output.OutputFormat;
+import io.understudy.controller.output.Style;
+import io.understudy.controller.output.Table;
 import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
@@ -69,28 +71,24 @@ final class ClusterCheckVerb implements Callable<Integer> {
       root.printer().fact("", data(cluster));
       return;
     }
-    ClusterTables tables = new ClusterTables(root.environment().page());
-    for (Host host : cluster.hosts().values()) {
-      tables.host(
-          host.id(),
-          Format.printConstant(host.role()),
-          host.address(),
-          host.endpoint().map(HostAndPort::toString).orElse(""),
-          holds(cluster, host));
-    }
-    cluster
-        .gateways()
-        .values()
-        .forEach(gateway ->
-            tables.gateway(
-                gateway.name(),
-                Format.printConstant(gateway.driver()),
-                Format.printConstant(gateway.mode()),
-                gateway.relayPort(),
-                gateway.programPort(),
-                Format.printConstant(gateway.secondFactor()),
-                Format.printConstant(gateway.positionsSource())));
-    tables.print();
+    Canvas page = root.environment().page();
+    new Table<>(cluster.hosts().values().asList())
+        .text("HOST", Host::id, _ -> Style.BOLD)
+        .text("ROLE", host -> Format.printConstant(host.role()))
+        .text("ADDRESS", Host::address)
+        .text("ENDPOINT", host -> host.endpoint().map(HostAndPort::toString).orElse(""))
+        .text("HOLDS", host -> holds(cluster, host))
+        .print(page);
+    page.println("");
+    new Table<>(cluster.gateways().values().asList())
+        .text("GATEWAY", Gateway::name, _ -> Style.BOLD)
+        .text("DRIVER", gateway -> Format.printConstant(gateway.driver()))
+        .text("MODE", gateway -> Format.printConstant(gateway.mode()))
+        .number("RELAY", Gateway::relayPort)
+        .number("PROGRAM", Gateway::programPort)
+        .text("SECOND-FACTOR", gateway -> Format.printConstant(gateway.secondFactor()))
+        .text("POSITIONS", gateway -> Format.printConstant(gateway.positionsSource()))
+        .print(page);
   }
 
   private static String holds(ClusterFile cluster, Host host) {

@@ -5,7 +5,8 @@ import io.understudy.bundle.authority.Rotation;
 import io.understudy.bundle.authority.Signal;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.output.OutputFormat;
-import io.understudy.controller.output.RotationTable;
+import io.understudy.controller.output.Style;
+import io.understudy.controller.output.Table;
 import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.util.List;
@@ -90,9 +91,12 @@ final class ClusterRotateVerb implements Runnable {
     List<Progress> progress =
         AuthorityOperation.on(root, options, (authority, _) -> authority.progress());
     if (root.output() == OutputFormat.table) {
-      RotationTable table = new RotationTable(root.environment().page());
-      progress.forEach(each -> table.add(each.what(), each.stage(), each.meaning(), each.next()));
-      table.print();
+      new Table<>(progress)
+          .text("WHAT", Progress::what, _ -> Style.BOLD)
+          .text("STAGE", Progress::stage, each -> each.next().isEmpty() ? Style.GOOD : Style.BUSY)
+          .text("IN USE", Progress::meaning)
+          .text("GOES ON WITH", Progress::next)
+          .print(root.environment().page());
     } else {
       root.printer()
           .fact("", Fields.of("rotations", progress.stream().map(ClusterRotateVerb::data)));

@@ -7,8 +7,9 @@ import io.understudy.controller.client.Credentials;
 import io.understudy.controller.client.Endpoint;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
-import io.understudy.controller.output.ContextTable;
 import io.understudy.controller.output.OutputFormat;
+import io.understudy.controller.output.Style;
+import io.understudy.controller.output.Table;
 import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
 import java.nio.file.Path;
@@ -62,16 +63,13 @@ public final class ConfigVerb implements Runnable {
   int getContexts() {
     Contexts contexts = root.contexts();
     if (root.output() == OutputFormat.table) {
-      ContextTable table = new ContextTable(root.environment().page());
-      contexts
-          .byName()
-          .forEach((name, settings) ->
-              table.add(
-                  name,
-                  contexts.current().equals(Optional.of(name)),
-                  settings.endpoints(),
-                  settings.certificate()));
-      table.print();
+      Optional<String> current = contexts.current();
+      new Table<>(List.copyOf(contexts.byName().keySet()))
+          .text("CURRENT", name -> current.equals(Optional.of(name)) ? "*" : "", _ -> Style.GOOD)
+          .text("NAME", name -> name, _ -> Style.BOLD)
+          .text("ENDPOINTS", name -> String.join(",", contexts.require(name).endpoints()))
+          .text("CERTIFICATE", name -> contexts.require(name).certificate())
+          .print(root.environment().page());
     } else {
       root.printer().fact("", data(contexts));
     }
