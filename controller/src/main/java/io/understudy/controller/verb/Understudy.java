@@ -19,11 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** The root of the command line: what every verb understands, and what it means. */
 @Command(
@@ -36,7 +33,7 @@ import picocli.CommandLine.Spec;
     versionProvider = Version.Provider.class,
     optionListHeading = "%nOptions:%n",
     commandListHeading = "%nVerbs:%n")
-public final class Understudy implements Runnable {
+public final class Understudy extends VerbGroup {
   /** Carries out a command line, and returns its exit code. */
   @FunctionalInterface
   public interface Runner {
@@ -45,8 +42,6 @@ public final class Understudy implements Runnable {
 
   private final Environment environment;
   private final Runner runner;
-
-  @Spec private @Nullable CommandSpec spec;
 
   @Option(
       names = "--config",
@@ -105,11 +100,8 @@ public final class Understudy implements Runnable {
   }
 
   @Override
-  public void run() {
-    CommandSpec command = spec;
-    if (command != null) {
-      throw new ParameterException(command.commandLine(), "A verb is missing.");
-    }
+  protected String withoutVerb(String name) {
+    return "A verb is missing.";
   }
 
   public Environment environment() {

@@ -3,32 +3,25 @@ package io.understudy.controller.verb.cluster;
 import io.understudy.bundle.authority.Rotation;
 import io.understudy.bundle.authority.Signal;
 import io.understudy.controller.verb.Understudy;
+import io.understudy.controller.verb.VerbGroup;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Revokes certificates. */
 @Command(name = "revoke", description = "Revoke certificates before they expire.")
-final class ClusterRevokeVerb implements Runnable {
+final class ClusterRevokeVerb extends VerbGroup {
   private final Understudy root;
-
-  @Spec private @Nullable CommandSpec spec;
 
   ClusterRevokeVerb(Understudy root) {
     this.root = root;
   }
 
   @Override
-  public void run() {
-    CommandSpec own = spec;
-    if (own != null) {
-      throw new ParameterException(own.commandLine(), "Say what to revoke.");
-    }
+  protected String withoutVerb(String name) {
+    return "Say what to revoke.";
   }
 
   @Command(

@@ -9,15 +9,12 @@ import io.understudy.controller.output.Style;
 import io.understudy.controller.output.Table;
 import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
+import io.understudy.controller.verb.VerbGroup;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Replaces keys and certificates, one stage at a time. */
 @Command(
@@ -27,23 +24,18 @@ import picocli.CommandLine.Spec;
       "After each stage: run `understudy cluster apply`. Hosts of neighbouring"
           + " stages can talk, so their order does not matter; hosts two stages apart may not."
     })
-final class ClusterRotateVerb implements Runnable {
+final class ClusterRotateVerb extends VerbGroup {
   private static final String ABORT = "Undo the last stage.";
 
   private final Understudy root;
-
-  @Spec private @Nullable CommandSpec spec;
 
   ClusterRotateVerb(Understudy root) {
     this.root = root;
   }
 
   @Override
-  public void run() {
-    CommandSpec own = spec;
-    if (own != null) {
-      throw new ParameterException(own.commandLine(), "Say what to rotate.");
-    }
+  protected String withoutVerb(String name) {
+    return "Say what to rotate.";
   }
 
   @Command(

@@ -1,19 +1,15 @@
 package io.understudy.controller.verb.cluster;
 
 import io.understudy.controller.verb.Understudy;
-import org.jspecify.annotations.Nullable;
+import io.understudy.controller.verb.VerbGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The verbs that work on the cluster file and what is made from it. */
 @Command(
     name = "cluster",
     description = "Describe a cluster in one file, and create what each host needs from it.")
-public final class ClusterVerb implements Runnable {
-  @Spec private @Nullable CommandSpec spec;
+public final class ClusterVerb extends VerbGroup {
 
   /** The group with its verbs, in the order in which they are used. */
   public static CommandLine line(Understudy root) {
@@ -34,13 +30,5 @@ public final class ClusterVerb implements Runnable {
         .addSubcommand(new ClusterRevokeVerb(root))
         .addSubcommand(new ClusterBackupVerb(root))
         .addSubcommand(new ClusterDoctorVerb(root));
-  }
-
-  @Override
-  public void run() {
-    CommandSpec own = spec;
-    if (own != null) {
-      throw new ParameterException(own.commandLine(), "`cluster` needs a verb.");
-    }
   }
 }

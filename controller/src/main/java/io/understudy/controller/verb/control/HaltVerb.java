@@ -2,7 +2,6 @@ package io.understudy.controller.verb.control;
 
 import io.understudy.controller.client.Mutation;
 import io.understudy.controller.output.Remedies;
-import io.understudy.controller.verb.ChangeVerb;
 import io.understudy.controller.verb.MutationOptions;
 import io.understudy.controller.verb.Plan;
 import io.understudy.controller.verb.Understudy;
@@ -10,17 +9,14 @@ import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc.ControlPlaneBlockingV2Stub;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
-import java.time.Duration;
-import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shuts the trading gate. */
 @Command(
     name = "halt",
     description = "Halt trading: shut the trading gate at once; the login stays.")
-public final class HaltVerb extends ChangeVerb {
+public final class HaltVerb extends ProhibitionVerb {
   @Option(
       names = "--cancel-orders",
       description =
@@ -28,25 +24,13 @@ public final class HaltVerb extends ChangeVerb {
               + " orders, those of other programs and those entered by hand. Always waits.")
   private boolean cancelOrders;
 
-  @Mixin private final EndOptions end = new EndOptions();
-
   public HaltVerb(Understudy root) {
-    super(root);
+    super(root, "halt");
   }
 
   @Override
   protected int run(MutationOptions options) {
     return cancelOrders ? new CancellingHalt(root(), options).run(this) : super.run(options);
-  }
-
-  @Override
-  public Optional<String> prohibition() {
-    return Optional.of("halt");
-  }
-
-  @Override
-  public Optional<Duration> lasts() {
-    return end.lasts(root().environment().clock().instant(), root().environment().zone());
   }
 
   @Override
@@ -56,7 +40,7 @@ public final class HaltVerb extends ChangeVerb {
             + gateway.getId()
             + " will be shut: its trading clients are cut off until "
             + Remedies.in(cluster).command("unhalt", gateway)
-            + (end.given() ? " or until its time is up" : "")
+            + (timed() ? " or until its time is up" : "")
             + ". The login stays."
             + (cancelOrders
                 ? " Then every open order of the username will be cancelled, in all its accounts: also stop orders that protect a position, orders of other programs, and those entered by hand."

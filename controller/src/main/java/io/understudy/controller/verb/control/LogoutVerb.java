@@ -2,7 +2,6 @@ package io.understudy.controller.verb.control;
 
 import io.understudy.controller.client.Mutation;
 import io.understudy.controller.output.Remedies;
-import io.understudy.controller.verb.ChangeVerb;
 import io.understudy.controller.verb.LiveLogin;
 import io.understudy.controller.verb.Plan;
 import io.understudy.controller.verb.Understudy;
@@ -11,37 +10,24 @@ import io.understudy.v1.Cluster;
 import io.understudy.v1.ControlPlaneGrpc.ControlPlaneBlockingV2Stub;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.MutationRequest;
-import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Logs a gateway out everywhere. */
 @Command(
     name = "logout",
     description = "Log the gateway out on every node; no node logs in until `login`.")
-public final class LogoutVerb extends ChangeVerb {
-  @Mixin private final EndOptions end = new EndOptions();
+public final class LogoutVerb extends ProhibitionVerb {
 
   public LogoutVerb(Understudy root) {
-    super(root);
-  }
-
-  @Override
-  public Optional<String> prohibition() {
-    return Optional.of("logout");
-  }
-
-  @Override
-  public Optional<Duration> lasts() {
-    return end.lasts(root().environment().clock().instant(), root().environment().zone());
+    super(root, "logout");
   }
 
   @Override
   public Plan plan(Cluster cluster, Gateway gateway) {
     String login =
         Remedies.in(cluster).command("login", gateway)
-            + (end.given()
+            + (timed()
                 ? " or until its time is up. It then logs in by itself, which ends any other session of the username, such as yours in TWS"
                 : "");
     Optional<Cell> live = LiveLogin.of(gateway);

@@ -1,17 +1,13 @@
 package io.understudy.controller.verb.gateway;
 
 import io.understudy.controller.verb.Understudy;
-import org.jspecify.annotations.Nullable;
+import io.understudy.controller.verb.VerbGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The verbs for the gateway program itself. */
 @Command(name = "gateway", description = "Inspect or operate a gateway's program.")
-public final class GatewayVerb implements Runnable {
-  @Spec private @Nullable CommandSpec spec;
+public final class GatewayVerb extends VerbGroup {
 
   public static CommandLine line(Understudy root) {
     return new CommandLine(new GatewayVerb())
@@ -20,13 +16,5 @@ public final class GatewayVerb implements Runnable {
         .addSubcommand(new GatewayWindowsVerb(root))
         .addSubcommand(new GatewayPressVerb(root))
         .addSubcommand(new GatewayViewVerb(root));
-  }
-
-  @Override
-  public void run() {
-    CommandSpec own = spec;
-    if (own != null) {
-      throw new ParameterException(own.commandLine(), "`gateway` needs a verb.");
-    }
   }
 }

@@ -4,6 +4,7 @@ import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
+import io.understudy.controller.verb.VerbGroup;
 import io.understudy.controller.webapi.IbkrClient;
 import io.understudy.controller.webapi.KeyFolder;
 import io.understudy.controller.webapi.SessionTrial;
@@ -13,34 +14,20 @@ import io.understudy.oauth.ConsumerKeys;
 import io.understudy.oauth.LiveToken;
 import java.net.URI;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The keys by which the driver web-api logs in. */
 @Command(name = "webapi", description = "Make and check keys for IBKR's Web API.")
-public final class WebApiVerb implements Runnable {
+public final class WebApiVerb extends VerbGroup {
   private static final String REGISTRATION =
       "https://ndcdyn.interactivebrokers.com/sso/Login?action=OAUTH&RL=1";
 
   private final Understudy root;
 
-  @Spec private @Nullable CommandSpec spec;
-
   public WebApiVerb(Understudy root) {
     this.root = root;
-  }
-
-  @Override
-  public void run() {
-    CommandSpec own = spec;
-    if (own != null) {
-      throw new ParameterException(own.commandLine(), "`webapi` needs a verb.");
-    }
   }
 
   @Command(

@@ -12,6 +12,7 @@ import io.understudy.controller.output.Style;
 import io.understudy.controller.output.Table;
 import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Understudy;
+import io.understudy.controller.verb.VerbGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,29 +20,16 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The file of contexts: which clusters there are, and which one is meant. */
 @Command(name = "config", description = "Show and change the contexts, which name clusters.")
-public final class ConfigVerb implements Runnable {
+public final class ConfigVerb extends VerbGroup {
   private final Understudy root;
-
-  @Spec private @Nullable CommandSpec spec;
 
   public ConfigVerb(Understudy root) {
     this.root = root;
-  }
-
-  @Override
-  public void run() {
-    CommandSpec own = spec;
-    if (own != null) {
-      throw new ParameterException(own.commandLine(), "`config` needs a verb.");
-    }
   }
 
   @Command(name = "view", description = "Show the file of contexts as it is read.")

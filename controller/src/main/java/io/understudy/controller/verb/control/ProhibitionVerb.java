@@ -1,7 +1,9 @@
 package io.understudy.controller.verb.control;
 
 import io.understudy.controller.client.Failure;
+import io.understudy.controller.verb.ChangeVerb;
 import io.understudy.controller.verb.SpanConverter;
+import io.understudy.controller.verb.Understudy;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** When a halt, logout or pause ends by itself. */
-final class EndOptions {
+/** A halt, logout or pause, which can end by itself after a time. */
+abstract class ProhibitionVerb extends ChangeVerb {
   private static final Duration UNTIL_MAX = Duration.ofDays(7);
 
   @Option(
@@ -31,18 +33,33 @@ final class EndOptions {
           "End it automatically then: 15:30 (today) or 2027-01-04T09:00 in this machine's time zone, or with an offset such as Z or -05:00; at most 7 days ahead.")
   private @Nullable String until;
 
-  boolean given() {
+  private final String name;
+
+  ProhibitionVerb(Understudy root, String name) {
+    super(root);
+    this.name = name;
+  }
+
+  @Override
+  public final Optional<String> prohibition() {
+    return Optional.of(name);
+  }
+
+  final boolean timed() {
     return span != null || until != null;
   }
 
   /** Nodes get a length, so that their clocks do not matter. */
-  Optional<Duration> lasts(Instant now, ZoneId zone) {
+  @Override
+  public final Optional<Duration> lasts() {
     if (until == null) {
       return Optional.ofNullable(span);
     }
     if (span != null) {
       throw Failure.usage("Give either --for or --until, not both.");
     }
+    Instant now = root().environment().clock().instant();
+    ZoneId zone = root().environment().zone();
     Duration left = Duration.between(now, instant(until, now, zone));
     if (!left.isPositive() || left.compareTo(UNTIL_MAX) > 0) {
       throw Failure.usage(
