@@ -35,11 +35,6 @@ final class CertificateCheck implements Check {
   private static final String REINSTALL = "understudy cluster apply";
 
   @Override
-  public String subject() {
-    return "certificates";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
     for (CertificateFiles files : manifest.certificates()) {

@@ -9,8 +9,6 @@ import io.understudy.bundle.doctor.machine.Machine;
  * the same answers give the same findings. Healthy results are findings too.
  */
 interface Check {
-  /** Its subject in a word or two. */
-  String subject();
 
   ImmutableList<Finding> findings(HostManifest manifest, Machine machine);
 }

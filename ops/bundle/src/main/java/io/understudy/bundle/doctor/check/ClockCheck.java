@@ -27,11 +27,6 @@ final class ClockCheck implements Check {
   private static final String REMEDY = "sudo apt-get install chrony && sudo chronyc makestep";
 
   @Override
-  public String subject() {
-    return "clock";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
     findings.add(synchronised(machine));

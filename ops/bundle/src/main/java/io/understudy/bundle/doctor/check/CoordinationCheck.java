@@ -28,11 +28,6 @@ final class CoordinationCheck implements Check {
   private static final String SHOW_LOG = "sudo journalctl -u understudy-zookeeper -n 50";
 
   @Override
-  public String subject() {
-    return "ZooKeeper";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     if (manifest.coordination().servers().isEmpty()) {
       return ImmutableList.of();

@@ -23,11 +23,6 @@ final class CredentialCheck implements Check {
   private static final String OWNER = "root:root";
 
   @Override
-  public String subject() {
-    return "credentials";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
     manifest.credentials().forEach(name -> findings.add(credential(name, machine)));

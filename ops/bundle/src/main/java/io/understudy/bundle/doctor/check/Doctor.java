@@ -3,11 +3,13 @@ package io.understudy.bundle.doctor.check;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.machine.Machine;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -21,27 +23,28 @@ import java.util.stream.Collectors;
 public final class Doctor {
   private static final Duration DEADLINE = Duration.ofSeconds(30);
   private static final int NAMED_MAX = 3;
-  private static final ImmutableList<Check> CHECKS =
-      ImmutableList.of(
-          new TunnelCheck(),
-          new RouteCheck(),
-          new SubnetCheck(),
-          new PacketSizeCheck(),
-          new ClockCheck(),
-          new CoordinationCheck(),
-          new CertificateCheck(),
-          new FileCheck(),
-          new CredentialCheck(),
-          new ProgramCheck(),
-          new SpaceCheck(),
-          new StateCheck(),
-          new UnitCheck(),
-          new ProcessCheck(),
-          new EngineCheck(),
-          new PortCheck(),
-          new FirewallCheck(),
-          new RelayReachCheck(),
-          new GateCheck());
+  private static final ImmutableMap<String, Check> CHECKS =
+      ImmutableMap.<String, Check>builder()
+          .put("tunnel", new TunnelCheck())
+          .put("routes", new RouteCheck())
+          .put(SubnetCheck.SUBJECT, new SubnetCheck())
+          .put(PacketSizeCheck.SUBJECT, new PacketSizeCheck())
+          .put("clock", new ClockCheck())
+          .put("ZooKeeper", new CoordinationCheck())
+          .put("certificates", new CertificateCheck())
+          .put("files", new FileCheck())
+          .put("credentials", new CredentialCheck())
+          .put("programs", new ProgramCheck())
+          .put("disk", new SpaceCheck())
+          .put("state", new StateCheck())
+          .put("units", new UnitCheck())
+          .put("processes", new ProcessCheck())
+          .put("engine", new EngineCheck())
+          .put("ports", new PortCheck())
+          .put("firewall", new FirewallCheck())
+          .put("relay", new RelayReachCheck())
+          .put(GateCheck.SUBJECT, new GateCheck())
+          .buildOrThrow();
 
   private final Machine machine;
 
@@ -55,19 +58,19 @@ public final class Doctor {
   }
 
   ImmutableList<Finding> examine(
-      HostManifest manifest, ImmutableList<Check> checks, Duration deadline)
+      HostManifest manifest, Map<String, Check> checks, Duration deadline)
       throws InterruptedException {
     long end = System.nanoTime() + deadline.toNanos();
-    List<FutureTask<ImmutableList<Finding>>> tasks = new ArrayList<>();
-    for (Check check : checks) {
+    Map<String, FutureTask<ImmutableList<Finding>>> tasks = new LinkedHashMap<>();
+    checks.forEach((subject, check) -> {
       FutureTask<ImmutableList<Finding>> task =
           new FutureTask<>(() -> check.findings(manifest, machine));
-      Thread.ofVirtual().name("check-" + check.subject()).start(task);
-      tasks.add(task);
-    }
+      Thread.ofVirtual().name("check-" + subject).start(task);
+      tasks.put(subject, task);
+    });
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
-    for (int i = 0; i < checks.size(); i++) {
-      findings.addAll(result(checks.get(i), tasks.get(i), end));
+    for (var task : tasks.entrySet()) {
+      findings.addAll(result(task.getKey(), task.getValue(), end));
     }
     return gathered(findings.build());
   }
@@ -78,7 +81,8 @@ public final class Doctor {
   }
 
   private static List<Finding> result(
-      Check check, FutureTask<ImmutableList<Finding>> task, long end) throws InterruptedException {
+      String subject, FutureTask<ImmutableList<Finding>> task, long end)
+      throws InterruptedException {
     try {
       return task.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
@@ -86,14 +90,14 @@ public final class Doctor {
       return List.of(
           new Finding(
               Symptom.TOOL_HANGS,
-              check.subject(),
+              subject,
               "The check did not finish in time.",
               "try again; check the machine's load with uptime"));
     } catch (ExecutionException e) {
       return List.of(
           new Finding(
               Symptom.CHECK_FAILED,
-              check.subject(),
+              subject,
               "The check failed because of a bug: " + e.getCause() + ".",
               "report this message with the version that understudy version shows"));
     }

@@ -20,11 +20,6 @@ final class EngineCheck implements Check {
   private static final Pattern DECLARED = Pattern.compile("/etc/understudy/engine-(.+)\\.conf");
 
   @Override
-  public String subject() {
-    return "engine";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     return manifest.files().stream()
         .map(file -> DECLARED.matcher(file.target()))

@@ -23,11 +23,6 @@ final class FileCheck implements Check {
   private static final int OTHERS_AND_GROUP = 0077;
 
   @Override
-  public String subject() {
-    return "files";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
     for (InstalledFile file : manifest.files()) {

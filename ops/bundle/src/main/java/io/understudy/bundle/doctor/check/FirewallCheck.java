@@ -29,11 +29,6 @@ final class FirewallCheck implements Check {
   private static final String OURS = "# understudy";
 
   @Override
-  public String subject() {
-    return "firewall";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     return switch (machine.output(COMMAND)) {
       case Answer.Known<String>(String rules) ->

@@ -30,15 +30,10 @@ final class GateCheck implements Check {
       wait
       """;
 
-  private static final String SUBJECT = "gateway programs";
+  static final String SUBJECT = "gateway programs";
   private static final String REMEDY =
       "understudy cluster apply; sudo nft -f /etc/understudy/gate.nft shows"
           + " why the rules do not load";
-
-  @Override
-  public String subject() {
-    return SUBJECT;
-  }
 
   @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {

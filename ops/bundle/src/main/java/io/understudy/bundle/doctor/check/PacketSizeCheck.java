@@ -17,6 +17,8 @@ import java.util.stream.Gatherers;
  * not answer at all is a matter for {@link TunnelCheck}.
  */
 final class PacketSizeCheck implements Check {
+  static final String SUBJECT = "packet size";
+
   static final int SMALL = 84;
 
   /** The headers of IPv4 and ICMP. */
@@ -30,11 +32,6 @@ final class PacketSizeCheck implements Check {
         .add("ping", "-n", "-q", "-c", "1", "-i", "0.2", "-w", "2", "-M", "do")
         .add("-s", Integer.toString(bytes - HEADERS), address)
         .build();
-  }
-
-  @Override
-  public String subject() {
-    return "packet size";
   }
 
   @Override
@@ -87,6 +84,6 @@ final class PacketSizeCheck implements Check {
   }
 
   private Optional<Finding> unanswered(Answer.Unknown<String> unknown) {
-    return Optional.of(Unanswered.command(subject(), unknown, "iputils-ping", "ping -V"));
+    return Optional.of(Unanswered.command(SUBJECT, unknown, "iputils-ping", "ping -V"));
   }
 }

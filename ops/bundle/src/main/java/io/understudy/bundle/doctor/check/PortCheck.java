@@ -19,11 +19,6 @@ final class PortCheck implements Check {
   static final ImmutableList<String> COMMAND = ImmutableList.of("ss", "-lntupH");
 
   @Override
-  public String subject() {
-    return "ports";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     return switch (machine.output(COMMAND)) {
       case Answer.Known<String>(String output) ->

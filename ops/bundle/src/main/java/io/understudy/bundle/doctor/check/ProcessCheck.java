@@ -22,11 +22,6 @@ final class ProcessCheck implements Check {
   private static final String RUNBOOK =
       "when it suits you, follow runbooks/procedures/update-hosts.md";
 
-  @Override
-  public String subject() {
-    return "processes";
-  }
-
   static ImmutableList<String> command(HostManifest manifest) {
     return ImmutableList.<String>builder()
         .add("systemctl", "show", "--property=Id,MainPID")

@@ -14,10 +14,6 @@ import java.util.Optional;
 
 /** Whether IBKR's program is there with what its driver needs, and memory for a login. */
 final class ProgramCheck implements Check {
-  @Override
-  public String subject() {
-    return "programs";
-  }
 
   @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {

@@ -46,11 +46,6 @@ final class RelayReachCheck implements Check {
   private static final String TIMED_OUT = "124";
 
   @Override
-  public String subject() {
-    return "relay";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     boolean trading = manifest.role() == HostRole.TRADING;
     Stream<Finding> ofBridges =

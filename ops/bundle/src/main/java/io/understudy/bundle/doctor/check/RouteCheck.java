@@ -27,11 +27,6 @@ final class RouteCheck implements Check {
   }
 
   @Override
-  public String subject() {
-    return "routes";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     ImmutableList.Builder<Finding> findings = ImmutableList.builder();
     manifest.tunnels().stream()

@@ -22,11 +22,6 @@ final class SpaceCheck implements Check {
   private static final long FREE_MIN = 1024 * MIB;
 
   @Override
-  public String subject() {
-    return "disk";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     if (manifest.coordination().servers().isEmpty()) {
       return ImmutableList.of();

@@ -13,10 +13,6 @@ import java.util.List;
 
 /** Whether the engines' state can be copied and put in place, and what was set aside. */
 final class StateCheck implements Check {
-  @Override
-  public String subject() {
-    return "state";
-  }
 
   static ImmutableList<String> command(String settings) {
     return ImmutableList.of(StateCopies.COPIER, "--check", settings);

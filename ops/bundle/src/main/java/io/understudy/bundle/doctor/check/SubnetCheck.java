@@ -14,15 +14,12 @@ import java.util.regex.Pattern;
  * rule, because {@code install.sh} needs it before any package is installed.
  */
 final class SubnetCheck implements Check {
+  static final String SUBJECT = "subnet";
+
   private static final Pattern NETWORK = Pattern.compile("([0-9.]+)(?:/([0-9]{1,2}))?");
 
   /** A shorter prefix is a default route, or a part of one as VPNs set them. */
   private static final int BITS_MIN = 8;
-
-  @Override
-  public String subject() {
-    return "subnet";
-  }
 
   @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
@@ -30,7 +27,7 @@ final class SubnetCheck implements Check {
         switch (machine.output(RouteFacts.ALL)) {
           case Answer.Known<String>(String output) -> judge(manifest, RouteFacts.parse(output));
           case Answer.Unknown<String> unknown ->
-              Unanswered.command(subject(), unknown, "iproute2", "ip route show table all");
+              Unanswered.command(SUBJECT, unknown, "iproute2", "ip route show table all");
         });
   }
 
@@ -44,11 +41,11 @@ final class SubnetCheck implements Check {
         .map(route ->
             new Finding(
                 Symptom.SUBNET_OVERLAPS,
-                subject(),
+                SUBJECT,
                 "The tunnel's subnet %s overlaps this host's %s on %s, and the firewall drops these addresses outside the tunnel."
                     .formatted(subnet, route.target(), route.device()),
                 "move that network, or choose another tunnel.subnet in cluster.yaml"))
-        .orElseGet(() -> Finding.healthy(subject(), "No other network of this host overlaps it."));
+        .orElseGet(() -> Finding.healthy(SUBJECT, "No other network of this host overlaps it."));
   }
 
   private static boolean overlaps(Subnet subnet, RouteFacts route) {

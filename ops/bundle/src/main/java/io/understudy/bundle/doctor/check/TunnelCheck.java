@@ -29,11 +29,6 @@ final class TunnelCheck implements Check {
   private static final Duration AGE_MAX = Duration.ofMinutes(3);
 
   @Override
-  public String subject() {
-    return "tunnel";
-  }
-
-  @Override
   public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
     return switch (machine.output(COMMAND)) {
       case Answer.Known<String>(String dump) -> judge(manifest, TunnelFacts.parse(dump), machine);

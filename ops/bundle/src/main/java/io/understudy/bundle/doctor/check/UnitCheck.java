@@ -24,11 +24,6 @@ final class UnitCheck implements Check {
   private static final ImmutableSet<String> STARTED_AT_BOOT =
       ImmutableSet.of("enabled", "enabled-runtime", "static", "generated", "alias", "indirect");
 
-  @Override
-  public String subject() {
-    return "units";
-  }
-
   static ImmutableList<String> command(HostManifest manifest) {
     return ImmutableList.<String>builder()
         .add(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.HostManifest.CertificateFiles;
 import io.understudy.bundle.doctor.Hosts;
@@ -107,11 +108,13 @@ final class DoctorTest {
         new Doctor(new StagedMachine(Healthy.NOW))
             .examine(
                 ALPHA,
-                ImmutableList.of(
-                    check((_, _) -> {
+                ImmutableMap.of(
+                    "first",
+                    (_, _) -> {
                       throw new IllegalStateException("seven is not eight");
-                    }),
-                    check((_, _) -> ImmutableList.of(Finding.healthy("this", "It is well.")))),
+                    },
+                    "second",
+                    (_, _) -> ImmutableList.of(Finding.healthy("this", "It is well."))),
                 Duration.ofSeconds(10));
 
     assertThat(found)
@@ -127,15 +130,16 @@ final class DoctorTest {
         new Doctor(new StagedMachine(Healthy.NOW))
             .examine(
                 ALPHA,
-                ImmutableList.of(
-                    check((_, _) -> {
+                ImmutableMap.of(
+                    "first",
+                    (_, _) -> {
                       try {
                         never.await();
                       } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                       }
                       return ImmutableList.of();
-                    })),
+                    }),
                 Duration.ofMillis(50));
 
     assertThat(found).extracting(Finding::symptom).containsExactly(Symptom.TOOL_HANGS);
@@ -154,24 +158,6 @@ final class DoctorTest {
                             symptom.word(),
                             symptom.severity().toString().toLowerCase(Locale.ROOT))))
         .allSatisfy(row -> assertThat(document).contains(row));
-  }
-
-  private interface Body {
-    ImmutableList<Finding> findings(HostManifest manifest, Machine machine);
-  }
-
-  private static Check check(Body body) {
-    return new Check() {
-      @Override
-      public String subject() {
-        return "test";
-      }
-
-      @Override
-      public ImmutableList<Finding> findings(HostManifest manifest, Machine machine) {
-        return body.findings(manifest, machine);
-      }
-    };
   }
 
   static ImmutableList<Finding> examine(HostManifest manifest, Machine machine)
