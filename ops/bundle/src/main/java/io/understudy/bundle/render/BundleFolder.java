@@ -1,14 +1,7 @@
 package io.understudy.bundle.render;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.io.Resources;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The layout of a bundle's folder:
@@ -54,8 +47,8 @@ final class BundleFolder {
       bundle.files().forEach(file -> files.put(file.target(), file));
       return files.buildOrThrow();
     }
-    SCRIPTS.forEach(
-        (name, mode) -> files.put(name, new RenderedFile(name, script(name), mode, "root:root")));
+    SCRIPTS.forEach((name, mode) ->
+        files.put(name, new RenderedFile(name, Resource.text(name), mode, "root:root")));
     files.put(HOST, RenderedFile.open(HOST, bundle.host().id() + "\n"));
     files.put(ComposeFile.NAME, RenderedFile.open(ComposeFile.NAME, bundle.compose()));
     files.put(MANIFEST, RenderedFile.open(MANIFEST, manifest(bundle)));
@@ -95,15 +88,5 @@ final class BundleFolder {
       text.append("%s %s %s\n".formatted(file.mode(), file.owner(), file.target()));
     }
     return text.toString();
-  }
-
-  private static String script(String name) {
-    URL resource =
-        requireNonNull(BundleFolder.class.getResource("/io/understudy/bundle/" + name), name);
-    try {
-      return Resources.toString(resource, StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

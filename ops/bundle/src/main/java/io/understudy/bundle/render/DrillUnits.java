@@ -95,16 +95,12 @@ final class DrillUnits {
     understudy drill run --kind switchover --reason quarterly"
     """
         + UnitFile.hardening(
-            ImmutableList.<String>builder()
-                .addAll(HARDENING)
-                .add(
-                    "DynamicUser=yes",
-                    "PrivateNetwork=yes",
-                    "ProcSubset=pid",
-                    "MemoryDenyWriteExecute=yes",
-                    "RestrictAddressFamilies=AF_UNIX")
-                .build()
-                .toArray(String[]::new));
+            HARDENING,
+            "DynamicUser=yes",
+            "PrivateNetwork=yes",
+            "ProcSubset=pid",
+            "MemoryDenyWriteExecute=yes",
+            "RestrictAddressFamilies=AF_UNIX");
   }
 
   /**
@@ -140,14 +136,10 @@ final class DrillUnits {
             .collect(Collectors.joining())
         + "TimeoutStartSec=2h\n"
         + UnitFile.hardening(
-            ImmutableList.<String>builder()
-                .addAll(HARDENING)
-                .add(
-                    "RestrictAddressFamilies=AF_UNIX AF_INET AF_INET6",
-                    "# It only talks to the nodes, through the tunnel.",
-                    "IPAddressDeny=any",
-                    "IPAddressAllow=localhost " + place.cluster().tunnel().subnet())
-                .build()
-                .toArray(String[]::new));
+            HARDENING,
+            "RestrictAddressFamilies=AF_UNIX AF_INET AF_INET6",
+            "# It only talks to the nodes, through the tunnel.",
+            "IPAddressDeny=any",
+            "IPAddressAllow=localhost " + place.cluster().tunnel().subnet());
   }
 }

@@ -34,8 +34,7 @@ final class EngineMonitoring {
   static ImmutableList<RenderedFile> files(Place place) {
     return rules(place).isEmpty()
         ? ImmutableList.of()
-        : ImmutableList.of(
-            new RenderedFile(SCRIPT, Resource.text("engine-rules.sh"), "0755", "root:root"));
+        : ImmutableList.of(RenderedFile.script(SCRIPT));
   }
 
   /** An item of {@code rule_files}. */
@@ -100,8 +99,7 @@ final class EngineMonitoring {
 
   /** With their own timestamps, series would outlive a stopped engine by five minutes. */
   private static String ofOtherNodes(Place place) {
-    return place.cluster().nodes().stream()
-        .filter(node -> !node.id().equals(place.host().id()))
+    return place.otherNodes().stream()
         .map(node -> ofOtherNode(place, node))
         .collect(Collectors.joining());
   }

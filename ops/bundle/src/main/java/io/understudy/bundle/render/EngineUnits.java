@@ -27,9 +27,7 @@ final class EngineUnits {
   static ImmutableList<RenderedFile> of(Place place) {
     ImmutableList.Builder<RenderedFile> files = ImmutableList.builder();
     if (!place.cluster().engines().isEmpty() || !place.cluster().ownGateways().isEmpty()) {
-      files.add(
-          new RenderedFile(
-              HostManifest.ENGINE_AGENT, Resource.text("engine-agent.sh"), "0755", "root:root"));
+      files.add(RenderedFile.script(HostManifest.ENGINE_AGENT));
       Stream.of("engine-units.sh", "engine-compose.sh", "engine-check.sh")
           .forEach(part -> files.add(RenderedFile.open(FOLDER + part, Resource.text(part))));
     }
@@ -165,8 +163,7 @@ final class EngineUnits {
   }
 
   private static String peers(Place place) {
-    return place.cluster().nodes().stream()
-        .filter(node -> !node.id().equals(place.host().id()))
+    return place.otherNodes().stream()
         .map(node -> node.id() + "=" + node.address() + ":" + place.cluster().ports().http())
         .collect(Collectors.joining(" "));
   }

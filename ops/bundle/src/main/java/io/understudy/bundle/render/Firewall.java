@@ -12,7 +12,6 @@ import io.understudy.bundle.cluster.Operator;
 import io.understudy.bundle.cluster.Ports;
 import io.understudy.bundle.cluster.StateCopies;
 import io.understudy.settings.gateway.Driver;
-import java.util.function.Predicate;
 
 /**
  * The connections that a host accepts through the tunnel: port, purpose and sources. Apart from
@@ -91,15 +90,13 @@ final class Firewall {
   /** The relay of a standby passes its clients on to that of the serving node. */
   private static ImmutableList<String> traders(Place place) {
     boolean probes = place.cluster().drills().probes();
-    return addresses(
-        place,
-        host ->
-            host.role() == HostRole.TRADING
-                || host.role().node()
-                || (probes
-                    && host.role() == HostRole.OPERATOR
-                    && !host.device()
-                    && !onlyViews(place, host)));
+    return place.addressesOf(host ->
+        host.role() == HostRole.TRADING
+            || host.role().node()
+            || (probes
+                && host.role() == HostRole.OPERATOR
+                && !host.device()
+                && !onlyViews(place, host)));
   }
 
   /** Whether the relays admit this host, which then has a {@link GateTable}. */
@@ -109,20 +106,13 @@ final class Firewall {
 
   /** The devices of viewers, and the operators' hosts on which only viewers work. */
   static ImmutableList<String> viewers(Place place) {
-    return addresses(place, host -> host.role() == HostRole.OPERATOR && onlyViews(place, host));
+    return place.addressesOf(host -> host.role() == HostRole.OPERATOR && onlyViews(place, host));
   }
 
   private static boolean onlyViews(Place place, Host host) {
     ImmutableList<Operator> operators = place.cluster().operatorsAt(host);
     return !operators.isEmpty()
         && operators.stream().allMatch(operator -> operator.role() == Operator.Role.VIEWER);
-  }
-
-  private static ImmutableList<String> addresses(Place place, Predicate<Host> wanted) {
-    return place.cluster().hosts().values().stream()
-        .filter(wanted)
-        .map(Host::address)
-        .collect(ImmutableList.toImmutableList());
   }
 
   /**

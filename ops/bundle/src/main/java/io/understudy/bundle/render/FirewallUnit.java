@@ -18,13 +18,6 @@ final class FirewallUnit {
   static final String NAME = "understudy-firewall.service";
   static final String NFTABLES = "nftables.service.d/understudy.conf";
 
-  private static final String INSTALL =
-      """
-
-      [Install]
-      WantedBy=multi-user.target
-      """;
-
   private FirewallUnit() {}
 
   static ImmutableList<RenderedFile> of(Place place) {
@@ -77,17 +70,7 @@ final class FirewallUnit {
             """
                 .formatted(place.host().id(), place.cluster().name())
             + commands(place, "/usr/sbin/nft -f " + NftablesRules.TARGET)
-            + UnitFile.hardening(
-                "CapabilityBoundingSet=CAP_NET_ADMIN",
-                "DevicePolicy=closed",
-                "RestrictAddressFamilies=AF_NETLINK",
-                "RestrictNamespaces=yes",
-                "MemoryDenyWriteExecute=yes",
-                "ProtectProc=invisible",
-                "ProcSubset=pid",
-                "SystemCallFilter=@system-service",
-                "SystemCallFilter=~@privileged @resources @keyring",
-                "IPAddressDeny=any")
-            + INSTALL);
+            + UnitFile.networkAdminHardening("AF_NETLINK", "IPAddressDeny=any")
+            + UnitFile.INSTALL);
   }
 }

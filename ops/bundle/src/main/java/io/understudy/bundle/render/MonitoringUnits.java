@@ -5,7 +5,6 @@ import io.understudy.bundle.cluster.AlertCredential;
 import io.understudy.bundle.cluster.Alerts;
 import io.understudy.bundle.cluster.Host;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * {@code understudy-prometheus.service} and {@code understudy-alertmanager.service}: Debian's
@@ -44,13 +43,6 @@ final class MonitoringUnits {
   /** Hides all of /proc but the processes. */
   private static final String PROCESSES_ONLY = "ProcSubset=pid";
 
-  private static final String INSTALL =
-      """
-
-      [Install]
-      WantedBy=multi-user.target
-      """;
-
   private MonitoringUnits() {}
 
   static ImmutableList<RenderedFile> of(Place place) {
@@ -76,8 +68,9 @@ final class MonitoringUnits {
                 at(place.host(), place.cluster().alerts().ports().prometheus()),
                 EngineMonitoring.checks(place))
         + limits(256)
-        + hardening(PROCESSES_ONLY, tunnelOnly(place) + EngineMonitoring.reach(place))
-        + INSTALL;
+        + UnitFile.hardening(
+            HARDENING, PROCESSES_ONLY, tunnelOnly(place) + EngineMonitoring.reach(place))
+        + UnitFile.INSTALL;
   }
 
   /** Debian's node exporter, on the port that Prometheus has on a node. It reads /proc/mounts. */
@@ -96,8 +89,8 @@ final class MonitoringUnits {
             """
                 .formatted(at(place.host(), place.cluster().alerts().ports().prometheus()))
             + limits(64)
-            + hardening(tunnelOnly(place))
-            + INSTALL);
+            + UnitFile.hardening(HARDENING, tunnelOnly(place))
+            + UnitFile.INSTALL);
   }
 
   private static String tunnelOnly(Place place) {
@@ -107,11 +100,6 @@ final class MonitoringUnits {
     IPAddressAllow=localhost %s\
     """
         .formatted(place.cluster().tunnel().subnet());
-  }
-
-  private static String hardening(String... more) {
-    return UnitFile.hardening(
-        Stream.concat(HARDENING.stream(), Stream.of(more)).toArray(String[]::new));
   }
 
   private static String alertmanager(Place place) {
@@ -135,8 +123,8 @@ final class MonitoringUnits {
             .map(each -> "LoadCredential=%s:%s\n".formatted(each.credential(), each.storedAt()))
             .collect(Collectors.joining())
         + limits(64)
-        + hardening(PROCESSES_ONLY)
-        + INSTALL;
+        + UnitFile.hardening(HARDENING, PROCESSES_ONLY)
+        + UnitFile.INSTALL;
   }
 
   private static String arguments(Place place) {
@@ -146,8 +134,7 @@ final class MonitoringUnits {
             .formatted(at(place.host(), ports.alertmanager()))
         + "--cluster.listen-address=%s --cluster.advertise-address=%s --cluster.peer-timeout=%s"
             .formatted(gossip, gossip, PEER_TIMEOUT)
-        + place.cluster().nodes().stream()
-            .filter(node -> !node.id().equals(place.host().id()))
+        + place.otherNodes().stream()
             .map(node -> " --cluster.peer=" + at(node, ports.gossip()))
             .collect(Collectors.joining());
   }

@@ -91,13 +91,6 @@ final class NodeUnit {
       After=modprobe@hid.service
       """;
 
-  private static final String INSTALL =
-      """
-
-      [Install]
-      WantedBy=multi-user.target
-      """;
-
   private NodeUnit() {}
 
   static RenderedFile of(Place place) {
@@ -123,7 +116,7 @@ final class NodeUnit {
             + limits(place)
             + credentials(place)
             + hardening(place.cluster())
-            + INSTALL);
+            + UnitFile.INSTALL);
   }
 
   /** Only a passkey opens devices to the unit. Their permissions still decide which ones. */

@@ -191,8 +191,7 @@ final class NodeYaml {
   }
 
   private static ImmutableMap<String, String> otherRelays(Place place, Gateway gateway) {
-    return place.cluster().nodes().stream()
-        .filter(host -> !host.id().equals(place.host().id()))
+    return place.otherNodes().stream()
         .collect(
             ImmutableMap.toImmutableMap(
                 Host::id, host -> host.address() + ":" + gateway.relayPort()));

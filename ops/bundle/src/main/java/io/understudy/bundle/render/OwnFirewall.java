@@ -16,9 +16,7 @@ final class OwnFirewall {
 
   static ImmutableList<RenderedFile> of(Place place) {
     return ImmutableList.of(
-        new RenderedFile(
-            HostManifest.OWN_FIREWALL, Resource.text("own-firewall.sh"), "0755", "root:root"),
-        UnitFile.of(NAME, unit(place)));
+        RenderedFile.script(HostManifest.OWN_FIREWALL), UnitFile.of(NAME, unit(place)));
   }
 
   private static String unit(Place place) {
@@ -40,21 +38,7 @@ final class OwnFirewall {
         OOMPolicy=continue
         """
             .formatted(FirewallUnit.NAME, HostManifest.OWN_FIREWALL, NftablesRules.TARGET)
-        + UnitFile.hardening(
-            "CapabilityBoundingSet=CAP_NET_ADMIN",
-            "DevicePolicy=closed",
-            "RestrictAddressFamilies=AF_NETLINK",
-            "RestrictNamespaces=yes",
-            "MemoryDenyWriteExecute=yes",
-            "ProtectProc=invisible",
-            "ProcSubset=pid",
-            "SystemCallFilter=@system-service",
-            "SystemCallFilter=~@privileged @resources @keyring",
-            "IPAddressDeny=any")
-        + """
-
-        [Install]
-        WantedBy=multi-user.target
-        """;
+        + UnitFile.networkAdminHardening("AF_NETLINK", "IPAddressDeny=any")
+        + UnitFile.INSTALL;
   }
 }

@@ -56,22 +56,30 @@ record Place(ClusterFile cluster, Material material, Host host) {
 
   /** The tunnel addresses of the hosts that are wanted, in the file's order. */
   ImmutableList<String> addresses(Predicate<HostRole> wanted) {
+    return addressesOf(each -> wanted.test(each.role()));
+  }
+
+  ImmutableList<String> addressesOf(Predicate<Host> wanted) {
     return cluster.hosts().values().stream()
-        .filter(each -> wanted.test(each.role()))
+        .filter(wanted)
         .map(Host::address)
         .collect(ImmutableList.toImmutableList());
   }
 
   /** The tunnel addresses of the hosts that operators work on. */
   ImmutableList<String> operatorAddresses() {
-    return cluster.hosts().values().stream()
-        .filter(each -> each.role() == HostRole.OPERATOR || !cluster.operatorsAt(each).isEmpty())
-        .map(Host::address)
-        .collect(ImmutableList.toImmutableList());
+    return addressesOf(
+        each -> each.role() == HostRole.OPERATOR || !cluster.operatorsAt(each).isEmpty());
   }
 
   ImmutableList<TunnelKeys> tunnels() {
     return material.tunnels();
+  }
+
+  ImmutableList<Host> otherNodes() {
+    return cluster.nodes().stream()
+        .filter(node -> !node.id().equals(host.id()))
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** In the form of the node's configuration and WireGuard's: {@code 6s}, {@code 500ms}. */

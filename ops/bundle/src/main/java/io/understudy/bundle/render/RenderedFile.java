@@ -23,6 +23,12 @@ public record RenderedFile(String target, String content, String mode, String ow
     return new RenderedFile(target, content, "0644", "root:root");
   }
 
+  /** One of the hosts' scripts, found by the last part of its target. */
+  static RenderedFile script(String target) {
+    String name = target.substring(target.lastIndexOf('/') + 1);
+    return new RenderedFile(target, Resource.text(name), "0755", "root:root");
+  }
+
   /** A file that only its owner may read. */
   public static RenderedFile secret(String target, String content, String user) {
     return new RenderedFile(target, content, "0600", user + ":" + user);

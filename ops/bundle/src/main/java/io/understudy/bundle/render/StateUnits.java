@@ -28,18 +28,12 @@ final class StateUnits {
     }
     if (StateCopies.offered(place.cluster())) {
       files.add(RenderedFile.secret(PASSWORDS, passwords(place), "root"));
-      for (Host peer : peers(place)) {
+      for (Host peer : place.otherNodes()) {
         String password = password(preferred(place), place.host(), peer);
         files.add(RenderedFile.secret(passwordFile(peer), password + "\n", "root"));
       }
     }
     return files.build();
-  }
-
-  private static ImmutableList<Host> peers(Place place) {
-    return place.cluster().nodes().stream()
-        .filter(node -> !node.id().equals(place.host().id()))
-        .collect(ImmutableList.toImmutableList());
   }
 
   private static String group(TradingEngine engine) {
@@ -77,7 +71,7 @@ final class StateUnits {
     engine.units().stream()
         .filter(unit -> unit.endsWith(".timer"))
         .forEach(timer -> text.append("stamp /var/lib/systemd/timers/stamp-%s\n".formatted(timer)));
-    for (Host peer : peers(place)) {
+    for (Host peer : place.otherNodes()) {
       text.append(
           "node %s %s %s %s\n"
               .formatted(
@@ -115,7 +109,7 @@ final class StateUnits {
   private static String passwords(Place place) {
     return place.tunnels().stream()
         .flatMap(tunnel ->
-            peers(place).stream()
+            place.otherNodes().stream()
                 .map(peer -> user(tunnel, peer) + ":" + password(tunnel, peer, place.host())))
         .collect(joining("\n", place.header(), "\n"));
   }
@@ -170,6 +164,6 @@ final class StateUnits {
                 engines.stream()
                     .map(engine -> group(engine) + "/cgroup.freeze")
                     .collect(joining(" ")),
-                peers(place).stream().map(Host::address).collect(joining(" ")));
+                place.otherNodes().stream().map(Host::address).collect(joining(" ")));
   }
 }

@@ -25,9 +25,7 @@ final class TunnelNames {
     if (place.cluster().peersOf(host).stream().noneMatch(peer -> follows(host, peer))) {
       return ImmutableList.of();
     }
-    return ImmutableList.of(
-        new RenderedFile(SCRIPT, Resource.text("tunnel-names.sh"), "0755", "root:root"),
-        UnitFile.of(NAME, unit(place)));
+    return ImmutableList.of(RenderedFile.script(SCRIPT), UnitFile.of(NAME, unit(place)));
   }
 
   private static String unit(Place place) {
@@ -46,20 +44,7 @@ final class TunnelNames {
         MemoryMax=64M
         """
             .formatted(SCRIPT)
-        + UnitFile.hardening(
-            "CapabilityBoundingSet=CAP_NET_ADMIN",
-            "DevicePolicy=closed",
-            "RestrictAddressFamilies=AF_UNIX AF_NETLINK AF_INET AF_INET6",
-            "RestrictNamespaces=yes",
-            "MemoryDenyWriteExecute=yes",
-            "ProtectProc=invisible",
-            "ProcSubset=pid",
-            "SystemCallFilter=@system-service",
-            "SystemCallFilter=~@privileged @resources @keyring")
-        + """
-
-        [Install]
-        WantedBy=multi-user.target
-        """;
+        + UnitFile.networkAdminHardening("AF_UNIX AF_NETLINK AF_INET AF_INET6")
+        + UnitFile.INSTALL;
   }
 }

@@ -14,7 +14,7 @@ final class TunnelUnits {
 
   static ImmutableList<RenderedFile> of(Place place) {
     return ImmutableList.of(
-        new RenderedFile(AGENT, Resource.text("tunnel-agent.sh"), "0755", "root:root"),
+        RenderedFile.script(AGENT),
         UnitFile.of("understudy-tunnel.socket", socket(place)),
         UnitFile.of("understudy-tunnel@.service", service(place)));
   }

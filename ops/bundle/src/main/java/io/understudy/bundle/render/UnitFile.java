@@ -1,6 +1,8 @@
 package io.understudy.bundle.render;
 
 import com.google.common.collect.ImmutableList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The hardening that all units share, and where units lie. */
 final class UnitFile {
@@ -34,6 +36,9 @@ final class UnitFile {
           "SystemCallArchitectures=native",
           "SystemCallErrorNumber=EPERM");
 
+  /** The last section of a service that starts at boot. */
+  static final String INSTALL = "\n[Install]\nWantedBy=multi-user.target\n";
+
   private UnitFile() {}
 
   static RenderedFile of(String name, String text) {
@@ -46,5 +51,25 @@ final class UnitFile {
         + "\n"
         + String.join("\n", more)
         + "\n";
+  }
+
+  static String hardening(List<String> shared, String... more) {
+    return hardening(Stream.concat(shared.stream(), Stream.of(more)).toArray(String[]::new));
+  }
+
+  /** For a script that changes the firewall or the tunnels, and needs no other right of root. */
+  static String networkAdminHardening(String addressFamilies, String... more) {
+    return hardening(
+        List.of(
+            "CapabilityBoundingSet=CAP_NET_ADMIN",
+            "DevicePolicy=closed",
+            "RestrictAddressFamilies=" + addressFamilies,
+            "RestrictNamespaces=yes",
+            "MemoryDenyWriteExecute=yes",
+            "ProtectProc=invisible",
+            "ProcSubset=pid",
+            "SystemCallFilter=@system-service",
+            "SystemCallFilter=~@privileged @resources @keyring"),
+        more);
   }
 }

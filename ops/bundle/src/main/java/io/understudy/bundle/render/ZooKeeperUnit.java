@@ -15,13 +15,6 @@ final class ZooKeeperUnit {
 
   static final int TASKS = 256;
 
-  private static final String INSTALL =
-      """
-
-      [Install]
-      WantedBy=multi-user.target
-      """;
-
   private ZooKeeperUnit() {}
 
   static RenderedFile of(Place place) {
@@ -77,6 +70,6 @@ final class ZooKeeperUnit {
                 "# It only talks to the other servers and to the nodes.",
                 "IPAddressDeny=any",
                 "IPAddressAllow=localhost " + Joiner.on(' ').join(place.addresses(HostRole::votes)))
-            + INSTALL);
+            + UnitFile.INSTALL);
   }
 }
