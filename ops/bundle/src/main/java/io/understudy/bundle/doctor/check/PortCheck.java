@@ -47,13 +47,9 @@ final class PortCheck implements Check {
 
   /** A host that only connects to others has a port that its kernel chooses, and that changes. */
   private static ImmutableSet<Integer> tunnelPorts(Machine machine) {
-    return switch (machine.output(TunnelCheck.COMMAND)) {
-      case Answer.Known<String>(String dump) ->
-          TunnelFacts.parse(dump).stream()
-              .map(TunnelFacts::listenPort)
-              .collect(ImmutableSet.toImmutableSet());
-      case Answer.Unknown<String> _ -> ImmutableSet.of();
-    };
+    return TunnelFacts.parse(machine.output(TunnelCheck.COMMAND).orElse("")).stream()
+        .map(TunnelFacts::listenPort)
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   static ImmutableList<Finding> judge(

@@ -64,16 +64,13 @@ final class ProgramCheck implements Check {
   }
 
   private static Optional<Long> available(Machine machine) {
-    return switch (machine.text("/proc/meminfo")) {
-      case Answer.Known<String>(String text) ->
-          text.lines()
-              .filter(line -> line.startsWith("MemAvailable:"))
-              .map(line ->
-                  Splitter.on(CharMatcher.whitespace()).omitEmptyStrings().splitToList(line).get(1))
-              .flatMap(digits -> Optional.ofNullable(Longs.tryParse(digits)).stream())
-              .findFirst();
-      case Answer.Unknown<String> _ -> Optional.empty();
-    };
+    String text = machine.text("/proc/meminfo").orElse("");
+    return text.lines()
+        .filter(line -> line.startsWith("MemAvailable:"))
+        .map(line ->
+            Splitter.on(CharMatcher.whitespace()).omitEmptyStrings().splitToList(line).get(1))
+        .flatMap(digits -> Optional.ofNullable(Longs.tryParse(digits)).stream())
+        .findFirst();
   }
 
   private static Finding memory(long available, int wanted) {

@@ -117,10 +117,6 @@ final class RouteCheck implements Check {
   }
 
   private static int number(Answer<String> text) {
-    return switch (text) {
-      case Answer.Known<String>(String digits) ->
-          Optional.ofNullable(Ints.tryParse(digits.strip())).orElse(0);
-      case Answer.Unknown<String> _ -> 0;
-    };
+    return Optional.ofNullable(Ints.tryParse(text.orElse("").strip())).orElse(0);
   }
 }
