@@ -18,10 +18,4 @@ public record Sources(
     ImmutableList<Path> debs,
     boolean debsNamed,
     ImmutableList<Path> programs,
-    ImmutableSet<Driver> replaced) {
-  /** Its programs are only for hosts that lack one. */
-  public Sources(
-      Path bundles, ImmutableList<Path> debs, boolean debsNamed, ImmutableList<Path> programs) {
-    this(bundles, debs, debsNamed, programs, ImmutableSet.of());
-  }
-}
+    ImmutableSet<Driver> replaced) {}

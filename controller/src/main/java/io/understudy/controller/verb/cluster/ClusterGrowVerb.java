@@ -1,5 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
+import static io.understudy.controller.verb.cluster.ClusterOptions.parsed;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
@@ -16,7 +18,6 @@ import io.understudy.controller.text.Fields;
 import io.understudy.controller.verb.Questions;
 import io.understudy.controller.verb.Understudy;
 import io.understudy.settings.ConfigException;
-import io.understudy.settings.Format;
 import io.understudy.settings.SettingsFile;
 import io.understudy.settings.gateway.GatewayKeys;
 import java.io.IOException;
@@ -111,8 +112,8 @@ final class ClusterGrowVerb implements Callable<Integer> {
           "%s already describes %d voting hosts, and was not changed. `understudy cluster replace` replaces one that is lost; to add others, see \"Replace or add a voting host\" in docs/reference/cluster-file.md."
               .formatted(file, cluster.voters().size()));
     }
-    ImmutableList<PublicHost> others = hosts("--standby", standbys);
-    ImmutableList<PublicHost> votes = hosts("--witness", witnesses);
+    ImmutableList<PublicHost> others = parsed("--standby", standbys, ClusterDraft.PUBLIC_HOST);
+    ImmutableList<PublicHost> votes = parsed("--witness", witnesses, ClusterDraft.PUBLIC_HOST);
     ClusterOptions.write(file, withState(cluster, grown(cluster, others, votes)));
     String added =
         Stream.concat(others.stream(), votes.stream())
@@ -185,17 +186,5 @@ final class ClusterGrowVerb implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw Failure.usage("Nothing was written: the tunnel's network is full, " + e.getMessage());
     }
-  }
-
-  private static ImmutableList<PublicHost> hosts(String option, List<String> given) {
-    ImmutableList.Builder<PublicHost> hosts = ImmutableList.builder();
-    for (String text : given) {
-      try {
-        hosts.add(ClusterDraft.PUBLIC_HOST.parse(text));
-      } catch (Format.Rejected e) {
-        throw Failure.usage(option + ": " + e.sentence());
-      }
-    }
-    return hosts.build();
   }
 }

@@ -1,5 +1,7 @@
 package io.understudy.controller.verb.cluster;
 
+import static io.understudy.controller.verb.cluster.ClusterOptions.parsed;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.GitIgnore;
 import io.understudy.bundle.cluster.ClusterDraft;
@@ -141,8 +143,7 @@ final class ClusterImportVerb implements Callable<Integer> {
   }
 
   private ClusterDraft draft(Import taken) {
-    String user = Optional.ofNullable(root.environment().variables().get("USER")).orElse("");
-    String standard = ClusterDraft.mayBeOperator(user) ? user : "operator";
+    String standard = ClusterOptions.defaultOperator(root.environment());
     PublicHost host = parsed("--single", single, ClusterDraft.SINGLE_HOST);
     return new ClusterDraft(
         "main",
@@ -154,14 +155,6 @@ final class ClusterImportVerb implements Callable<Integer> {
         ImmutableList.of(parsed("--operator", operator.orElse(standard), Format.NAME)),
         ImmutableList.of(),
         taken.gateways());
-  }
-
-  private static <T> T parsed(String option, String text, Format<T> format) {
-    try {
-      return format.parse(text);
-    } catch (Format.Rejected e) {
-      throw Failure.usage(option + ": " + e.sentence());
-    }
   }
 
   /** Leaves nothing when it fails, so that the next try finds no file in its way. */

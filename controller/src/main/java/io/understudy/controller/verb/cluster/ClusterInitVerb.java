@@ -1,6 +1,9 @@
 package io.understudy.controller.verb.cluster;
 
+import static io.understudy.controller.verb.cluster.ClusterOptions.parsed;
+
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterDraft.PublicHost;
 import io.understudy.bundle.cluster.GatewayDraft;
@@ -22,7 +25,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -201,9 +203,7 @@ final class ClusterInitVerb implements Callable<Integer> {
         votes,
         desk,
         operators(ask),
-        tradingHosts.stream()
-            .map(host -> parsed("--trading", host, ClusterDraft.HOST_NAME))
-            .collect(ImmutableList.toImmutableList()),
+        parsed("--trading", tradingHosts, ClusterDraft.HOST_NAME),
         ImmutableList.of(gateway(ask)));
   }
 
@@ -245,20 +245,14 @@ final class ClusterInitVerb implements Callable<Integer> {
       return ImmutableList.of(
           value(option, null, true, what + ", as NAME=ADDRESS", "", ClusterDraft.PUBLIC_HOST));
     }
-    return given.stream()
-        .map(text -> parsed(option, text, ClusterDraft.PUBLIC_HOST))
-        .collect(ImmutableList.toImmutableList());
+    return parsed(option, given, ClusterDraft.PUBLIC_HOST);
   }
 
   private ImmutableList<String> operators(boolean ask) {
     if (!operators.isEmpty()) {
-      return operators.stream()
-          .map(text -> parsed("--operator", text, Format.NAME))
-          .distinct()
-          .collect(ImmutableList.toImmutableList());
+      return ImmutableSet.copyOf(parsed("--operator", operators, Format.NAME)).asList();
     }
-    String user = Optional.ofNullable(root.environment().variables().get("USER")).orElse("");
-    String standard = ClusterDraft.mayBeOperator(user) ? user : "operator";
+    String standard = ClusterOptions.defaultOperator(root.environment());
     return ImmutableList.of(
         value("--operator", null, ask, "Name of the first operator", standard, Format.NAME));
   }
@@ -276,14 +270,6 @@ final class ClusterInitVerb implements Callable<Integer> {
     return ask
         ? questions.answer(question, standard, text -> parsed(question, text, format))
         : parsed(option, standard, format);
-  }
-
-  private static <T> T parsed(String where, String text, Format<T> format) {
-    try {
-      return format.parse(text);
-    } catch (Format.Rejected e) {
-      throw Failure.usage(where + ": " + e.sentence());
-    }
   }
 
   private void refuseToOverwrite() {

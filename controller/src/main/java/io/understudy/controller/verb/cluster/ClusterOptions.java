@@ -1,15 +1,22 @@
 package io.understudy.controller.verb.cluster;
 
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.bundle.cluster.ClusterDraft;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.text.Words;
+import io.understudy.controller.verb.Environment;
 import io.understudy.files.AtomicFile;
 import io.understudy.settings.ConfigException;
+import io.understudy.settings.Format;
 import io.understudy.settings.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -87,5 +94,23 @@ final class ClusterOptions {
     } catch (ConfigException e) {
       throw Failure.usage(sentence(e));
     }
+  }
+
+  /** The value of an option or an answer; a refusal begins with {@code where}. */
+  static <T> T parsed(String where, String text, Format<T> format) {
+    try {
+      return format.parse(text);
+    } catch (Format.Rejected e) {
+      throw Failure.usage(where + ": " + e.sentence());
+    }
+  }
+
+  static <T> ImmutableList<T> parsed(String option, List<String> texts, Format<T> format) {
+    return texts.stream().map(text -> parsed(option, text, format)).collect(toImmutableList());
+  }
+
+  static String defaultOperator(Environment environment) {
+    String user = environment.variables().getOrDefault("USER", "");
+    return ClusterDraft.mayBeOperator(user) ? user : "operator";
   }
 }
