@@ -46,11 +46,7 @@ final class ProgramRules {
 
   /** After a switchover from that host has failed: the way to a node that serves. */
   static Verdict back(String host, String id, String failure, Cluster status) {
-    Gateway gateway =
-        status.getGatewaysList().stream()
-            .filter(each -> each.getId().equals(id))
-            .findFirst()
-            .orElse(Gateway.getDefaultInstance());
+    Gateway gateway = Rules.gateway(id, status);
     if (serves(gateway)) {
       return new Rules.Go();
     }

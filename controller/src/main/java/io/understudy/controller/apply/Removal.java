@@ -19,7 +19,6 @@ import io.understudy.controller.client.Pause;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.v1.Cluster;
 import io.understudy.v1.EngineSnapshot;
-import io.understudy.v1.Gateway;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +126,7 @@ public final class Removal {
     if (!isSettled(status)) {
       for (TradingEngine engine : withState()) {
         Optional<String> obstacle =
-            RemovalRules.obstacle(home, nodes().size(), gateway(engine.gateway(), status));
+            RemovalRules.obstacle(home, nodes().size(), Rules.gateway(engine.gateway(), status));
         if (obstacle.isPresent()) {
           throw Failure.usage(
               "Nothing was changed, because the newest state of %s cannot be brought here: %s. Let the engine run on %s first; `understudy status` says how."
@@ -256,7 +255,7 @@ public final class Removal {
           .forEach(node ->
               control
                   .statusOn(node.getId())
-                  .ifPresent(own -> used.putAll(gateway(id, own).getUsedOrderIdsMap())));
+                  .ifPresent(own -> used.putAll(Rules.gateway(id, own).getUsedOrderIdsMap())));
       lines.add(
           "note Order ids of %s: %s. A gateway may offer lower ones, so let your program go on above them."
               .formatted(
@@ -277,10 +276,10 @@ public final class Removal {
     boolean rests = status.getGatewaysList().stream().allMatch(RemovalRules::rests);
     List<TradingEngine> awaited =
         engines.stream()
-            .filter(engine -> !RemovalRules.hasState(home, gateway(engine.gateway(), status)))
+            .filter(engine -> !RemovalRules.hasState(home, Rules.gateway(engine.gateway(), status)))
             .toList();
     for (TradingEngine engine : awaited) {
-      RemovalRules.lastCopy(home, gateway(engine.gateway(), status))
+      RemovalRules.lastCopy(home, Rules.gateway(engine.gateway(), status))
           .filter(copy -> rests && placed.add(copy))
           .ifPresent(copy -> {
             progress.accept(
@@ -429,13 +428,6 @@ public final class Removal {
     return Optional.of(control.statusIfAny())
         .filter(status -> !status.getStale())
         .orElse(Cluster.getDefaultInstance());
-  }
-
-  private static Gateway gateway(String id, Cluster status) {
-    return status.getGatewaysList().stream()
-        .filter(each -> each.getId().equals(id))
-        .findFirst()
-        .orElse(Gateway.getDefaultInstance());
   }
 
   private Shell shell(String host) {

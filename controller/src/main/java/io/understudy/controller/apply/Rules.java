@@ -116,8 +116,7 @@ final class Rules {
   }
 
   private static boolean is(String host, Phase phase, Gateway gateway) {
-    return gateway.getCellsList().stream()
-        .anyMatch(cell -> cell.getNode().equals(host) && cell.getPhase() == phase);
+    return cell(host, gateway).getPhase() == phase;
   }
 
   private static Verdict asLeader(String host, int nodes, Gateway gateway) {
@@ -129,9 +128,7 @@ final class Rules {
                   .formatted(gateway.getId(), host));
     }
     // No order passes anyway, and the next leader would find the same difference.
-    boolean refuses =
-        gateway.getCellsList().stream()
-            .anyMatch(cell -> cell.getNode().equals(host) && cell.getRefusesOrders());
+    boolean refuses = cell(host, gateway).getRefusesOrders();
     if (nodes == 1 || refuses || is(host, Phase.PHASE_NEEDS_OPERATOR, gateway)) {
       return new Go();
     }
@@ -157,10 +154,7 @@ final class Rules {
    * session. The others then see its old record until that session times out.
    */
   static Verdict confirmed(Switch planned, Cluster onSuccessor) {
-    boolean ready =
-        onSuccessor.getGatewaysList().stream()
-            .filter(gateway -> gateway.getId().equals(planned.gateway()))
-            .anyMatch(gateway -> cell(planned.to(), gateway).getReady());
+    boolean ready = cell(planned.to(), gateway(planned.gateway(), onSuccessor)).getReady();
     return ready && !onSuccessor.getStale()
         ? planned
         : new Wait(
@@ -173,12 +167,10 @@ final class Rules {
    * yet. Its restart is what the engine waits for.
    */
   static boolean awaitsRestartOf(String host, Switch done, Cluster status) {
-    return status.getGatewaysList().stream()
-        .filter(gateway -> gateway.getId().equals(done.gateway()))
-        .anyMatch(gateway ->
-            gateway.getLeader().equals(done.to())
-                && engineWaits(gateway)
-                && !cell(host, gateway).getEngine().hasFolders());
+    Gateway gateway = gateway(done.gateway(), status);
+    return gateway.getLeader().equals(done.to())
+        && engineWaits(gateway)
+        && !cell(host, gateway).getEngine().hasFolders();
   }
 
   /** After the last restart: an engine runs, unless an operator or a difference has stopped it. */
@@ -236,6 +228,13 @@ final class Rules {
         .filter(cell -> cell.getNode().equals(host))
         .findFirst()
         .orElse(Cell.getDefaultInstance());
+  }
+
+  static Gateway gateway(String id, Cluster status) {
+    return status.getGatewaysList().stream()
+        .filter(each -> each.getId().equals(id))
+        .findFirst()
+        .orElse(Gateway.getDefaultInstance());
   }
 
   /** A host's line in the plan. */

@@ -75,11 +75,7 @@ public final class ClusterClient implements AutoCloseable {
   public List<HistoryEntry> history(ClusterSnapshot snapshot, String gateway, int limit) {
     ListHistoryRequest request =
         ListHistoryRequest.newBuilder().setGateway(gateway).setLimit(limit).build();
-    try {
-      return stub(snapshot.endpoint()).listHistory(request).getEntriesList();
-    } catch (StatusException e) {
-      throw RpcError.of(e).toFailure(context, snapshot.endpoint());
-    }
+    return ask(snapshot.endpoint(), timeout, stub -> stub.listHistory(request)).getEntriesList();
   }
 
   /**
@@ -91,21 +87,14 @@ public final class ClusterClient implements AutoCloseable {
     Endpoint leader = snapshot.leaderOf(gateway);
     List<Discrepancy> all = new ArrayList<>();
     String next = "";
-    try {
-      do {
-        ListDiscrepanciesResponse page =
-            stub(leader)
-                .listDiscrepancies(
-                    ListDiscrepanciesRequest.newBuilder()
-                        .setGateway(gateway)
-                        .setPageToken(next)
-                        .build());
-        all.addAll(page.getDiscrepanciesList());
-        next = page.getNextPageToken();
-      } while (!next.isEmpty() && all.size() < limit);
-    } catch (StatusException e) {
-      throw RpcError.of(e).toFailure(context, leader);
-    }
+    do {
+      var request =
+          ListDiscrepanciesRequest.newBuilder().setGateway(gateway).setPageToken(next).build();
+      ListDiscrepanciesResponse page =
+          ask(leader, timeout, stub -> stub.listDiscrepancies(request));
+      all.addAll(page.getDiscrepanciesList());
+      next = page.getNextPageToken();
+    } while (!next.isEmpty() && all.size() < limit);
     return all.subList(0, Math.min(limit, all.size()));
   }
 
@@ -116,14 +105,8 @@ public final class ClusterClient implements AutoCloseable {
    */
   public byte[] picture(ClusterSnapshot snapshot, String gateway, Optional<String> node) {
     Endpoint asked = nodeOrLeader(snapshot, gateway, node);
-    try {
-      return stub(asked)
-          .getPicture(GetPictureRequest.newBuilder().setGateway(gateway).build())
-          .getPng()
-          .toByteArray();
-    } catch (StatusException e) {
-      throw RpcError.of(e).toFailure(context, asked);
-    }
+    GetPictureRequest request = GetPictureRequest.newBuilder().setGateway(gateway).build();
+    return ask(asked, timeout, stub -> stub.getPicture(request)).getPng().toByteArray();
   }
 
   /** The windows of the gateway's program on that node, or on the leader. */
@@ -144,24 +127,15 @@ public final class ClusterClient implements AutoCloseable {
   /** Positions, open orders and executions, which the gateway's leader reads at IBKR. */
   public Holdings holdings(ClusterSnapshot snapshot, String gateway) {
     Endpoint leader = snapshot.leaderOf(gateway);
-    try {
-      return stub(leader, timeout.plus(READING_MAX))
-          .getHoldings(GetHoldingsRequest.newBuilder().setGateway(gateway).build());
-    } catch (StatusException e) {
-      throw RpcError.of(e).toFailure(context, leader);
-    }
+    GetHoldingsRequest request = GetHoldingsRequest.newBuilder().setGateway(gateway).build();
+    return ask(leader, timeout.plus(READING_MAX), stub -> stub.getHoldings(request));
   }
 
   /** Has the leader of a halted gateway cancel the open orders at IBKR. */
   public Cancellation cancelOrders(ClusterSnapshot snapshot, String gateway, String reason) {
     Endpoint leader = snapshot.leaderOf(gateway);
-    try {
-      return stub(leader, timeout.plus(CANCELLING_MAX))
-          .cancelOrders(
-              CancelOrdersRequest.newBuilder().setGateway(gateway).setReason(reason).build());
-    } catch (StatusException e) {
-      throw RpcError.of(e).toFailure(context, leader);
-    }
+    var request = CancelOrdersRequest.newBuilder().setGateway(gateway).setReason(reason).build();
+    return ask(leader, timeout.plus(CANCELLING_MAX), stub -> stub.cancelOrders(request));
   }
 
   /** Has the leader restart the gateway's program, or say what that would do. */
@@ -261,6 +235,18 @@ public final class ClusterClient implements AutoCloseable {
   @Override
   public void close() {
     connections.close();
+  }
+
+  private interface Question<T> {
+    T put(ControlPlaneGrpc.ControlPlaneBlockingV2Stub stub) throws StatusException;
+  }
+
+  private <T> T ask(Endpoint node, Duration limit, Question<T> question) {
+    try {
+      return question.put(stub(node, limit));
+    } catch (StatusException e) {
+      throw RpcError.of(e).toFailure(context, node);
+    }
   }
 
   private ControlPlaneGrpc.ControlPlaneBlockingV2Stub stub(Endpoint endpoint) {

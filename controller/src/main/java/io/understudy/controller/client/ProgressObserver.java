@@ -7,8 +7,10 @@ public interface ProgressObserver {
   void progressed(Progress progress);
 
   /** Nothing new; called several times a second. */
-  void stillRunning();
+  default void stillRunning() {}
 
   /** The login waits for a one-time code. Blocks until there is one. */
-  String oneTimeCode(Progress progress);
+  default String oneTimeCode(Progress progress) {
+    throw new IllegalStateException("only a login takes a one-time code");
+  }
 }

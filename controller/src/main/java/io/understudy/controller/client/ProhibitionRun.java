@@ -172,13 +172,14 @@ final class ProhibitionRun {
 
   private void start(Endpoint endpoint, Function<ProgressObserver, MutationOutcome> call) {
     running.add(endpoint);
+    ProgressObserver reporter = progress -> news.add(new Progressed(endpoint, progress));
     threads.add(
         Thread.ofPlatform()
             .name("ask-" + endpoint)
             .daemon()
             .start(() -> {
               try {
-                news.add(new Ended(endpoint, call.apply(new Reporter(endpoint))));
+                news.add(new Ended(endpoint, call.apply(reporter)));
               } catch (RuntimeException e) {
                 news.add(new Failed(endpoint, e));
               }
@@ -194,28 +195,6 @@ final class ProhibitionRun {
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Hands the progress of one call to the thread of the run. */
-  private final class Reporter implements ProgressObserver {
-    private final Endpoint endpoint;
-
-    Reporter(Endpoint endpoint) {
-      this.endpoint = endpoint;
-    }
-
-    @Override
-    public void progressed(Progress progress) {
-      news.add(new Progressed(endpoint, progress));
-    }
-
-    @Override
-    public void stillRunning() {}
-
-    @Override
-    public String oneTimeCode(Progress progress) {
-      throw new IllegalStateException("a prohibition takes no one-time code");
     }
   }
 }

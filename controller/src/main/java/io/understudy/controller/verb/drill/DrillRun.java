@@ -6,7 +6,6 @@ import io.understudy.controller.client.ClusterSnapshot;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.client.Mutation;
-import io.understudy.controller.client.ProgressObserver;
 import io.understudy.controller.client.Timeouts;
 import io.understudy.controller.drill.ClientView;
 import io.understudy.controller.drill.DrillWords;
@@ -23,7 +22,6 @@ import io.understudy.v1.DrillsGrpc;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.MeasureDrillRequest;
 import io.understudy.v1.MutationRequest;
-import io.understudy.v1.Progress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -194,7 +192,7 @@ final class DrillRun {
               client.snapshot(),
               mutation,
               new Timeouts(root.timeout(), root.timeout(), true),
-              new Quiet());
+              _ -> {});
       return Optional.of(measurement);
     } catch (Failure failure) {
       root.environment()
@@ -231,19 +229,5 @@ final class DrillRun {
 
   private Duration elapsed() {
     return Duration.ofNanos(System.nanoTime() - begun);
-  }
-
-  /** Ignores all progress. */
-  private static final class Quiet implements ProgressObserver {
-    @Override
-    public void progressed(Progress progress) {}
-
-    @Override
-    public void stillRunning() {}
-
-    @Override
-    public String oneTimeCode(Progress progress) {
-      throw new IllegalStateException("a measurement needs no one-time code");
-    }
   }
 }

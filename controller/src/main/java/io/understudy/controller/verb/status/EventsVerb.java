@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
 /** Shows events as lines, and new ones as they come. */
 @Command(name = "events", description = "Show the latest events, oldest first, one per line.")
 public final class EventsVerb implements Callable<Integer> {
-  private static final Duration SEARCH_PAUSE = Duration.ofSeconds(1);
   private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
   private static final int CATCH_UP = 200;
 
@@ -91,22 +90,8 @@ public final class EventsVerb implements Callable<Integer> {
       return Optional.empty();
     } catch (Failure lost) {
       root.environment().tell(lost.sentence());
-      return searched(client);
+      return reader.search(client, _ -> {});
     }
-  }
-
-  private Optional<ClusterSnapshot> searched(ClusterClient client) throws InterruptedException {
-    while (!reader.gone()) {
-      root.environment().pause().take(SEARCH_PAUSE);
-      try {
-        return Optional.of(client.snapshot());
-      } catch (Failure unreachable) {
-        if (unreachable.exitCode() != ExitCode.UNREACHABLE) {
-          throw unreachable;
-        }
-      }
-    }
-    return Optional.empty();
   }
 
   private void show(Printer printer, HistoryEntry entry) {

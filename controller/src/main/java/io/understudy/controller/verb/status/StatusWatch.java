@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
  * place. A node that goes away is replaced by another one; only the user ends it.
  */
 final class StatusWatch {
-  private static final Duration SEARCH_PAUSE = Duration.ofSeconds(1);
   private static final int EVENTS_SHOWN = 5;
   private static final String HOME = "\u001b[H";
   private static final String ERASE_LINE_END = "\u001b[K";
@@ -80,23 +79,8 @@ final class StatusWatch {
       return Optional.empty();
     } catch (Failure lost) {
       root.environment().tell(lost.sentence());
-      return searched();
+      return reader.search(client, root.environment()::tell);
     }
-  }
-
-  private Optional<ClusterSnapshot> searched() throws InterruptedException {
-    while (!reader.gone()) {
-      root.environment().pause().take(SEARCH_PAUSE);
-      try {
-        return Optional.of(client.snapshot());
-      } catch (Failure unreachable) {
-        if (unreachable.exitCode() != ExitCode.UNREACHABLE) {
-          throw unreachable;
-        }
-        root.environment().tell(unreachable.sentence());
-      }
-    }
-    return Optional.empty();
   }
 
   private void remember(HistoryEntry entry) {
