@@ -20,15 +20,9 @@ public final class DrillWords {
 
   /** As the command line takes it, for example {@code gateway-crash}. */
   public static String kind(DrillKind kind) {
-    return switch (kind) {
-      case DRILL_KIND_UNSPECIFIED, UNRECOGNIZED -> "unknown";
-      case DRILL_KIND_SWITCHOVER,
-          DRILL_KIND_CRASH,
-          DRILL_KIND_PARTITION,
-          DRILL_KIND_GATEWAY_CRASH,
-          DRILL_KIND_LOGIN_ONLY ->
-          kind.name().substring(KIND.length()).toLowerCase(Locale.ROOT).replace('_', '-');
-    };
+    return kinds().contains(kind)
+        ? kind.name().substring(KIND.length()).toLowerCase(Locale.ROOT).replace('_', '-')
+        : "unknown";
   }
 
   public static Optional<DrillKind> kindOf(String word) {
@@ -45,18 +39,9 @@ public final class DrillWords {
 
   /** For example {@code FALLING_BACK}. */
   public static String stage(DrillStage stage) {
-    return switch (stage) {
-      case DRILL_STAGE_UNSPECIFIED, UNRECOGNIZED -> "UNKNOWN";
-      case DRILL_STAGE_ACCEPTED,
-          DRILL_STAGE_FAULT,
-          DRILL_STAGE_RECOVERED,
-          DRILL_STAGE_FALLING_BACK,
-          DRILL_STAGE_ABORTING,
-          DRILL_STAGE_PASSED,
-          DRILL_STAGE_FAILED,
-          DRILL_STAGE_ABORTED ->
-          stage.name().substring(STAGE.length());
-    };
+    return stage == DrillStage.DRILL_STAGE_UNSPECIFIED || stage == DrillStage.UNRECOGNIZED
+        ? "UNKNOWN"
+        : stage.name().substring(STAGE.length());
   }
 
   /** Whether it has ended. */

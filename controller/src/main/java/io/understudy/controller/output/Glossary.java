@@ -2,6 +2,7 @@ package io.understudy.controller.output;
 
 import io.understudy.v1.Phase;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The terms that this program and the nodes use, for new users. */
 public final class Glossary {
@@ -56,17 +57,7 @@ public final class Glossary {
                   + " one no node takes over, and what a node reports is stale."));
 
   private static final List<Phase> PHASES =
-      List.of(
-          Phase.PHASE_STANDBY,
-          Phase.PHASE_CLAIMING,
-          Phase.PHASE_FENCING,
-          Phase.PHASE_LOGGING_IN,
-          Phase.PHASE_VERIFYING,
-          Phase.PHASE_RECONCILING,
-          Phase.PHASE_SERVING,
-          Phase.PHASE_CEDING,
-          Phase.PHASE_SELF_FENCING,
-          Phase.PHASE_NEEDS_OPERATOR);
+      Stream.of(Phase.values()).filter(PhaseWords::known).toList();
 
   private Glossary() {}
 

@@ -22,20 +22,11 @@ public final class PhaseWords {
 
   /** The name as in code, logs and documents. */
   public static String name(Phase phase) {
-    return switch (phase) {
-      case PHASE_UNSPECIFIED, UNRECOGNIZED -> "-";
-      case PHASE_STANDBY,
-          PHASE_CLAIMING,
-          PHASE_FENCING,
-          PHASE_LOGGING_IN,
-          PHASE_VERIFYING,
-          PHASE_RECONCILING,
-          PHASE_SERVING,
-          PHASE_CEDING,
-          PHASE_SELF_FENCING,
-          PHASE_NEEDS_OPERATOR ->
-          phase.name().substring("PHASE_".length());
-    };
+    return known(phase) ? phase.name().substring("PHASE_".length()) : "-";
+  }
+
+  static boolean known(Phase phase) {
+    return phase != Phase.PHASE_UNSPECIFIED && phase != Phase.UNRECOGNIZED;
   }
 
   /** Where the phase comes in a hand-over, from the former leader to the next one. */
