@@ -15,7 +15,6 @@ import java.util.function.Supplier;
  * began, for programs the drill as a JSON line. It stops when a question needs the screen.
  */
 public final class DrillLines {
-  private static final int WHO_WIDTH = 12;
 
   private final Canvas canvas;
   private final boolean json;
@@ -51,10 +50,10 @@ public final class DrillLines {
   }
 
   /** What a node does with the gateway; a standby's countdown is no change. */
-  public void cell(Cell cell) {
+  public void cell(String gateway, Cell cell) {
     String phase = PhaseWords.name(cell.getPhase());
     if (changed(cell.getNode(), phase + " " + cell.getEpoch())) {
-      say("node " + cell.getNode(), phase + ", " + cell.getWhy().getSentence());
+      say(gateway, phase + " on " + cell.getNode() + ", " + cell.getWhy().getSentence());
     }
   }
 
@@ -73,12 +72,8 @@ public final class DrillLines {
   }
 
   private void show(String who, String what) {
-    canvas.println(
-        String.format(Locale.ROOT, "%7.1f s", elapsed.get().toMillis() / 1000.0)
-            + "  "
-            + who
-            + " ".repeat(Math.max(1, WHO_WIDTH - who.length()))
-            + what);
+    double seconds = elapsed.get().toMillis() / 1000.0;
+    canvas.println(String.format(Locale.ROOT, "%s: %s  (at %.1f s)", who, what, seconds));
     canvas.stream().flush();
   }
 

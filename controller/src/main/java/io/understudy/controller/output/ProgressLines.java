@@ -6,17 +6,22 @@ import io.understudy.v1.Progress;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the progress of an operation on standard error: on a screen a line that is redrawn with the
- * time that the phase has taken so far, in a pipe a plain line for each change, for programs the
+ * time that the phase has taken so far, in a pipe a plain line for each step, for programs the
  * messages as JSON lines.
  */
 public final class ProgressLines {
   private static final String ERASE_LINE = "\r\u001b[K";
   private static final String SPINNER = "|/-\\";
+
+  /** Reasons that only lead from one step to the next. */
+  private static final Set<String> BETWEEN_STEPS =
+      Set.of("Accepted", "PermitAsked", "SwitchoverElsewhere");
 
   private final PrintStream stream;
   private final Mode mode;
@@ -24,6 +29,7 @@ public final class ProgressLines {
   private final LongSupplier nanos;
 
   private @Nullable Progress shown;
+  private String last = "";
   private long shownSince;
   private int turn;
 
@@ -50,19 +56,20 @@ public final class ProgressLines {
       stream.println(DocumentPrinter.line(progress.toBuilder().clearResult().build()));
       return;
     }
-    if (progress.hasResult() && progress.getReason().getSentence().isEmpty()) {
+    if (progress.hasResult()) {
       finish();
       return;
     }
-    boolean same = shown != null && text(shown).equals(text(progress));
-    if (same) {
+    // A node appends a step to its state, and reports the bare state again when the step ends.
+    if (last.startsWith(text(progress)) || BETWEEN_STEPS.contains(progress.getReason().getCode())) {
       return;
     }
     finish();
     shown = progress;
+    last = text(progress);
     shownSince = nanos.getAsLong();
     if (mode == Mode.PLAIN) {
-      stream.println(text(progress));
+      stream.println(last);
     } else {
       redraw();
     }
@@ -100,6 +107,13 @@ public final class ProgressLines {
             + (progress.hasPercent() ? " " + progress.getPercent() + " %" : "")
             + (progress.getReason().getSentence().isEmpty()
                 ? ""
-                : ", " + progress.getReason().getSentence()));
+                : ", " + clause(progress.getReason().getSentence())));
+  }
+
+  /** Drivers begin their steps with a capital. Names such as IBKR keep theirs. */
+  private static String clause(String sentence) {
+    return sentence.matches("(The|[A-Z][a-z]+ing) .*")
+        ? Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1)
+        : sentence;
   }
 }

@@ -184,9 +184,9 @@ public final class SetupVerb implements Callable<Integer> {
         return ExitCode.DONE.number();
       }
       packKeys(folder, gatewayOf(cluster));
-      step(1, "Making keys, certificates and services in " + folder.path());
+      step(1, "making keys, certificates and services in " + folder.path());
       quietly("cluster", "render", "-f", "" + folder.file(), "--out", "" + folder.bundles());
-      step(2, "Collecting the packages and IBKR's program");
+      step(2, "collecting the packages and IBKR's program");
       supplies.keepPackages(packages);
       download = supplies.program(gatewayOf(cluster).driver(), program);
     } finally {
@@ -196,9 +196,9 @@ public final class SetupVerb implements Callable<Integer> {
             List.of("chown", "-hR", "--", user + ":", folder.path().toString()));
       }
     }
-    step(3, "Installing; Debian's packages can take a few minutes");
+    step(3, "installing; Debian's packages can take a few minutes");
     install(user, folder, cluster, download);
-    step(4, "Waiting for the daemon, and running the doctor");
+    step(4, "waiting for the daemon, and running the doctor");
     // install.sh does not wait for the start. If it fails, the doctor says so.
     var _ = machine.programs().run(List.of("systemctl", "start", "understudyd.service"));
     boolean healthy = machine.programs().run(List.of("understudy", "cluster", "doctor")) == 0;
@@ -609,7 +609,7 @@ public final class SetupVerb implements Callable<Integer> {
   }
 
   private void step(int number, String what) {
-    root.environment().page().text("[%d/%d] %s".formatted(number, STEPS, what));
+    root.environment().page().text("setup: %s (%d of %d)".formatted(what, number, STEPS));
   }
 
   /** Without the verb's result, whose next step is that of an installation by hand. */

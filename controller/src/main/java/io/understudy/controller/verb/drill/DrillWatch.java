@@ -68,7 +68,7 @@ final class DrillWatch {
             failure.reason(),
             "The drill continues, but can no longer be watched from here: " + failure.sentence());
       }
-      lines.sayOnce("-", "no node answers at the moment: " + failure.sentence());
+      lines.sayOnce("the cluster", "no node answers at the moment: " + failure.sentence());
       return Optional.empty();
     }
   }
@@ -88,7 +88,7 @@ final class DrillWatch {
     last = snapshot;
     if (!snapshot.cluster().getStale()) {
       keepAnchor(snapshot.cluster(), asked, answered);
-      cells(snapshot.cluster()).forEach(lines::cell);
+      cells(snapshot.cluster()).forEach(cell -> lines.cell(gateway, cell));
     }
     return snapshot;
   }

@@ -306,6 +306,27 @@ final class MutationVerbsTest {
   }
 
   @Test
+  void progressShowsEachStepOnceAndEachRetry() {
+    Progress.Builder accepted = Clusters.progress(Phase.PHASE_SERVING, "accepted").toBuilder();
+    accepted.getReasonBuilder().setCode("Accepted");
+    leader()
+        .tell(
+            accepted.build(),
+            Clusters.progress(Phase.PHASE_SERVING, "serving; will hand over"),
+            Clusters.progress(Phase.PHASE_SERVING, "serving"),
+            Clusters.progress(Phase.PHASE_LOGGING_IN, "Submitting the code"),
+            Clusters.progress(Phase.PHASE_LOGGING_IN, "IBKR refused it"),
+            Clusters.progress(Phase.PHASE_LOGGING_IN, "Submitting the code"),
+            result());
+    assertThat(harness.run("failover", "-y", "-m", "drill").err().lines())
+        .containsExactly(
+            "live: SERVING on a, serving; will hand over",
+            "live: LOGGING_IN on a, submitting the code",
+            "live: LOGGING_IN on a, IBKR refused it",
+            "live: LOGGING_IN on a, submitting the code");
+  }
+
+  @Test
   void progressIsRedrawnOnAScreen() {
     leader().tell(Clusters.progress(Phase.PHASE_CEDING, "logging out"), result());
     harness.terminal.types("a");

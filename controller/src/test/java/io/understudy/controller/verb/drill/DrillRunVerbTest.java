@@ -114,8 +114,8 @@ final class DrillRunVerbTest {
     assertThat(run.err())
         .containsSubsequence(
             "FAULT, hands over to b", "RECOVERED, b serves", "FALLING_BACK, b serves", "PASSED, ")
-        .contains("client      the relay of a answers", "client      the relay of b answers")
-        .contains("node b      SERVING");
+        .contains("client: the relay of a answers", "client: the relay of b answers")
+        .contains("live: SERVING on b");
     assertThat(run.out()).startsWith("Drill passed (live): ").contains("by the client on ");
     DrillMeasurement measurement = drillsA.measured.getFirst().getMeasurement();
     assertThat(measurement.getDoubled()).isZero();
