@@ -40,6 +40,9 @@ public final class Demo implements Callable<Integer> {
   @Option(names = "--json", description = "Print the figures as one last line of JSON.")
   private boolean json;
 
+  @Option(names = "--verbose", description = "Also print progress, whole statuses and all times.")
+  private boolean verbose;
+
   @Option(
       names = "--driver",
       paramLabel = "DRIVER",
@@ -56,7 +59,7 @@ public final class Demo implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Narrator narrator = new Narrator(out);
+    Narrator narrator = new Narrator(out, verbose);
     if (paper) {
       return LoopbackRun.of(out, this::keepOnPaper);
     }
@@ -94,18 +97,20 @@ public final class Demo implements Callable<Integer> {
 
   private static void introduce(Narrator narrator, LabCluster cluster, Duration duration) {
     narrator.say(
-        "Three ZooKeeper servers, a simulated broker and two nodes run on loopback, all with mutual TLS (started in %s):"
+        "Three ZooKeeper servers, a simulated broker and two nodes run on loopback, all with mutual TLS (started in %s)."
             .formatted(Narrator.seconds(duration)));
     for (LabNode node : cluster.nodes()) {
-      narrator.say(
-          "  node %s  pid %-7d api %s  relay %s  health http://%s/health  page https://%s/"
-              .formatted(
-                  node.id(),
-                  node.daemon().pid(),
-                  node.endpoints().apiAddress(),
-                  node.endpoints().relayAddress(),
-                  node.endpoints().httpAddress(),
-                  node.endpoints().pageAddress()));
+      narrator
+          .details()
+          .say(
+              "  node %s  pid %-7d api %s  relay %s  health http://%s/health  page https://%s/"
+                  .formatted(
+                      node.id(),
+                      node.daemon().pid(),
+                      node.endpoints().apiAddress(),
+                      node.endpoints().relayAddress(),
+                      node.endpoints().httpAddress(),
+                      node.endpoints().pageAddress()));
     }
   }
 
@@ -121,10 +126,15 @@ public final class Demo implements Callable<Integer> {
     out.println("  " + cluster.commandLine().program() + " status --watch");
     for (LabNode node : cluster.nodes()) {
       out.println(
-          "The status page of " + node.id() + ": https://" + node.endpoints().pageAddress());
+          "Node %s has pid %d, its relay at %s, and its status page at https://%s"
+              .formatted(
+                  node.id(),
+                  node.daemon().pid(),
+                  node.endpoints().relayAddress(),
+                  node.endpoints().pageAddress()));
     }
     out.println(
-        "  Its certificate is of the demo's own authority, so the browser warns. It asks for the"
+        "  The page's certificate is of the demo's own authority, so the browser warns. It asks for the"
             + " token in "
             + cluster.viewerTokenFile());
     out.println("Stop it with Ctrl-C here, or with: kill " + ProcessHandle.current().pid());

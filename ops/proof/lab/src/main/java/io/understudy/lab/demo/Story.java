@@ -155,10 +155,11 @@ final class Story implements AutoCloseable {
             .filter(line -> line.contains("FillsExplained"))
             .findFirst()
             .orElseThrow(() -> new LabException("The history does not record the fill"));
-    narrator.say("The fill explained the difference, so no command was needed. The history says:");
-    narrator.say("  " + entry.strip());
+    narrator.say(
+        "The fill explained the difference, so no command was needed. The history records it.");
+    narrator.details().say("  " + entry.strip());
     book(BOUGHT_SHARES);
-    narrator.say("The engine books the fill.");
+    narrator.details().say("The engine books the fill.");
   }
 
   private void book(int change) {
@@ -182,7 +183,7 @@ final class Story implements AutoCloseable {
             Waiting.PATIENCE,
             "The return of node " + fallen.id() + " as a standby that is ready",
             view -> view.serves(leader.id()) && view.standsBy(fallen.id()));
-    var _ = operator.status(0);
+    var _ = new Operator(cluster.commandLine(), narrator.details()).status(0);
   }
 
   private TakeoverFigures switchBack(LabNode from, LabNode to) {
@@ -231,7 +232,7 @@ final class Story implements AutoCloseable {
             Waiting.PATIENCE, "The end of the refusal", view -> view.serves(leader.id()));
     narrator.say("Orders pass again.");
     book(-SOLD_SHARES);
-    narrator.say("The engine books the sale.");
+    narrator.details().say("The engine books the sale.");
   }
 
   private void halt(LabNode leader) {
@@ -262,9 +263,10 @@ final class Story implements AutoCloseable {
         .path("violationsByPromise")
         .properties()
         .forEach(entry ->
-            narrator.say(
-                "%-16s %d violations".formatted(entry.getKey(), entry.getValue().asInt())));
-    narrator.say("%d logins".formatted(logins));
+            narrator
+                .details()
+                .say("%-16s %d violations".formatted(entry.getKey(), entry.getValue().asInt())));
+    narrator.say("%d logins, and %d violations of its rules.".formatted(logins, violations));
     if (violations != 0) {
       throw new LabException(
           "The broker counted " + violations + " violations: " + report.path("violationList"));
@@ -278,7 +280,7 @@ final class Story implements AutoCloseable {
 
   private void explain(String before, String after, TakeoverFigures figures) {
     narrator.say(
-        "%s %s %s, of which %s waiting for the next time step:"
+        "%s %s %s, of which %s waiting for the next time step."
             .formatted(
                 before,
                 Narrator.seconds(figures.total()),
@@ -288,7 +290,8 @@ final class Story implements AutoCloseable {
     figures
         .phases()
         .forEach((name, duration) ->
-            narrator.say(
-                "  %-10s %8s".formatted(name.replace('_', ' '), Narrator.seconds(duration))));
+            narrator
+                .details()
+                .say("  %-10s %8s".formatted(name.replace('_', ' '), Narrator.seconds(duration))));
   }
 }

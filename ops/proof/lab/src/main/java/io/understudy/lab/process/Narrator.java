@@ -5,14 +5,30 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Prints the story on the terminal: what happens, the commands as typed, and what they printed. */
 public final class Narrator {
+  /** A command's progress, blank lines, and indented lines other than advice. */
+  private static final Pattern DETAIL = Pattern.compile("\\S+: [A-Z_]+ on .*| ++(?!- ).*|");
+
   private final PrintStream out;
+  private final boolean verbose;
   private int chapter;
 
   public Narrator(PrintStream out) {
+    this(out, true);
+  }
+
+  /** Unless it is verbose, it shows only the results of commands, and no details. */
+  public Narrator(PrintStream out, boolean verbose) {
     this.out = out;
+    this.verbose = verbose;
+  }
+
+  /** The narrator of what the story can do without. */
+  public Narrator details() {
+    return verbose ? this : silent();
   }
 
   /** For programs that only need what the story does. */
@@ -38,7 +54,10 @@ public final class Narrator {
 
   public void command(CommandLine.Ran ran) {
     out.println("$ " + ran.shown());
-    ran.output().lines().forEach(line -> out.println("  " + line));
+    ran.output()
+        .lines()
+        .filter(line -> verbose || !DETAIL.matcher(line).matches())
+        .forEach(line -> out.println("  " + line));
     if (ran.exitCode() != 0) {
       out.println("  [exit status " + ran.exitCode() + "]");
     }
