@@ -123,6 +123,9 @@ final class Cluster {
             .map(cell -> plan.engines() ? Engines.declared(world, cell, first) : cell)
             .map(cell ->
                 cell.withDrains(plan.gateRules())
+                    .withReadsInComparison(
+                        plan.gateRules()
+                            && cell.comparisons().onDifference() == OnDifference.REFUSE_ORDERS)
                     .withAsksSuccessor(plan.gateRules() && watching)
                     .withReadsInHalt(plan.gateRules() && plan.seed() % 3 != 0))
             .collect(ImmutableList.toImmutableList());

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * GateAfterReconcile, by what is true and not by what a report says: a gate opens only if both
  * sides agree, or if fills of API orders explain the difference and the settings allow that. An
  * unexplained difference after an outage of IBKR shuts it. With {@code refuse-orders} all this
- * holds for orders, and reads need only a comparison. With {@code alert}, so do orders.
+ * holds for orders, and reads need only a comparison, or with REST nothing. With {@code alert},
+ * orders need only a comparison.
  */
 final class PositionJudge {
   /** The pause after a comparison that had just failed. */
@@ -125,6 +126,9 @@ final class PositionJudge {
   void passes(Daemon daemon, Edges.Cell cell, Epoch epoch) {
     Notes notes = cell.notes;
     long thawedAt = daemon.machine().thawedAt;
+    if (cell.readsOnly && cluster.cell(cell.gateway).readsInComparison()) {
+      return;
+    }
     if (daemon.refusesOrders(cell.gateway)) {
       if (policy(cell) != OnDifference.REFUSE_ORDERS
           || notes.differed.filter(epoch::equals).isEmpty()) {

@@ -153,7 +153,7 @@ public class CellMemory extends CellFacts {
     return gate instanceof CellState.Shut;
   }
 
-  /** Not while a halt lets programs only read. */
+  /** Not while the relay is open for reads alone. */
   public boolean gateOpen() {
     return (gate instanceof CellState.Open && !gate.readsOnly()) || gateDrains();
   }

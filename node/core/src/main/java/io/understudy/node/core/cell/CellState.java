@@ -150,7 +150,7 @@ public record CellState(
   /** The relay as ordered: shut, open under an epoch, or a change in flight. */
   @Immutable
   public sealed interface Gate {
-    /** Whether the relay was opened during a halt, so that no order passes. */
+    /** Whether the relay was opened in a halt or before a verdict, so that no order passes. */
     default boolean readsOnly() {
       return false;
     }

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param relay host:port where other nodes reach its relay; empty if they cannot
  * @param engine empty if none is declared
  * @param readsInHalt whether programs may read during a halt
+ * @param readsInComparison whether programs may read while the first comparison of a session runs
  * @param drains whether a switchover waits for the orders that are under way. A daemon always does;
  *     journals of earlier versions replay without it
  * @param asksSuccessor whether a planned handover needs the successor's answer; likewise
@@ -44,6 +45,7 @@ public record CellSettings(
     ComparisonSettings comparisons,
     Optional<EngineSettings> engine,
     boolean readsInHalt,
+    boolean readsInComparison,
     boolean drains,
     boolean asksSuccessor)
     implements CellSettingsBuilder.With {
@@ -74,6 +76,7 @@ public record CellSettings(
         ComparisonSettings.DEFAULT,
         Optional.empty(),
         /* readsInHalt= */ false,
+        /* readsInComparison= */ false,
         /* drains= */ false,
         /* asksSuccessor= */ false);
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param readsClientAddress whether a node that passes a client on may name the client's address;
  *     an older relay would take that for the client's first bytes
  * @param refusesOrders whether programs can only read while its gate is open
- * @param readsInHalt whether programs can read although a halt keeps its gate shut
+ * @param readsInHalt whether programs can read although a halt or a comparison keeps its gate shut
  * @param use empty from a version that does not report it
  */
 @Immutable

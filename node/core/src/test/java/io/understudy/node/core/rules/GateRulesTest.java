@@ -90,6 +90,28 @@ final class GateRulesTest {
   }
 
   @Test
+  void programsReadDuringTheComparisonAndTheEngineWaitsForTheVerdict() throws DriverException {
+    EngineSettings engine =
+        new EngineSettings(
+            Duration.ofSeconds(10), /* restartAfterReset= */ true, 1, Optional.empty());
+    OneNode node =
+        OneNode.begunWith(
+            ensemble, cell -> cell.withReadsInComparison(true).withEngine(Optional.of(engine)));
+    node.reconciles();
+    node.relayIsSlow();
+    node.waits(Duration.ofSeconds(2));
+
+    assertThat(node.record().relay().readsInHalt()).isTrue();
+    assertThat(node.record().gateOpen()).isFalse();
+    assertThat(node.asks(Effect.StartEngine.class)).isFalse();
+
+    node.compares();
+    assertThat(node.asks(Effect.ShutRelay.class)).isFalse();
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.asks(Effect.StartEngine.class)).isTrue();
+  }
+
+  @Test
   void aSwitchoverGoesOnWhenNoOrderIsUnderWay() throws DriverException {
     OneNode node = draining();
     node.ends(Effect.DrainRelay.class);

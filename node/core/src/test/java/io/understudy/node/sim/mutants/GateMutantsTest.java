@@ -7,7 +7,7 @@ import io.understudy.testing.ComputeTier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A halt that lets programs read passes no order, and a switchover waits for orders. */
+/** A relay that is open for reads passes no order, and a switchover waits for orders. */
 @ComputeTier
 final class GateMutantsTest {
   private static final String GATE = "core/rules/phases/GateRules.java";
@@ -19,15 +19,15 @@ final class GateMutantsTest {
             Promise.STOP_MEANS_STOP,
             1,
             GATE,
-            "cell.gateway(), epoch, readsOnly)",
-            "cell.gateway(), epoch, false)"),
+            "halted || comparing",
+            "comparing"),
         new Mutant(
             "a halt leaves the relay as it is",
             Promise.STOP_MEANS_STOP,
             5,
             GATE,
-            "&& (cell.gateShut() || cell.gate().readsOnly())",
-            ""),
+            "cell.gateShut() || cell.gate().readsOnly()",
+            "true"),
         new Mutant(
             "programs read in a halt although it should shut the relay",
             Promise.STOP_MEANS_STOP,
@@ -40,8 +40,22 @@ final class GateMutantsTest {
             Promise.LIVENESS,
             46,
             GATE,
-            "open.readsOnly() && !halted",
+            "open.readsOnly() && !readsOnly",
             "false"),
+        new Mutant(
+            "the relay that opens during a comparison passes orders",
+            Promise.GATE_AFTER_RECONCILE,
+            3,
+            GATE,
+            "halted || comparing",
+            "halted"),
+        new Mutant(
+            "programs read before the verdict although a difference should shut the relay",
+            Promise.GATE_AFTER_RECONCILE,
+            1,
+            GATE,
+            "&& cell.settings.readsInComparison()",
+            ""),
         new Mutant(
             "a switchover does not wait for orders",
             Promise.NO_SILENT_LOSS,

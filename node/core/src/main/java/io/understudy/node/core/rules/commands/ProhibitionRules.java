@@ -226,7 +226,7 @@ public final class ProhibitionRules {
 
   private static boolean obeys(CellPass cell, Prohibition.Kind kind) {
     return switch (kind) {
-      case HALT -> cell.gateShut() || cell.gate().readsOnly();
+      case HALT -> cell.gateShut() || (cell.gate().readsOnly() && cell.settings.readsInHalt());
       case LOGOUT -> cell.gateShut() && cell.harmless();
       case PAUSE -> true;
     };

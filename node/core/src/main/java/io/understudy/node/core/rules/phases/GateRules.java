@@ -18,7 +18,8 @@ import java.time.Duration;
  * positions were reconciled in this epoch, with the lease running, the session not known to be
  * lost, no trading halt, and a program that is read-only exactly if that is declared. While the
  * cell refuses orders, the open relay passes only reads. A halt always shuts the relay; if programs
- * may read in it, the relay then opens again for that alone.
+ * may read in it, the relay then opens again for that alone. It may also open for reads alone while
+ * the cell compares, so that programs catch up meanwhile.
  */
 public final class GateRules {
   private static final Duration OPEN_AGAIN = Duration.ofSeconds(1);
@@ -27,9 +28,14 @@ public final class GateRules {
 
   public static void apply(CellPass cell) {
     boolean halted = cell.directives().tradingHalted();
+    boolean comparing =
+        cell.phase() == Phase.RECONCILING
+            && cell.settings.readsInComparison()
+            && holdsNoOrder(cell);
+    boolean readsOnly = halted || comparing;
     boolean wanted =
         !cell.status().settings().objects()
-            && cell.phase() == Phase.SERVING
+            && (cell.phase() == Phase.SERVING || comparing)
             && cell.mayKeepSession()
             && (!halted || mayRead(cell))
             && notKnownToBeLost(cell)
@@ -37,7 +43,7 @@ public final class GateRules {
     switch (cell.gate()) {
       case CellState.Shut shut -> {
         if (wanted && cell.due(shut.openAgainAt())) {
-          open(cell, halted);
+          open(cell, readsOnly);
         }
       }
       case CellState.Opening opening -> {
@@ -51,13 +57,15 @@ public final class GateRules {
                   : new CellState.Shut(cell.now.monotonic().plus(OPEN_AGAIN)));
           if (!open) {
             cell.explain(ReasonCode.RELAY_FAILED, cell.failure(opening.effect()));
+          } else if (opening.readsOnly() != readsOnly) {
+            cell.wakeIn(Duration.ZERO);
           }
         }
       }
       case CellState.Open open -> {
         if (!wanted || !open.epoch().equals(cell.epoch())) {
           shut(cell);
-        } else if (open.readsOnly() && !halted) {
+        } else if (open.readsOnly() && !readsOnly) {
           open(cell, false);
         }
       }
@@ -76,9 +84,16 @@ public final class GateRules {
     }
   }
 
-  /** Not through a relay that was opened for orders: those that wait in it must be dropped. */
   private static boolean mayRead(CellPass cell) {
-    return cell.settings.readsInHalt() && (cell.gateShut() || cell.gate().readsOnly());
+    return cell.settings.readsInHalt() && holdsNoOrder(cell);
+  }
+
+  /**
+   * Programs never read through a relay that was opened for orders: those that wait in it must be
+   * dropped.
+   */
+  private static boolean holdsNoOrder(CellPass cell) {
+    return cell.gateShut() || cell.gate().readsOnly();
   }
 
   private static void open(CellPass cell, boolean readsOnly) {
