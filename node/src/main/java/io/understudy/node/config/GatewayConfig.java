@@ -14,6 +14,7 @@ import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.CellSettings.CompetingPolicy;
 import io.understudy.node.core.ports.ComparisonSettings;
 import io.understudy.settings.gateway.Dialect;
+import io.understudy.settings.gateway.DifferencePolicy;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.ExplainedPolicy;
 import io.understudy.settings.gateway.GatewayKeys;
@@ -127,6 +128,9 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
                 .build(),
             drill())
         .withReadsInHalt(get(GatewayKeys.ON_HALT) == HaltPolicy.REFUSE_ORDERS)
+        .withReadsInComparison(
+            !driver().speaksTws()
+                && get(GatewayKeys.ON_DIFFERENCE) == DifferencePolicy.REFUSE_ORDERS)
         .withDrains(true)
         .withAsksSuccessor(true)
         .withComparisons(

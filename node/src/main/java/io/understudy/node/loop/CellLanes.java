@@ -86,7 +86,7 @@ final class CellLanes implements AutoCloseable {
   private final RefusalWatch refusals;
   private final UseWatch use;
 
-  /** Whether trading programs may be connected. */
+  /** Whether orders may be passing. */
   private volatile boolean relayOpened;
 
   /** Where the relay was last told to lead, on a standby. Of the loop's thread. */
@@ -466,7 +466,7 @@ final class CellLanes implements AutoCloseable {
   }
 
   void openRelay(Effect.OpenRelay open) {
-    relayOpened = true;
+    relayOpened = !open.readsOnly();
     // An opening that fails has shut what was there before.
     routeForgotten = true;
     relay.finish(

@@ -78,6 +78,7 @@ final class Comparer {
   /** Without the books: two readings together may need more memory than there is. */
   private record FirstTry(
       Held held,
+      Instant readAt,
       long digest,
       Instant since,
       ReconciliationReport report,
@@ -212,17 +213,17 @@ final class Comparer {
    * they include every fill in these. Then the source is read again: the engine may have been
    * writing.
    *
-   * @param fillsLag waited for at once, since the Web API gives that list only once in five seconds
+   * @param fillsLag positive in a reading that follows one with rivals. Its list must be whole
    */
   private Assessment compared(
       Effect.ComparePositions compare, PositionSource source, WaitPolicy policy, Duration fillsLag)
       throws DriverException {
-    FirstTry first = firstTry(compare, source, policy);
+    FirstTry first = firstTry(compare, source, policy, fillsLag.isPositive());
     if (first.clean().isPresent()) {
       return first.clean().orElseThrow();
     }
     requireWanted(policy);
-    waitOut(fillsLag, policy);
+
     BooleanSupplier forFills = policy.forFills().get();
     BooleanSupplier mayWait =
         compare.leniency() == Leniency.NONE
@@ -238,13 +239,14 @@ final class Comparer {
     KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
     Instant readAt = wall.instant();
     Assessment found = assessed(compare, books, first.held(), listed);
-    Instant newest = books.version().digest() == first.digest() ? first.held().until() : readAt;
-    Instant whole = newest.plus(found.fillsLag());
-    // The list dates from between these moments. It must surely be whole to make a difference.
-    if (found.fillsLag().isZero() || !whole.isAfter(found.report().clean() ? readAt : askedAt)) {
+    Instant newest = books.version().digest() == first.digest() ? first.readAt() : readAt;
+    Instant whole =
+        found.fillsLag().isZero() ? first.readAt().plus(fillsLag) : newest.plus(found.fillsLag());
+    Duration lag = Comparators.max(fillsLag, found.fillsLag());
+    if (lag.isZero() || !whole.isAfter(askedAt.plus(listed.executions().delay()))) {
       return trusted(compare, found, books);
     }
-    waitOut(Comparators.min(Duration.between(readAt, whole), found.fillsLag()), policy);
+    waitOut(Comparators.min(Duration.between(readAt, whole), lag), policy);
     Listed later = executions(since, forFills);
     if (!later.failure().isEmpty()) {
       throw DriverException.transientError(later.failure());
@@ -278,17 +280,24 @@ final class Comparer {
     }
   }
 
+  /**
+   * @param again whether the source has just been read. The books then come last, since programs
+   *     book the fills of the same list meanwhile
+   */
   private FirstTry firstTry(
-      Effect.ComparePositions compare, PositionSource source, WaitPolicy policy)
+      Effect.ComparePositions compare, PositionSource source, WaitPolicy policy, boolean again)
       throws DriverException {
-    KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
+    KnownBooks.Newest early = again ? null : cell.books().newest(source, compare.epoch());
     requireWanted(policy);
     Instant at = wall.instant();
     ImmutableList<Position> positions = cell.account().positions(policy.forHoldings());
+    Instant until = wall.instant();
+    KnownBooks.Newest books = early == null ? cell.books().newest(source, compare.epoch()) : early;
+    Instant readAt = wall.instant();
     Held held =
         new Held(
             at,
-            wall.instant(),
+            until,
             positions,
             compare.strict() && books.expected().openOrders().isPresent()
                 ? Optional.of(cell.account().orders(ImmutableSet.of(), policy.forHoldings()))
@@ -301,6 +310,7 @@ final class Comparer {
             : found.report().clean();
     return new FirstTry(
         held,
+        readAt,
         books.version().digest(),
         Fills.since(books.version().asOf(), at, reach(compare, books)),
         found.report(),

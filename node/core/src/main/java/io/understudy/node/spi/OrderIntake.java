@@ -45,8 +45,8 @@ public interface OrderIntake {
     void close();
   }
 
-  /** Whether the relay was last opened for reads alone, because of a halt. */
-  default boolean halted() {
+  /** Whether the relay was last opened for reads alone: in a halt, or until a verdict. */
+  default boolean readsOnly() {
     return false;
   }
 

@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableSet;
 @FunctionalInterface
 public interface RelayedOrderStore {
   /** The oldest are forgotten beyond this. */
-  int NUMBERS_MAX = 4_000;
+  int NUMBERS_MAX = 7_000;
 
   /** Adds these, which may be none, and returns all that it has, oldest first. */
   ImmutableSet<Long> add(ImmutableSet<Long> numbers) throws DriverException;

@@ -19,8 +19,8 @@ public interface TradingRelay extends AutoCloseable {
   void open(Epoch epoch) throws DriverException;
 
   /**
-   * The same for a halt: it resets all connections, and then refuses orders until the next {@link
-   * #open}, which keeps the connections.
+   * The same for a halt or a comparison: it resets all connections, and then refuses orders until
+   * the next {@link #open}, which keeps the connections.
    */
   void openForReads(Epoch epoch) throws DriverException;
 
@@ -59,7 +59,10 @@ public interface TradingRelay extends AutoCloseable {
    */
   long servingOpening();
 
-  /** Whether programs may only read, because of a halt or by {@link LeaseGuard#refusesOrders}. */
+  /**
+   * Whether programs may only read, after {@link #openForReads} or by {@link
+   * LeaseGuard#refusesOrders}.
+   */
   boolean refusesOrders();
 
   /** Whether its port is open, wherever it leads. Waits for an attempt to open it. */

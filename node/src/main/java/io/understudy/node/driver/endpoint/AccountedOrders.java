@@ -53,7 +53,7 @@ record AccountedOrders(Endpoint.Gate gate, RequestStage next) implements Request
       return caller.refusal().or(() -> ReadsOnly.reason(gate)).orElse(Undelivered.REJECTED);
     }
 
-    if (!caller.isAdmitted()) {
+    if (!caller.isAdmitted() || caller.cameBeforeVerdict()) {
       return Undelivered.GATE_SHUT;
     }
     return caller.isWaiting() || OrderPages.cancels(request)

@@ -50,6 +50,13 @@ public record Caller(
     return waiting.getAsBoolean();
   }
 
+  /**
+   * Whether the request came while programs could only read, because the node compared positions.
+   */
+  boolean cameBeforeVerdict() {
+    return refusal.equals(Optional.of(Undelivered.GATE_SHUT));
+  }
+
   /** Whether it is worth waiting any longer. */
   public boolean isWanted() {
     return isAdmitted() && isWaiting();

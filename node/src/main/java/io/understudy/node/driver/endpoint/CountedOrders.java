@@ -42,11 +42,13 @@ final class CountedOrders implements RequestStage {
 
   @Override
   public Response send(Request request, Caller caller) {
-    Response response = next.send(request, caller);
+
     Optional<Placement> placement =
         OrderPages.placedAccount(request)
             .map(account -> Placement.of(account, request.body()))
             .or(() -> OrderPages.answeredQuestion(request).map(questions::get));
+    placement.map(Placement::children).ifPresent(relayed::add);
+    Response response = next.send(request, caller);
     if (placement.isPresent()) {
       count(placement.get(), OrderAnswer.of(response));
     } else if (request.method().equals("GET")
@@ -96,6 +98,7 @@ final class CountedOrders implements RequestStage {
         new OrderList(OrderPages.parameter(request, "accountId"), filtered, response.json());
     if (list.rows().isArray()) {
       tally.add(list);
+      relayed.learn(list.rows());
       reader.accept(list);
     }
   }

@@ -176,9 +176,9 @@ public final class Endpoint implements AutoCloseable {
     }
   }
 
-  /** Whether the gate is open. */
+  /** Whether the gate is open, or only a halt keeps it shut while programs read. */
   public boolean isServing() {
-    return gate.opening() != 0;
+    return gate.opening() != 0 && (!gate.intake().readsOnly() || gate.haltRefuses());
   }
 
   /** Whether trading programs have sent requests to IBKR within the last minute. */

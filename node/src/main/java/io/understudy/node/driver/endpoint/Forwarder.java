@@ -82,7 +82,9 @@ final class Forwarder {
       return stranger;
     }
     Optional<Upstream> present = upstream.get();
-    return present.isPresent() && caller.isAdmitted()
+    return present.isPresent()
+            && caller.isAdmitted()
+            && !(isProbe(request) && caller.cameBeforeVerdict())
         ? present.get().intercept(request)
         : Optional.of(Response.notServing());
   }

@@ -32,6 +32,9 @@ final class OrderBook {
   /** An empty list that IBKR does not mark as loaded counts this long after the first one. */
   private static final Duration LOADING = Duration.ofSeconds(20);
 
+  /** Each reader of a shared list adds it. Within this time, IBKR cannot have given another. */
+  private static final Duration SAME_ANSWER = Duration.ofSeconds(4);
+
   /** An older status is not told to a program, unless it is final. */
   static final Duration STATUS_LIFETIME = Duration.ofSeconds(30);
 
@@ -77,7 +80,7 @@ final class OrderBook {
   private long session;
   private Instant sessionSince;
   private Optional<Instant> firstList = Optional.empty();
-  private boolean executionsAsked;
+  private Optional<Instant> firstExecutions = Optional.empty();
 
   /**
    * @param clock never goes back
@@ -102,21 +105,24 @@ final class OrderBook {
     login = afterLogin ? session : login;
     sessionSince = clock.instant();
     firstList = Optional.empty();
-    executionsAsked = false;
+    firstExecutions = Optional.empty();
   }
 
   synchronized long mark() {
     return ++marks;
   }
 
-  /** Whether any list of orders was read in this session. */
-  synchronized boolean hasSeenList() {
-    return firstList.isPresent();
+  synchronized long login() {
+    return login;
   }
 
-  /** Likewise a list of executions. */
+  synchronized long session() {
+    return session;
+  }
+
+  /** Whether any list of executions was read in this session. */
   synchronized boolean hasSeenExecutions() {
-    return executionsAsked;
+    return firstExecutions.isPresent();
   }
 
   synchronized Optional<Fate> fate(Id id) {
@@ -233,10 +239,11 @@ final class OrderBook {
     }
     sums.forEach((id, sum) -> note(id, sum, ages.getOrDefault(id, Duration.ZERO)));
     boolean assigned = sums.keySet().stream().noneMatch(id -> id.account().isEmpty());
-    if (assigned && (executionsAsked || !rows.isEmpty()) && isPast(sessionSince, SETTLING)) {
+    boolean askedBefore = firstExecutions.filter(at -> isPast(at, SAME_ANSWER)).isPresent();
+    if (assigned && (askedBefore || !rows.isEmpty()) && isPast(sessionSince, SETTLING)) {
       executionsListed = mark();
     }
-    executionsAsked = true;
+    firstExecutions = firstExecutions.or(() -> Optional.of(clock.instant()));
   }
 
   /** Empty for the -1 that stands in the place of a number. */

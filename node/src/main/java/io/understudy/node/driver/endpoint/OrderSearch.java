@@ -2,6 +2,7 @@ package io.understudy.node.driver.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.node.driver.rest.ExecutionList;
+import io.understudy.node.driver.rest.ListRequest;
 import io.understudy.node.program.Countdown;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,15 +64,13 @@ final class OrderSearch {
     readings.clear();
   }
 
-  /** IBKR loads the lists when they are first asked for, so ask before an order needs them. */
-  void warmUp(Caller daemon) {
-    if (!book.hasSeenExecutions()) {
-      readExecutions("", daemon);
-    }
-    if (!book.hasSeenList()) {
-      var _ =
-          next.send(
-              Request.of("GET", OrderPages.LIST), daemon.waitingWhile(() -> !book.hasSeenList()));
+  /** Takes the executions that a trading program has read, while the book lacks them. */
+  void readAlong(Request request, Response response) {
+    int days = ListRequest.days(request.target());
+    if (days >= ExecutionList.DAYS_MIN
+        && request.target().equals(ExecutionList.target(days))
+        && !book.areExecutionsRead(book.session())) {
+      add("", response);
     }
   }
 
@@ -137,7 +136,7 @@ final class OrderSearch {
         readOrders(account, forOrders);
       }
       if (mayAsk.getAsBoolean() && !book.areExecutionsRead(reading.mark)) {
-        readExecutions(account, new Caller(caller.gate(), mayAsk));
+        add(account, next.send(Request.of("GET", EXECUTIONS), new Caller(caller.gate(), mayAsk)));
       }
     } while (isNeeded.getAsBoolean()
         && Countdown.of(PAUSE).pause(PAUSE)
@@ -153,8 +152,7 @@ final class OrderSearch {
     var _ = next.send(Request.of("GET", OrderPages.LIST + "?accountId=" + account), caller);
   }
 
-  private void readExecutions(String account, Caller caller) {
-    Response response = next.send(Request.of("GET", EXECUTIONS), caller);
+  private void add(String account, Response response) {
     synchronized (parsing) {
       JsonNode rows = response.json();
       if (response.ok() && rows.isArray()) {

@@ -3,9 +3,11 @@ package io.understudy.node.driver.endpoint;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.rest.ListRequest;
 import io.understudy.node.driver.rest.Turn;
 import io.understudy.node.driver.rest.WaitingRequests;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Keeps the requests of trading programs within IBKR's limits. */
@@ -52,15 +54,22 @@ final class Pacing implements RequestStage {
   }
 
   private Response sendInTurn(Request request, Caller caller, Runnable beforeSending) {
-    Turn turn = limits.await(gateway, request.method(), request.page(), () -> !caller.isWanted());
+    // A browser needs the headers that answer its own Origin.
+    Optional<ListRequest> list =
+        Optional.of(new ListRequest(request.target(), caller.outlet().isEmpty(), beforeSending))
+            .filter(_ -> request.method().equals("GET") && request.header("Origin").isEmpty());
+    Turn turn =
+        limits.await(gateway, request.method(), request.page(), list, () -> !caller.isWanted());
     return switch (turn) {
       case Turn.Refused _ when !caller.isAdmitted() -> Response.notServing();
       case Turn.Refused refused -> refusal(refused.failure().sentence(), refused.retryAfter());
+      case Turn.Shared shared -> Response.shared(shared.text());
       case Turn.Granted granted -> {
         try (granted) {
           beforeSending.run();
           Response response = next.send(request, caller);
           if (response.isFromIbkr()) {
+            granted.share(() -> response.ok() ? response.text() : "");
             granted.answered(response.status(), () -> isQuestion(response));
           }
           yield response;

@@ -11,8 +11,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.understudy.node.driver.rest.RelayedOrders;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -21,12 +23,19 @@ import java.util.Optional;
  * The orders of one request, as far as they can be recognised again.
  *
  * @param named those with an id of their own
+ * @param children the {@link RelayedOrders#placeholder}s of those that follow their parent without
+ *     an id
  * @param size how many orders the request has
  * @param allNamed whether every order has an id, apart from the children of a bracket
  * @param digest of the body
  */
 record Placement(
-    String account, ImmutableList<Named> named, int size, boolean allNamed, HashCode digest) {
+    String account,
+    ImmutableList<Named> named,
+    ImmutableSet<Long> children,
+    int size,
+    boolean allNamed,
+    HashCode digest) {
   /** IBKR allows 64 characters. What is much longer is left for it to refuse. */
   private static final int ID_LENGTH_MAX = 128;
 
@@ -47,18 +56,28 @@ record Placement(
     ArrayNode orders = orders(parsed(body));
     ImmutableList.Builder<Named> named = ImmutableList.builder();
     boolean allNamed = true;
+    ImmutableSet.Builder<Long> children = ImmutableSet.builder();
+    int parent = 0;
     for (int i = 0; i < orders.size(); i++) {
       JsonNode order = orders.get(i);
       String id = id(order);
       if (!id.isEmpty() && id.length() <= ID_LENGTH_MAX) {
         named.add(
             new Named(new OrderBook.Id(account, id), i, order.path("quantity").decimalValue()));
+        parent = i;
+      } else if (isChild(order)) {
+        children.add(RelayedOrders.placeholder(id(orders.get(parent)), i - parent));
       } else {
-        allNamed &= isChild(order);
+        allNamed = false;
       }
     }
     return new Placement(
-        account, named.build(), orders.size(), allNamed, Hashing.sha256().hashBytes(body));
+        account,
+        named.build(),
+        children.build(),
+        orders.size(),
+        allNamed,
+        Hashing.sha256().hashBytes(body));
   }
 
   /**

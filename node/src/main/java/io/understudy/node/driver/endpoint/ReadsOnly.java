@@ -1,6 +1,7 @@
 package io.understudy.node.driver.endpoint;
 
 import io.understudy.node.spi.OrderIntake.Undelivered;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -28,16 +29,25 @@ record ReadsOnly(Endpoint.Gate gate, RequestStage next) implements RequestStage 
           "(?s)\\s*([su](md|mh|bd|or|tr|pl|sd|ld)([+{].*)?|tic|ech\\+hb"
               + "|\\{\\s*\"session\"\\s*:\\s*\"[^\"]*\"\\s*})\\s*");
 
-  /** Why orders are refused at this instant, if they are. */
+  /**
+   * Why orders are refused at this instant, if they are. {@code GATE_SHUT} stands for the wait for
+   * the first verdict.
+   */
   static Optional<Undelivered> reason(Endpoint.Gate gate) {
-    return gate.intake().halted()
-        ? Optional.of(Undelivered.HALT)
+    return gate.intake().readsOnly()
+        ? Optional.of(gate.haltRefuses() ? Undelivered.HALT : Undelivered.GATE_SHUT)
         : Optional.of(Undelivered.DIFFERENCE).filter(_ -> gate.refusesOrders());
   }
 
-  /** Not 503, after which programs send the same order again. */
+  /**
+   * After a 503 programs send the same order again, so that is only for a refusal that is not
+   * final.
+   */
   static Response refusal(Undelivered reason) {
-    return Response.problem(403, "Not passed on: " + reason.refusal() + " Programs can only read.");
+    return reason == Undelivered.GATE_SHUT
+        ? Response.problem(503, "Not passed on: this node is comparing positions.")
+            .withRetryAfter(Duration.ofSeconds(1))
+        : Response.problem(403, "Not passed on: " + reason.refusal() + " Programs can only read.");
   }
 
   /** The answer to a request that is refused now, or was at its arrival. */

@@ -80,9 +80,9 @@ final class RepeatedOrders implements RequestStage {
     }
   }
 
-  /** Shortens the wait of the first order after a login. Blocks. */
-  void warmUp(Caller daemon) {
-    search.warmUp(daemon);
+  /** Begins the search that the first order after a login needs. Returns at once. */
+  void search(String account, Caller caller) {
+    var _ = search.pursue(account, book.login(), caller);
   }
 
   @Override
@@ -101,7 +101,9 @@ final class RepeatedOrders implements RequestStage {
           () -> reply(question.orElseThrow(), placement.get(), request, caller));
     }
     asked.close();
-    return next.send(request, caller);
+    Response response = next.send(request, caller);
+    search.readAlong(request, response);
+    return response;
   }
 
   private Response place(String account, Request given, Caller caller) {

@@ -5,6 +5,7 @@ import io.understudy.node.driver.rest.OrderList;
 import io.understudy.node.driver.rest.Sessions;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.ChoiceStore;
+import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,6 +20,9 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
   /** If the gate opens later than this, the first request prepares the stages. */
   private static final Duration GATE_MAX = Duration.ofMinutes(2);
 
+  /** Enough to ask twice for a list. */
+  private static final Duration TWO_TURNS = Duration.ofSeconds(12);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final Endpoint.Gate gate;
@@ -26,7 +30,6 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
   private final Optional<OrderBook> book;
   private final Optional<RepeatedOrders> repeated;
   private final SessionChoices choices;
-  private final Runnable comparisonIsAwaited;
 
   /**
    * The stages are listed from IBKR's end.
@@ -50,7 +53,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
     RequestStage paced =
         new AccountsFirst(
             new Pacing(settings.gateway(), settings.places(), shared.limits, exchange));
-    this.comparisonIsAwaited = () -> shared.limits.comparisonIsAwaited(settings.gateway());
+
     RequestStage counted =
         new CountedOrders(
             new ReadsOnly(
@@ -67,8 +70,10 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
 
   @Override
   public Response send(Request request, Caller caller) {
-    if (gate.refusesOrders() && !gate.intake().halted()) {
-      comparisonIsAwaited.run();
+    if (caller.cameBeforeVerdict() && !ReadsOnly.isHarmless(request)) {
+      // The program will repeat it, so its search can run beside the comparison.
+      OrderPages.placedAccount(request).ifPresent(this::search);
+      return ReadsOnly.refusal(Undelivered.GATE_SHUT);
     }
     return choices.send(request, caller);
   }
@@ -90,13 +95,23 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
     repeated.ifPresent(stage -> stage.beginSession(afterLogin));
     when(() -> gate.opening() != 0, session, this::restoreChoices);
     if (afterLogin && repeated.isPresent()) {
-      // Not earlier: the calls would hold up those of the reconciliation, and so the gate.
-      OrderBook seen = book.orElseThrow();
+      // Not earlier: the comparison and the programs get the first turn of each list.
+      Countdown quiet = Countdown.of(TWO_TURNS);
       when(
-          () -> gate.opening() != 0 || seen.hasSeenList() || seen.hasSeenExecutions(),
+          () ->
+              sessions.firstAccount().isPresent()
+                  && (book.orElseThrow().hasSeenExecutions() || quiet.isOver()),
           session,
-          () -> repeated.get().warmUp(new Caller(() -> sessions.number() == session, () -> true)));
+          () -> sessions.firstAccount().ifPresent(this::search));
     }
+  }
+
+  /** For an order that does not wait yet. It ends early, so a failure counts against no order. */
+  private void search(String account) {
+    long session = sessions.number();
+    Countdown limit = Countdown.of(TWO_TURNS);
+    Caller daemon = new Caller(() -> sessions.number() == session && !limit.isOver(), () -> true);
+    repeated.ifPresent(stage -> stage.search(account, daemon));
   }
 
   private void restoreChoices() {

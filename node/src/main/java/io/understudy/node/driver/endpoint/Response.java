@@ -66,6 +66,12 @@ public record Response(int status, HttpHeaders headers, byte[] body, Source sour
     return new Response(problem.status, problem.headers, problem.body, Source.NOT_SERVING);
   }
 
+  /** IBKR's answer to another request for the same list. */
+  static Response shared(String text) {
+    Response plain = of(200, JSON, text);
+    return new Response(200, plain.headers, plain.body, Source.IBKR);
+  }
+
   public static Response json(JsonNode body) {
     return of(200, JSON, body.toString());
   }
@@ -82,7 +88,7 @@ public record Response(int status, HttpHeaders headers, byte[] body, Source sour
 
   /** The body, unpacked; empty if that fails. */
   public String text() {
-    boolean packed = header("Content-Encoding").filter(Gzip.NAME::equalsIgnoreCase).isPresent();
+    boolean packed = !header("Content-Encoding").orElse("identity").equalsIgnoreCase("identity");
     return packed
         ? Gzip.unpacked(body, TEXT_BYTES_MAX).map(plain -> new String(plain, UTF_8)).orElse("")
         : new String(body, UTF_8);

@@ -28,14 +28,19 @@ final class SharedReads implements RequestStage {
     Response send(Request request, Caller caller, Runnable beforeSending);
   }
 
-  /** All that IBKR's answer may depend on, such as cookies and the encodings that are accepted. */
-  private record Identity(String method, String target, HttpHeaders headers, ByteBuffer body) {
-    static Identity of(Request request) {
+  /**
+   * All that IBKR's answer may depend on, such as cookies and the encodings that are accepted. A
+   * stage's own request may get a longer list than a program's.
+   */
+  private record Identity(
+      String method, String target, HttpHeaders headers, ByteBuffer body, boolean ofProgram) {
+    static Identity of(Request request, Caller caller) {
       return new Identity(
           request.method(),
           request.target(),
           Headers.without(request.headers(), "User-Agent"),
-          ByteBuffer.wrap(request.body()));
+          ByteBuffer.wrap(request.body()),
+          caller.outlet().isPresent());
     }
   }
 
@@ -64,7 +69,7 @@ final class SharedReads implements RequestStage {
 
   @Override
   public Response send(Request request, Caller caller) {
-    Identity identity = Identity.of(request);
+    Identity identity = Identity.of(request, caller);
     while (true) {
       Call own = new Call();
       Call call =

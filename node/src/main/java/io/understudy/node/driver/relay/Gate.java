@@ -33,7 +33,7 @@ final class Gate {
   }
 
   boolean refusesOrders() {
-    return orders.halted() || guard.refusesOrders(gateway);
+    return orders.readsOnly() || guard.refusesOrders(gateway);
   }
 
   /** Whether it was shut on purpose, or is about to be. */

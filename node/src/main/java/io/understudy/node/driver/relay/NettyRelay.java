@@ -124,19 +124,19 @@ final class NettyRelay implements TradingRelay {
   @Override
   public void open(Epoch epoch) throws DriverException {
     if (isOpen(toGateway(), epoch)) {
-      orders.halted(false);
+      orders.readsOnly(false);
     } else {
-      openToGateway(epoch, /* halted= */ false);
+      openToGateway(epoch, /* readsOnly= */ false);
     }
   }
 
   @Override
   public void openForReads(Epoch epoch) throws DriverException {
-    openToGateway(epoch, /* halted= */ true);
+    openToGateway(epoch, /* readsOnly= */ true);
   }
 
-  private void openToGateway(Epoch epoch, boolean halted) throws DriverException {
-    orders.halted(halted);
+  private void openToGateway(Epoch epoch, boolean readsOnly) throws DriverException {
+    orders.readsOnly(readsOnly);
     open(new Gate(gateway, epoch, guard, orders), toGateway());
   }
 
@@ -295,7 +295,7 @@ final class NettyRelay implements TradingRelay {
 
   @Override
   public boolean refusesOrders() {
-    return orders.halted() || guard.refusesOrders(gateway);
+    return orders.readsOnly() || guard.refusesOrders(gateway);
   }
 
   @Override

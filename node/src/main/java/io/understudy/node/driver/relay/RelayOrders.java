@@ -30,7 +30,7 @@ final class RelayOrders implements OrderIntake {
   private volatile Optional<Instant> lastPassed = Optional.empty();
 
   /** It outlasts the opening, so that an order which was admitted just before is still refused. */
-  private volatile boolean halted;
+  private volatile boolean readsOnly;
 
   // Guarded by this.
   private int underWay;
@@ -44,12 +44,12 @@ final class RelayOrders implements OrderIntake {
   }
 
   @Override
-  public boolean halted() {
-    return halted;
+  public boolean readsOnly() {
+    return readsOnly;
   }
 
-  void halted(boolean value) {
-    halted = value;
+  void readsOnly(boolean value) {
+    readsOnly = value;
   }
 
   @Override

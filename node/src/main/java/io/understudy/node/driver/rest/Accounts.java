@@ -34,6 +34,7 @@ public final class Accounts {
 
   private final Settings settings;
   private final IbkrLimits limits;
+  private final Sessions sessions;
   private final OrderLists orderLists;
   private final ExecutionLists executionLists;
   private final AccountPages values;
@@ -75,6 +76,7 @@ public final class Accounts {
   public Accounts(Settings settings, IbkrLimits limits, Sessions sessions) {
     this.settings = settings;
     this.limits = limits;
+    this.sessions = sessions;
     this.orderLists =
         new OrderLists(settings.ordersPause().multipliedBy(ORDER_PAUSES), sessions::listed);
     this.executionLists = new ExecutionLists(sessions);
@@ -83,7 +85,7 @@ public final class Accounts {
 
   /** A login begins, possibly with other accounts. */
   public void beginSession() {
-    known = ImmutableSet.of();
+    know(ImmutableSet.of());
     values.beginSession();
     orderLists.beginSession();
   }
@@ -128,9 +130,16 @@ public final class Accounts {
   }
 
   private ImmutableSet<String> readAccounts(Pages pages) throws DriverException {
-    known = new AccountList(pages).read(settings.mode());
-    values.know(known);
+    know(new AccountList(pages).read(settings.mode()));
     return known;
+  }
+
+  private void know(ImmutableSet<String> accounts) {
+    known = accounts;
+    values.know(accounts);
+    sessions.firstAccount(accounts.stream().findFirst());
+    limits.onlyAccount(
+        settings.gateway(), accounts.size() == 1 ? accounts.asList().getFirst() : "");
   }
 
   /** What they are worth, and what became of their orders. */

@@ -1,9 +1,11 @@
 package io.understudy.node.driver.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.spi.DriverException;
@@ -42,16 +44,31 @@ final class ExecutionLists {
             ExecutionList.DAYS_MIN,
             ExecutionList.DAYS_MAX);
     Instant completeSince = now.minus(Duration.ofDays(days - 1L));
-    Supplier<ImmutableSet<Long>> relayed = Suppliers.memoize(sessions.relayed()::read);
+
     boolean complete = true;
+    Stopwatch begun = Stopwatch.createStarted();
+    List<Duration> delays = new ArrayList<>();
     List<Execution> all = new ArrayList<>();
     Set<String> answered = new HashSet<>();
     for (String account : accounts) {
       if (answered.contains(account)) {
         continue;
       }
-      ExecutionList list = loaded(pages, account, days, accounts.size() == 1);
-      for (JsonNode row : list.rows()) {
+      ExecutionList list;
+      Duration before;
+      boolean first;
+      // The first answer of a session may be empty in error.
+      do {
+        long session = sessions.number();
+        first = askedIn != session;
+        before = begun.elapsed();
+        list = ask(pages, account, days, accounts.size() == 1);
+        askedIn = session;
+      } while (first && list.rows().isEmpty());
+      delays.add(before.plus(pages.lastWait()));
+      JsonNode rows = list.rows();
+      Supplier<ImmutableSet<Long>> relayed = Suppliers.memoize(() -> sessions.relayed().read(rows));
+      for (JsonNode row : rows) {
         answered.add(list.accountOf(row));
         if (ExecutionList.isCombination(row)) {
           continue;
@@ -66,23 +83,13 @@ final class ExecutionLists {
       }
       complete &= list.rows().isEmpty() || answered.contains(account);
     }
-    return Executions.of(all, complete ? Optional.of(completeSince) : Optional.empty());
+    return Executions.of(all, complete ? Optional.of(completeSince) : Optional.empty())
+        .requestedAfter(Iterables.getFirst(delays, Duration.ZERO));
   }
 
   /**
-   * The first answer of a session may be empty in error.
-   *
    * @param only whether the login has no other account
    */
-  private ExecutionList loaded(Pages pages, String account, int days, boolean only)
-      throws DriverException {
-    long session = sessions.number();
-    ExecutionList list = ask(pages, account, days, only);
-    boolean first = askedIn != session;
-    askedIn = session;
-    return first && list.rows().isEmpty() ? ask(pages, account, days, only) : list;
-  }
-
   private ExecutionList ask(Pages pages, String account, int days, boolean only)
       throws DriverException {
     String target = ExecutionList.target(days) + (only ? "" : "&accountId=" + account);

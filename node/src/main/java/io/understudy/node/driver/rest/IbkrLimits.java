@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Makes the requests of the daemon and of trading programs wait until IBKR's limits allow them. Any
@@ -55,7 +57,7 @@ public final class IbkrLimits {
   /**
    * A request of the daemon.
    *
-   * @param path without host; a query is ignored
+   * @param path without host
    */
   public record Request(GatewayId gateway, String path, Urgency urgency) {
     private RequestKind kind() {
@@ -93,18 +95,25 @@ public final class IbkrLimits {
    * @param isAborted asked repeatedly by the calling thread; ends the wait
    */
   public Turn await(Request request, Duration waitMax, BooleanSupplier isAborted) {
+    Optional<ListRequest> list = Optional.of(new ListRequest(request.path(), true, () -> {}));
     return await(
-        request.gateway(), request.kind(), IbkrPage.of(request.path()), waitMax, isAborted);
+        request.gateway(), request.kind(), IbkrPage.of(request.path()), list, waitMax, isAborted);
   }
 
   /**
    * Waits until a request of a trading program may be sent.
    *
    * @param path in its normal form
+   * @param list present if another call may answer it, should it be for a list
    * @param isAborted asked repeatedly by the calling thread; ends the wait. The sender checks the
    *     gate
    */
-  public Turn await(GatewayId gateway, String method, String path, BooleanSupplier isAborted) {
+  public Turn await(
+      GatewayId gateway,
+      String method,
+      String path,
+      Optional<ListRequest> list,
+      BooleanSupplier isAborted) {
     IbkrPage page = IbkrPage.of(path);
     RequestKind kind = RequestKind.of(method, page);
     Duration waitMax =
@@ -113,7 +122,7 @@ public final class IbkrLimits {
           case CANCELLATION -> CANCELLATION_WAIT_MAX;
           default -> PROGRAM_WAIT_MAX;
         };
-    return await(gateway, kind, page, waitMax, isAborted);
+    return await(gateway, kind, page, list, waitMax, isAborted);
   }
 
   /** Whether one answer of IBKR is as good as several, for identical requests of this sort. */
@@ -133,27 +142,19 @@ public final class IbkrLimits {
 
   /** The login page and the gateway program send their own requests now: the daemon waits. */
   public void loginGoesOn(GatewayId gateway) {
-    RequestBudget budget = budget(gateway);
-    synchronized (budget) {
-      budget.loginGoesOn(nanoTime.getAsLong());
-    }
+    change(gateway, budget -> budget.loginGoesOn(nanoTime.getAsLong()));
   }
 
   /** A session is about to open: the daemon's next request for the status may leave sooner. */
   public void allowStatusSoon(GatewayId gateway) {
-    RequestBudget budget = budget(gateway);
-    synchronized (budget) {
-      budget.allowStatusSoon();
-      budget.notifyAll();
-    }
+    change(gateway, RequestBudget::allowStatusSoon);
   }
 
-  /** Orders are refused until the next comparison, so its reads let no program go first. */
-  public void comparisonIsAwaited(GatewayId gateway) {
-    RequestBudget budget = budget(gateway);
-    synchronized (budget) {
-      budget.stopYielding(nanoTime.getAsLong());
-    }
+  /**
+   * @param account empty unless the login is known to have just one
+   */
+  void onlyAccount(GatewayId gateway, String account) {
+    change(gateway, budget -> budget.onlyAccount(account));
   }
 
   /** IBKR answered 429 to the login page, which counts like a refused call of the daemon. */
@@ -204,12 +205,13 @@ public final class IbkrLimits {
       GatewayId gateway,
       RequestKind kind,
       IbkrPage page,
+      Optional<ListRequest> list,
       Duration waitMax,
       BooleanSupplier isAborted) {
     RequestBudget budget = budget(gateway);
     Ticket ticket;
     synchronized (budget) {
-      ticket = budget.enter(kind, page, nanoTime.getAsLong());
+      ticket = budget.enter(kind, page, list, nanoTime.getAsLong());
     }
     try {
       Optional<Turn> turn = Optional.empty();
@@ -243,6 +245,10 @@ public final class IbkrLimits {
   /** Empty while the request must wait. */
   private Optional<Turn> decide(
       GatewayId gateway, RequestBudget budget, Ticket ticket, Duration waitMax, boolean isNew) {
+    if (ticket.shared.isPresent()) {
+      record(gateway, ticket, Outcome.SHARED);
+      return Optional.of(ticket.shared.get());
+    }
     Optional<ShutOut.Spell> ban = shutOut.current();
     boolean isProbe =
         ban.isPresent()
@@ -257,13 +263,13 @@ public final class IbkrLimits {
     }
     long now = nanoTime.getAsLong();
     // An order whose time is up is not sent even if it could be, as after a pause of the process.
-    boolean isLate = !isNew && now - ticket.since > waitMax.toNanos();
+    boolean isLate = !isNew && !ticket.isCarried() && now - ticket.since > waitMax.toNanos();
     if (!isLate && budget.isNext(ticket, now)) {
       budget.leave(ticket, now);
       if (isProbe) {
         shutOut.probed();
       }
-      return Optional.of(new Granted(gateway, budget, ticket));
+      return Optional.of(new Granted(gateway, ticket));
     }
     if (isNew || isLate) {
       Duration wait = budget.expectedWait(ticket, now);
@@ -291,6 +297,14 @@ public final class IbkrLimits {
     tally.add(gateway, ticket.kind, outcome, Duration.ofNanos(waited));
   }
 
+  private void change(GatewayId gateway, Consumer<RequestBudget> change) {
+    RequestBudget budget = budget(gateway);
+    synchronized (budget) {
+      change.accept(budget);
+      budget.notifyAll();
+    }
+  }
+
   private RequestBudget budget(GatewayId gateway) {
     return budgets.computeIfAbsent(gateway, _ -> new RequestBudget());
   }
@@ -298,14 +312,27 @@ public final class IbkrLimits {
   /** A request that is under way. For the thread that sends it. */
   private final class Granted implements Turn.Granted {
     private final GatewayId gateway;
-    private final RequestBudget budget;
+
     private final Ticket ticket;
     private boolean isEnded;
 
-    private Granted(GatewayId gateway, RequestBudget budget, Ticket ticket) {
+    private Granted(GatewayId gateway, Ticket ticket) {
       this.gateway = gateway;
-      this.budget = budget;
+
       this.ticket = ticket;
+    }
+
+    @Override
+    public Duration waited() {
+      return Duration.ofNanos(ticket.leftAt - ticket.since);
+    }
+
+    @Override
+    public void share(Supplier<String> text) {
+      String answer = ticket.list.isPresent() ? text.get() : "";
+      if (!answer.isEmpty()) {
+        change(gateway, budget -> budget.share(ticket, answer));
+      }
     }
 
     @Override
@@ -349,10 +376,7 @@ public final class IbkrLimits {
         return;
       }
       isEnded = true;
-      synchronized (budget) {
-        budget.answered(ticket, result, nanoTime.getAsLong());
-        budget.notifyAll();
-      }
+      change(gateway, budget -> budget.answered(ticket, result, nanoTime.getAsLong()));
       record(
           gateway,
           ticket,

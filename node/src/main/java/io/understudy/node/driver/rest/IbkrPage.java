@@ -87,6 +87,19 @@ record IbkrPage(String path, String name, Optional<Limit> limit) {
     return path.equals("iserver/reauthenticate");
   }
 
+  /** Whether IBKR gives it once in five seconds. */
+  boolean isList() {
+    return limit.equals(Optional.of(FIVE_SECONDS));
+  }
+
+  boolean isExecutionList() {
+    return name.equals("iserver/account/trades");
+  }
+
+  boolean isPositions() {
+    return name.equals("portfolio/*/positions/*");
+  }
+
   boolean isOrderList() {
     return name.equals("iserver/account/orders");
   }

@@ -3,6 +3,7 @@ package io.understudy.node.driver.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.node.program.Redaction;
 import io.understudy.node.spi.DriverException;
+import java.time.Duration;
 
 /** Reads the gateway's pages; one without the expected content is an error. */
 final class Pages {
@@ -13,6 +14,7 @@ final class Pages {
   }
 
   private final Source source;
+  private Duration lastWait = Duration.ZERO;
 
   Pages(Source source) {
     this.source = source;
@@ -23,7 +25,14 @@ final class Pages {
    * @throws DriverException (transient) when IBKR does not return it
    */
   JsonNode get(String path, String what) throws DriverException {
-    return answer(source.ask("GET", path), what);
+    Reply reply = source.ask("GET", path);
+    lastWait = reply instanceof Reply.Answered answered ? answered.waited() : Duration.ZERO;
+    return answer(reply, what);
+  }
+
+  /** How long the last GET waited until the request left that answered it. */
+  Duration lastWait() {
+    return lastWait;
   }
 
   /** As {@link #get}, where a list is expected. */

@@ -1,7 +1,9 @@
 package io.understudy.node.driver.rest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import com.google.common.hash.Hashing;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.RelayedOrderStore;
@@ -12,6 +14,11 @@ import org.slf4j.LoggerFactory;
 /**
  * IBKR's numbers of the orders that have passed a relay without a cOID, as the children of a
  * bracket must. Nothing else shows that their fills are those of a trading program. Any thread.
+ *
+ * <p>The answer that names a bracket's numbers can be lost. IBKR numbers the children right after
+ * their parent, so each child is recorded beforehand as a <em>placeholder</em>: a negative number
+ * made from its parent's cOID and its place. Any list that shows the parent then gives the child's
+ * number.
  */
 public final class RelayedOrders {
   private static final Logger LOG = LoggerFactory.getLogger(RelayedOrders.class);
@@ -32,25 +39,58 @@ public final class RelayedOrders {
     store = value;
   }
 
+  /**
+   * What stands for a child until its number is known.
+   *
+   * @param place 1 for the order that follows its parent in the request
+   */
+  public static long placeholder(String parent, int place) {
+    return Hashing.farmHashFingerprint64().hashUnencodedChars(place + " " + parent).asLong()
+        | Long.MIN_VALUE;
+  }
+
+  /** Learns the numbers of children from a list of orders or executions. */
+  public synchronized void learn(JsonNode rows) {
+    ImmutableSet.Builder<Long> children = ImmutableSet.builder();
+    for (JsonNode row : rows) {
+      long parent = row.path("orderId").asLong(row.path("order_id").asLong());
+      String name = row.path("order_ref").asText("");
+      boolean isParent = parent > 0 && !name.isEmpty();
+      for (int place = 1; isParent && known.contains(placeholder(name, place)); place++) {
+        children.add(parent + place);
+      }
+    }
+    add(children.build());
+  }
+
   /** Never blocks: the answer to an order must not wait for coordination. */
   public synchronized void add(ImmutableSet<Long> numbers) {
+    if (known.containsAll(numbers)) {
+      return;
+    }
+    unsaved = RelayedOrderStore.joined(unsaved, Sets.difference(numbers, known).immutableCopy());
     known = RelayedOrderStore.joined(known, numbers);
-    unsaved = RelayedOrderStore.joined(unsaved, numbers);
-    if (!saving && !unsaved.isEmpty()) {
+    if (!saving) {
       saving = true;
       Thread.ofVirtual().name("save-orders").start(this::save);
     }
   }
 
-  /** Asks the store; if that fails, returns those that this node knows. */
-  ImmutableSet<Long> read() {
+  /** Those of all nodes, with the children of the parents in a list. */
+  ImmutableSet<Long> read(JsonNode rows) {
+    load();
+    synchronized (this) {
+      learn(rows);
+      return known;
+    }
+  }
+
+  /** Asks the store; if that fails, this node goes on with what it knows. */
+  void load() {
     try {
       exchange();
     } catch (DriverException e) {
       LOG.warn("Could not read the numbers of relayed orders reason=\"{}\"", e.getMessage());
-    }
-    synchronized (this) {
-      return known;
     }
   }
 

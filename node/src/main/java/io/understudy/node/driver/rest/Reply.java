@@ -1,6 +1,7 @@
 package io.understudy.node.driver.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -11,8 +12,10 @@ public sealed interface Reply {
    *
    * @param json a missing node when the body is not JSON
    * @param date IBKR's clock, where the answer carries one
+   * @param waited until the request left that fetched it
    */
-  record Answered(int status, JsonNode json, String text, Optional<Instant> date) implements Reply {
+  record Answered(int status, JsonNode json, String text, Optional<Instant> date, Duration waited)
+      implements Reply {
     public boolean ok() {
       return status == 200;
     }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.rest;
 
+import io.understudy.node.core.positions.Assessor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,9 @@ import java.util.function.Predicate;
  * <p>While the line is cut, requests pile up, even those that were given up, and arrive together
  * when it is back. So one that is <em>stuck</em> keeps two places until IBKR answers anything. That
  * holds back no program's cancellation, and no question about the session.
+ *
+ * <p>A request for a list answers all those for the same list that wait when it leaves. They keep
+ * their places in the queue, in case it fails.
  */
 final class RequestBudget {
   private static final int PLACES = 9;
@@ -61,8 +65,11 @@ final class RequestBudget {
   /** A kind of request that has had no turn for so long gets the next one. */
   private static final long STARVED = Duration.ofSeconds(2).toNanos();
 
-  /** How long the daemon lets trading programs go first on a page with a limit. */
-  private static final long YIELD_MAX = Duration.ofSeconds(20).toNanos();
+  /** A comparison needs executions that are requested so long after it has read the positions. */
+  private static final long EXECUTIONS_LAG = Assessor.LIST_LAG.plusMillis(200).toNanos();
+
+  /** How long their list is put off for that. An earlier call would cost a further turn. */
+  private static final long PUT_OFF_MAX = Duration.ofMillis(2500).toNanos();
 
   private static final long LATELY = Duration.ofMinutes(1).toNanos();
 
@@ -108,11 +115,12 @@ final class RequestBudget {
   private long nextStatus;
   private long nextValidation;
   private long silentUntil;
-  private long yieldsFrom;
+  private long executionsWholeAt;
+  private String onlyAccount = "";
   private long programsListOrdersUntil;
 
   /** Adds a request to those that wait. It must then {@link #leave} or be {@link #withdraw}n. */
-  Ticket enter(RequestKind kind, IbkrPage page, long now) {
+  Ticket enter(RequestKind kind, IbkrPage page, Optional<ListRequest> list, long now) {
     sent.removeIf(ticket -> countsUntil(ticket) < now && !isStuck(ticket, now));
     long last =
         waiting.stream()
@@ -122,13 +130,14 @@ final class RequestBudget {
     if (kind == RequestKind.READ && page.isOrderList()) {
       programsListOrdersUntil = now + LATELY;
     }
-    Ticket ticket = new Ticket(kind, page, now, kind.isRead() ? last + 1 : 0);
+    Ticket ticket = new Ticket(kind, page, list, now, kind.isRead() ? last + 1 : 0);
     waiting.add(ticket);
     return ticket;
   }
 
   /** The request is no longer wanted, and has used no turn. */
   void withdraw(Ticket ticket) {
+    ticket.carrier = Optional.empty();
     waiting.remove(ticket);
   }
 
@@ -146,6 +155,12 @@ final class RequestBudget {
   void leave(Ticket ticket, long now) {
     waiting.remove(ticket);
     ticket.leftAt = now;
+    for (Ticket other : waiting) {
+      if (answers(ticket, other)) {
+        other.carrier = Optional.of(ticket);
+        other.list.orElseThrow().onSent().run();
+      }
+    }
     lastTurn.put(ticket.kind, now);
     round = Math.max(round, ticket.round);
     if (isDaemonsStatus(ticket)) {
@@ -165,6 +180,16 @@ final class RequestBudget {
     sent.add(ticket);
   }
 
+  /** Gives the answer to a request to those that it carries. */
+  void share(Ticket ticket, String answer) {
+    for (Ticket other : waiting) {
+      if (other.carrier.equals(Optional.of(ticket))) {
+        other.shared =
+            Optional.of(new Turn.Shared(answer, Duration.ofNanos(ticket.leftAt - other.since)));
+      }
+    }
+  }
+
   /** The request has been answered, or never will be. */
   void answered(Ticket ticket, Result result, long now) {
     if (result != Result.NONE) {
@@ -172,6 +197,9 @@ final class RequestBudget {
       lastAnswer = now;
     }
     ticket.answeredAt = now;
+    if (ticket.kind.isDaemons() && ticket.page.isPositions()) {
+      executionsWholeAt = now + EXECUTIONS_LAG;
+    }
     if (result == Result.TOO_MANY) {
       ticket.pausedUntil = now + PAUSE;
     }
@@ -198,9 +226,11 @@ final class RequestBudget {
     nextStatus = Math.min(nextStatus, lastStatus + STATUS_SOON);
   }
 
-  /** For a while, the daemon's reads take their turn like those of trading programs. */
-  void stopYielding(long now) {
-    yieldsFrom = now + YIELD_MAX;
+  /**
+   * @param account empty unless the login is known to have just one
+   */
+  void onlyAccount(String account) {
+    onlyAccount = account;
   }
 
   /** For how long nothing can free this request, because the daemon paces itself. */
@@ -212,7 +242,7 @@ final class RequestBudget {
   Duration expectedWait(Ticket ticket, long now) {
     // Starved requests do not count: only one of each kind gets ahead.
     List<Ticket> ahead = ahead(ticket, BY_RANK);
-    int onPage = (int) ahead.stream().filter(ticket::sharesPageWith).count();
+    int onPage = callsBefore(ticket, ahead);
     int places = ticket.kind.isTrading() ? PLACES_WITHOUT_CANCELLATIONS : PLACES_WITHOUT_TRADING;
     long forPlace = (ahead.size() / places + (hasPlace(ticket.kind, now) ? 0 : 1)) * SECOND;
     return Duration.ofNanos(Math.max(forPlace, pageFreeAt(ticket, onPage, now) - now));
@@ -234,7 +264,8 @@ final class RequestBudget {
         && now >= silentUntil
         && now >= pageFreeAt(ticket, 0, now)
         && !isPageBusy(ticket)
-        && !yieldsPage(ticket, now)
+        && !awaitsLongerList(ticket)
+        && !isPutOff(ticket, now)
         && !waitsForQuestion(ticket, now);
   }
 
@@ -344,13 +375,41 @@ final class RequestBudget {
         && ticket.page.limit().filter(limit -> limit.atOnce() < Integer.MAX_VALUE).isPresent();
   }
 
-  /** So a trading program waits for one pause of the page at most, and never for two. */
-  private boolean yieldsPage(Ticket ticket, long now) {
-    return ticket.kind == RequestKind.DAEMON_READ
-        && ticket.page.limit().isPresent()
-        && now - ticket.since < YIELD_MAX
-        && now >= yieldsFrom
-        && waiting.stream().anyMatch(one -> !one.kind.isDaemons() && one.sharesPageWith(ticket));
+  // ---- one call for the same list
+
+  private boolean answers(Ticket call, Ticket ticket) {
+    return call.sharesPageWith(ticket)
+        && call.list.isPresent()
+        && ticket.list.filter(list -> list.isAnsweredBy(call.list.get(), onlyAccount)).isPresent();
+  }
+
+  /** How many calls to its page leave before the one that answers it. */
+  private int callsBefore(Ticket ticket, List<Ticket> ahead) {
+    List<Ticket> calls = new ArrayList<>();
+    for (Ticket one : ahead) {
+      if (one.sharesPageWith(ticket) && !one.isCarried()) {
+        if (answers(one, ticket) || answers(ticket, one)) {
+          break;
+        }
+        if (calls.stream().noneMatch(call -> answers(call, one))) {
+          calls.add(one);
+        }
+      }
+    }
+    return calls.size();
+  }
+
+  /** Only once: the longer list may be too large to share. */
+  private boolean awaitsLongerList(Ticket ticket) {
+    return ticket.carrier.isEmpty()
+        && waiting.stream().anyMatch(one -> answers(one, ticket) && !answers(ticket, one));
+  }
+
+  private boolean isPutOff(Ticket ticket, long now) {
+    return ticket.page.isExecutionList()
+        && now < executionsWholeAt
+        && now >= executionsWholeAt - PUT_OFF_MAX
+        && waiting.stream().anyMatch(one -> one.kind.isDaemons() && answers(ticket, one));
   }
 
   // ---- questions about orders

@@ -119,22 +119,23 @@ public final class RestCalls implements AutoCloseable {
     Turn turn =
         path.startsWith("/sso/")
             ? awaitTurn(path, Urgency.URGENT, URGENT_WAIT_MAX, isAborted)
-            : limits.await(gateway, "GET", path, isAborted);
-    return switch (turn) {
-      case Turn.Refused refused -> Optional.of(refused.failure());
-      case Turn.Granted granted -> {
-        granted.handOver();
-        yield Optional.empty();
-      }
-    };
+            : limits.await(gateway, "GET", path, Optional.empty(), isAborted);
+    if (turn instanceof Turn.Granted granted) {
+      granted.handOver();
+    }
+    return turn instanceof Turn.Refused refused ? Optional.of(refused.failure()) : Optional.empty();
   }
 
   /** Sends a request that does not reach IBKR, and so has no turn. */
   public Reply send(HttpRequest request, Duration timeout) {
+    return send(request, timeout, Duration.ZERO);
+  }
+
+  private Reply send(HttpRequest request, Duration timeout, Duration waited) {
     CompletableFuture<HttpResponse<String>> call =
         client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), BODY_BYTES_MAX));
     try {
-      return answered(call.get(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS));
+      return answered(call.get(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS), waited);
     } catch (TimeoutException _) {
       return new Reply.Failed(
           Reply.Failure.TIMEOUT, "no answer within " + timeout.toMillis() + " ms");
@@ -164,13 +165,16 @@ public final class RestCalls implements AutoCloseable {
       Turn turn, Supplier<HttpRequest> request, Duration timeout, BooleanSupplier isAborted) {
     return switch (turn) {
       case Turn.Refused refused -> refused.failure();
+      case Turn.Shared(String text, Duration waited) ->
+          new Reply.Answered(200, parse(text), text, Optional.empty(), waited);
       case Turn.Granted granted -> {
         try (granted) {
           Reply reply =
               isAborted.getAsBoolean()
                   ? new Reply.Failed(Reply.Failure.BROKEN, "it was cut short before it was sent")
-                  : send(request.get(), timeout);
+                  : send(request.get(), timeout, granted.waited());
           if (reply instanceof Reply.Answered answered) {
+            granted.share(() -> answered.ok() ? answered.text() : "");
             granted.answered(answered.status(), () -> false);
           }
           yield reply;
@@ -188,13 +192,14 @@ public final class RestCalls implements AutoCloseable {
         () -> work.isAborted() || isAborted.getAsBoolean());
   }
 
-  private static Reply.Answered answered(HttpResponse<String> response) {
+  private static Reply.Answered answered(HttpResponse<String> response, Duration waited) {
     String text = response.body();
     return new Reply.Answered(
         response.statusCode(),
         parse(text),
         text,
-        response.headers().firstValue("Date").flatMap(RestCalls::date));
+        response.headers().firstValue("Date").flatMap(RestCalls::date),
+        waited);
   }
 
   private static JsonNode parse(String text) {

@@ -28,6 +28,7 @@ public final class Sessions {
   private final OrderTally tally = new OrderTally();
   private final RelayedOrders relayed = new RelayedOrders();
   private volatile Optional<Watcher> watcher = Optional.empty();
+  private volatile Optional<String> firstAccount = Optional.empty();
   private boolean loggingIn = true;
 
   public void watch(Watcher only) {
@@ -47,6 +48,15 @@ public final class Sessions {
     return relayed;
   }
 
+  /** Empty until the daemon has read the accounts of this login. */
+  public Optional<String> firstAccount() {
+    return firstAccount;
+  }
+
+  public void firstAccount(Optional<String> account) {
+    firstAccount = account;
+  }
+
   /** The next session is the first of a login. */
   public synchronized void beginLogin() {
     loggingIn = true;
@@ -57,10 +67,14 @@ public final class Sessions {
     number.incrementAndGet();
     boolean afterLogin = loggingIn;
     loggingIn = false;
+    if (afterLogin) {
+      Thread.ofVirtual().name("load-orders").start(relayed::load);
+    }
     watcher.ifPresent(each -> each.began(afterLogin));
   }
 
   void listed(OrderList list) {
+    relayed.learn(list.rows());
     watcher.ifPresent(each -> each.listed(list));
   }
 

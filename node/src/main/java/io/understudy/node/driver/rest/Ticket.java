@@ -1,6 +1,7 @@
 package io.understudy.node.driver.rest;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * One request on its way through a {@link RequestBudget}: it waits, leaves, and is answered. Times
@@ -13,6 +14,9 @@ final class Ticket {
   final RequestKind kind;
   final IbkrPage page;
   final long since;
+
+  /** Present if it may share a call with other requests. */
+  final Optional<ListRequest> list;
 
   /** Reads take turns page by page: each round has one request for each page. */
   final long round;
@@ -29,7 +33,14 @@ final class Ticket {
   /** Until when other requests would void a question that IBKR has asked, or may ask. */
   long questionUntil;
 
-  Ticket(RequestKind kind, IbkrPage page, long since, long round) {
+  /** The last request that has left while this one waited, and whose answer would serve it too. */
+  Optional<Ticket> carrier = Optional.empty();
+
+  /** That answer, once it has come. */
+  Optional<Turn.Shared> shared = Optional.empty();
+
+  Ticket(RequestKind kind, IbkrPage page, Optional<ListRequest> list, long since, long round) {
+    this.list = list.filter(_ -> page.isList());
     this.kind = kind;
     this.page = page;
     this.since = since;
@@ -39,6 +50,11 @@ final class Ticket {
   /** When IBKR had the request at the latest: before its answer, and within the given time. */
   long arrivedBy(Duration travelMax) {
     return Math.min(answeredAt, leftAt + travelMax.toNanos());
+  }
+
+  /** Whether another request is fetching its answer, or has done so. */
+  boolean isCarried() {
+    return shared.isPresent() || carrier.filter(one -> one.answeredAt == NOT_YET).isPresent();
   }
 
   boolean sharesPageWith(Ticket other) {

@@ -2,11 +2,21 @@ package io.understudy.node.driver.rest;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The end of a request's wait for IBKR's limits. */
 public sealed interface Turn {
   /** The request must be sent at once, since it counts from now on. */
   non-sealed interface Granted extends Turn, AutoCloseable {
+    Duration waited();
+
+    /**
+     * Offers a good answer to others who wait for the same list. Call it before {@link #answered}.
+     *
+     * @param text asked only for a list; empty if it cannot be read
+     */
+    void share(Supplier<String> text);
+
     /**
      * Reports the answer, at most once.
      *
@@ -21,6 +31,13 @@ public sealed interface Turn {
     @Override
     void close();
   }
+
+  /**
+   * Another request has fetched the list.
+   *
+   * @param waited until that one left
+   */
+  record Shared(String text, Duration waited) implements Turn {}
 
   /**
    * The request must not be sent.

@@ -71,7 +71,7 @@ public final class TwsTap implements RelayTap {
   }
 
   private Optional<Undelivered> refusal() {
-    return intake.halted()
+    return intake.readsOnly()
         ? Optional.of(Undelivered.HALT)
         : Optional.of(Undelivered.DIFFERENCE).filter(_ -> refusesOrders.getAsBoolean());
   }

@@ -3,14 +3,14 @@ package io.understudy.node.driver.endpoint;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.PROGRAM;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.get;
 import static io.understudy.node.driver.endpoint.ScriptedIbkr.post;
+import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.OrderCounts;
 import io.understudy.node.driver.rest.OrderTally;
 import io.understudy.node.driver.rest.RelayedOrders;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
 final class CountedOrdersTest {
@@ -32,11 +32,7 @@ final class CountedOrdersTest {
 
   @Test
   void theOrdersOfABracketAreKeptAlsoAfterAQuestionAndThoseWithAnIdAreNot() {
-    CompletableFuture<ImmutableSet<Long>> kept = new CompletableFuture<>();
-    relayed.keepIn(numbers -> {
-      kept.complete(numbers);
-      return numbers;
-    });
+    Set<Long> kept = kept();
 
     var _ = after(post("account/U1/orders", "{'orders': [{'cOID': 'plain'}]}"), ACCEPTED);
     var _ =
@@ -45,9 +41,42 @@ final class CountedOrdersTest {
             "[{'id': 'q1', 'message': ['Sure?']}]");
     var _ = after(post("reply/q1", "{}"), "[{'order_id': '4001'}, {'order_id': '4002'}]");
 
-    assertThat(kept)
-        .succeedsWithin(Duration.ofSeconds(20))
-        .isEqualTo(ImmutableSet.of(4001L, 4002L));
+    await().until(() -> kept.contains(4002L));
+    assertThat(kept).containsOnly(RelayedOrders.placeholder("entry", 1), 4001L, 4002L);
+  }
+
+  @Test
+  void theChildrenOfABracketWithoutAnAnswerAreKeptOnceAListShowsTheirParent() {
+    Set<Long> kept = kept();
+    ibkr.answers(
+        "account/U1/orders",
+        () -> {
+          await("they are saved without an answer").until(() -> kept.size() == 2);
+          return Response.problem(504, "IBKR did not answer in time.");
+        });
+    var _ =
+        counted.send(
+            post(
+                "account/U1/orders",
+                "{'orders': [{'cOID': 'entry'}, {'parentId': 'entry'}, {'parentId': 'entry'}]}"),
+            PROGRAM);
+
+    var _ =
+        after(
+            LIST,
+            "{'orders': [{'orderId': 7, 'order_ref': 'plain'}, {'orderId': 4001, 'order_ref': 'entry'}]}");
+
+    await().until(() -> kept.contains(4003L));
+    assertThat(kept).filteredOn(number -> number > 0).containsOnly(4002L, 4003L);
+  }
+
+  private Set<Long> kept() {
+    Set<Long> kept = ConcurrentHashMap.newKeySet();
+    relayed.keepIn(numbers -> {
+      kept.addAll(numbers);
+      return numbers;
+    });
+    return kept;
   }
 
   @Test

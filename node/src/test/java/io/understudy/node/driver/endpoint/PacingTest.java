@@ -99,11 +99,38 @@ final class PacingTest {
 
   @ParameterizedTest
   @CsvSource({"Cookie, api=other", "Authorization, Bearer other", "Accept-Encoding, gzip"})
-  void aReadWithOtherHeadersNeedsItsOwnTurnAndIsToldWhenThatIs(String name, String value) {
+  void programsWithOtherHeadersShareAList(String name, String value) {
+    var _ = send(LIST);
+    List<Program> programs = List.of(new Program(LIST), new Program(LIST.withHeader(name, value)));
+
+    passSeconds(6);
+
+    assertThat(programs).extracting(Program::call).containsOnly("2");
+  }
+
+  @Test
+  void aReadDoesNotJoinAnIdenticalOneThatAnotherCallIsAnswering() {
+    Request other = LIST.withHeader("Accept", "*/*");
+    var _ = send(LIST);
+    var _ = answers.drainPermits();
+    List<Program> early = List.of(new Program(LIST), new Program(other));
+    passSeconds(6);
+    await().until(() -> sent.size() == 2);
+
+    Program late = new Program(other);
+    answers.release(2);
+
+    assertThat(early).extracting(Program::call).containsOnly("2");
+    passSeconds(6);
+    assertThat(late.call()).isEqualTo("3");
+  }
+
+  @Test
+  void aBrowserNeedsItsOwnTurnAndIsToldWhenThatIs() {
     var _ = send(LIST);
     Program first = new Program(LIST);
 
-    Response refusal = send(LIST.withHeader(name, value));
+    Response refusal = send(LIST.withHeader("Origin", "https://localhost"));
 
     assertThat(refusal.status()).isEqualTo(503);
     assertThat(refusal.header("Retry-After")).contains("11");

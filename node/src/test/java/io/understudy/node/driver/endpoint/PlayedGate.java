@@ -13,6 +13,7 @@ public final class PlayedGate implements Endpoint.Gate {
   public static final String REASON = "an operator has halted trading";
 
   private long openings = 1;
+  private volatile boolean halts = true;
   private volatile long opening = 1;
   private volatile boolean refusesOrders;
 
@@ -38,7 +39,24 @@ public final class PlayedGate implements Endpoint.Gate {
 
   @Override
   public boolean refusesOrders() {
-    return refusesOrders || intake.halted();
+    return refusesOrders || intake.readsOnly();
+  }
+
+  /** Opens it for reads until a verdict. */
+  public void compare() {
+    halts = false;
+    intake =
+        new OrderIntake() {
+          @Override
+          public boolean readsOnly() {
+            return true;
+          }
+        };
+  }
+
+  @Override
+  public boolean haltRefuses() {
+    return halts && intake.readsOnly();
   }
 
   public synchronized void open() {

@@ -85,6 +85,24 @@ final class ReadsOnlyTest {
 
   @SystemTier
   @BothDrivers
+  void beforeTheVerdictAProgramReadsButTheNodeDoesNotServe(Driver driver) throws Exception {
+    try (PlayedEndpoint played = PlayedEndpoint.open(driver)) {
+      played.gate().compare();
+
+      assertThat(played.ask("GET", "/v1/api/iserver/accounts", "").statusCode()).isEqualTo(200);
+      for (HttpResponse<String> answer :
+          List.of(
+              played.ask("GET", "/", ""),
+              played.ask("POST", ACCOUNT + "/orders", order("new")),
+              played.ask("DELETE", ACCOUNT + "/order/-1", ""))) {
+        assertThat(answer.statusCode()).isEqualTo(503);
+        assertThat(answer.headers().firstValue("Connection")).isNotEqualTo(Optional.of("close"));
+      }
+    }
+  }
+
+  @SystemTier
+  @BothDrivers
   void aProgramReadsAndTradesAgainOnTheSameConnections(Driver driver) throws Exception {
     try (PlayedEndpoint played = PlayedEndpoint.open(driver)) {
       played.control("limits", "{\"on\": false}");

@@ -49,9 +49,14 @@ final class RepeatedOrdersTest {
     ibkr.answers(LIST, "{'orders': [], 'snapshot': true}");
     ibkr.answers(TRADES, "[]");
     orders.beginSession(true);
-    orders.warmUp(program);
+    catchUp();
     pass(OrderBook.SETTLING);
     var _ = ibkr.takePages();
+  }
+
+  private void catchUp() {
+    var _ = send(ScriptedIbkr.get(TRADES + "?days=2"));
+    var _ = send(ScriptedIbkr.get(LIST));
   }
 
   /** Ends a search that is still going on. */
@@ -141,9 +146,22 @@ final class RepeatedOrdersTest {
   }
 
   @Test
+  void anEmptyFirstListOfExecutionsDoesNotCountForItsSecondReader() {
+    orders.beginSession(true);
+    pass(OrderBook.SETTLING);
+    catchUp();
+    catchUp();
+    assertThat(book.areExecutionsRead(book.login())).isFalse();
+
+    pass(Duration.ofSeconds(5));
+    catchUp();
+    assertThat(book.areExecutionsRead(book.login())).isTrue();
+  }
+
+  @Test
   void anExecutionOfAnUnknownAccountClearsNoOrder() {
     ibkr.answers(TRADES, "[{'order_ref': 'one', 'order_id': 7, 'size': 3}]");
-    orders.warmUp(program);
+    catchUp();
 
     assertThat(send(order("one")).text()).contains("Filled");
     assertThat(ibkr.bodies(PLACE)).isEmpty();
@@ -257,6 +275,7 @@ final class RepeatedOrdersTest {
     var _ = send(order("one"));
     var _ = send(order("never-arrived"));
     orders.beginSession(false);
+    var _ = send(ScriptedIbkr.get(TRADES + "?days=2"));
     pass(OrderBook.SETTLING);
     ibkr.answers(LIST, LISTED);
     ibkr.answers(PLACE, ACCEPTED);
@@ -270,7 +289,7 @@ final class RepeatedOrdersTest {
   @Test
   void aListThatMayStillLackTheFormerSessionsLastOrderClearsNothing() {
     orders.beginSession(true);
-    orders.warmUp(program);
+    catchUp();
     pass(Duration.ofSeconds(4));
 
     assertThat(impatiently(order("one")).status()).isEqualTo(503);
@@ -311,6 +330,7 @@ final class RepeatedOrdersTest {
     ibkr.answers(PLACE, ACCEPTED);
     ibkr.answers(LIST, filled(rows, account));
     orders.beginSession(true);
+    var _ = send(ScriptedIbkr.get(TRADES + "?days=2"));
     pass(OrderBook.SETTLING);
 
     assertThat(send(order("two")).header(RepeatedOrders.UNCHECKED)).isPresent();

@@ -39,11 +39,27 @@ final class RequestPipelineTest {
     var _ = loggedIn(true);
 
     await("the account is selected").until(() -> ibkr.bodies("account").size() == 1);
-    await("the lists are asked for").until(() -> ibkr.bodies("account/orders").size() == 1);
-    assertThat(ibkr.bodies("account/trades")).hasSize(1);
+    sessions.firstAccount(Optional.of("U1"));
+    await("the lists are asked for").until(() -> !ibkr.bodies("account/trades").isEmpty());
+    assertThat(ibkr.bodies("account/orders")).isNotEmpty();
 
     sessions.begin();
     await("the account is selected again").until(() -> ibkr.bodies("account").size() == 2);
+  }
+
+  @Test
+  void anOrderBeforeTheVerdictIsToBeRepeatedAndBeginsItsSearch() {
+    gate.compare();
+    gate.refuseOrders(true);
+    Caller early = new Caller(() -> true, () -> true, Optional.empty(), ReadsOnly.reason(gate));
+    Request order = ScriptedIbkr.post("account/U1/orders", "{'orders': [{'cOID': 'one'}]}");
+
+    Response answer = loggedIn(true).send(order, early);
+
+    assertThat(answer.status()).isEqualTo(503);
+    assertThat(answer.header("Retry-After")).contains("1");
+    await("the lists are asked for").until(() -> !ibkr.bodies("account/trades").isEmpty());
+    assertThat(ibkr.bodies("account/U1/orders")).isEmpty();
   }
 
   @Test

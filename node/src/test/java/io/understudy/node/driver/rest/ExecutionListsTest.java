@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,32 @@ final class ExecutionListsTest {
 
   private Executions read(String... accounts) throws DriverException {
     return lists.read(ibkr.pages(), ImmutableSet.copyOf(accounts), THEN, NOW);
+  }
+
+  @Test
+  void aListDatesFromTheRequestThatFetchedIt() throws Exception {
+    Duration turn = Duration.ofHours(1);
+    Iterator<Reply> replies =
+        List.of(PlayedPages.reply(200, "[]"), PlayedPages.reply(200, "[" + SOLD + "]", turn))
+            .iterator();
+
+    Executions read =
+        lists.read(new Pages((_, _) -> replies.next()), ImmutableSet.of("U1"), THEN, NOW);
+
+    assertThat(read.delay()).isBetween(turn, turn.plusMinutes(10));
+  }
+
+  @Test
+  void theChildOfABracketWithoutAnAnswerIsAttributedButNotTheSameTradeByHand() throws Exception {
+    sessions.relayed().keepIn(_ -> ImmutableSet.of(RelayedOrders.placeholder("mine-7", 1)));
+    String child =
+        SOLD.replace("mine-7", "").replace("897932", "897933").replace(".6576.", ".6577.");
+    String byHand = child.replace("897933", "897934").replace(".6577.", ".6578.");
+    ibkr.answer(TRADES, "[" + child + "," + byHand + "," + SOLD + "]");
+
+    assertThat(read("U1").all())
+        .extracting(Execution::origin)
+        .containsExactly(Execution.Origin.API, Execution.Origin.API, Execution.Origin.UNKNOWN);
   }
 
   @Test

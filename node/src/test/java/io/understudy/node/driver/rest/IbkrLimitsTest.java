@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +54,7 @@ final class IbkrLimitsTest {
   }
 
   private Turn program(String method, String path) {
-    return limits.await(LIVE, method, path, () -> false);
+    return limits.await(LIVE, method, path, Optional.empty(), () -> false);
   }
 
   private Turn daemon(String path) {
@@ -81,7 +82,7 @@ final class IbkrLimitsTest {
   void eachGatewayHasItsOwnBudget() {
     answer(program("GET", LIST), 200);
 
-    answer(limits.await(PAPER, "GET", LIST, () -> false), 200);
+    answer(limits.await(PAPER, "GET", LIST, Optional.empty(), () -> false), 200);
   }
 
   @Test
@@ -108,6 +109,7 @@ final class IbkrLimitsTest {
             LIVE,
             "POST",
             PLACE,
+            Optional.empty(),
             () -> {
               passSeconds(checks.incrementAndGet() == 2 ? 6 : 0);
               return false;
@@ -127,6 +129,7 @@ final class IbkrLimitsTest {
             LIVE,
             "DELETE",
             ORDER,
+            Optional.empty(),
             () -> {
               passSeconds(20);
               return false;
@@ -141,7 +144,9 @@ final class IbkrLimitsTest {
     answer(program("GET", LIST), 429);
     answer(program("DELETE", ORDER), 200);
     AtomicInteger checks = new AtomicInteger();
-    var _ = refused(limits.await(LIVE, "GET", LIST, () -> checks.incrementAndGet() > 1));
+    var _ =
+        refused(
+            limits.await(LIVE, "GET", LIST, Optional.empty(), () -> checks.incrementAndGet() > 1));
     var _ = refused(daemon(LIST));
 
     assertThat(limits.counts())
@@ -179,7 +184,7 @@ final class IbkrLimitsTest {
     refuseStatus(3);
 
     assertThat(limits.shutOut().orElseThrow().until()).isEqualTo(NOON.plusSeconds(600));
-    Turn.Refused order = refused(limits.await(PAPER, "POST", PLACE, () -> false));
+    Turn.Refused order = refused(limits.await(PAPER, "POST", PLACE, Optional.empty(), () -> false));
     assertThat(order.failure().kind()).isEqualTo(Reply.Failure.SHUT_OUT);
     assertThat(order.retryAfter()).as("until the next probe").isEqualTo(Duration.ofSeconds(4));
     var _ = refused(daemon(IbkrLimits.SUBMISSION));

@@ -44,7 +44,8 @@ final class OrderListsTest {
                     .objectNode()
                     .set("orders", JsonNodeFactory.instance.arrayNode()),
                 "",
-                Optional.empty()));
+                Optional.empty(),
+                Duration.ZERO));
 
     var _ = new OrderLists(FOR_EVER, shared::add).read(pages, "U1");
 

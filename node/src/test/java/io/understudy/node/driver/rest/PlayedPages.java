@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,9 +50,13 @@ final class PlayedPages {
   }
 
   static Reply reply(int status, String text) {
+    return reply(status, text, Duration.ZERO);
+  }
+
+  static Reply reply(int status, String text, Duration waited) {
     try {
       return new Reply.Answered(
-          status, JSON.readTree(text.replace('\'', '"')), text, Optional.empty());
+          status, JSON.readTree(text.replace('\'', '"')), text, Optional.empty(), waited);
     } catch (JsonProcessingException e) {
       throw new AssertionError(e);
     }

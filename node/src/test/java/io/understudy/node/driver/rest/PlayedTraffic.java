@@ -3,6 +3,7 @@ package io.understudy.node.driver.rest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -71,7 +72,11 @@ final class PlayedTraffic {
   }
 
   Call ask(RequestKind kind, String path) {
-    Call call = new Call(path, millis, budget.enter(kind, IbkrPage.of("/v1/api/" + path), nanos()));
+    Call call =
+        new Call(
+            path,
+            millis,
+            budget.enter(kind, IbkrPage.of("/v1/api/" + path), Optional.empty(), nanos()));
     calls.add(call);
     waiting.add(call);
     return call;

@@ -6,6 +6,7 @@ import io.understudy.node.driver.rest.PlayedTraffic.Call;
 import io.understudy.node.driver.rest.RequestBudget.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -180,8 +181,8 @@ final class RequestBudgetTest {
   void beforeASessionOpensOneRequestForTheStatusMayLeaveSooner() {
     RequestBudget budget = new RequestBudget();
     long quarter = 250_000_000;
-    budget.leave(budget.enter(RequestKind.SESSION, IbkrPage.of(STATUS), 0), 0);
-    Ticket second = budget.enter(RequestKind.SESSION, IbkrPage.of(STATUS), 0);
+    budget.leave(budget.enter(RequestKind.SESSION, IbkrPage.of(STATUS), Optional.empty(), 0), 0);
+    Ticket second = budget.enter(RequestKind.SESSION, IbkrPage.of(STATUS), Optional.empty(), 0);
     assertThat(budget.isNext(second, quarter)).isFalse();
 
     budget.allowStatusSoon();
@@ -189,7 +190,8 @@ final class RequestBudgetTest {
     assertThat(budget.isNext(second, quarter - 1)).isFalse();
     assertThat(budget.isNext(second, quarter)).isTrue();
     budget.leave(second, quarter);
-    Ticket third = budget.enter(RequestKind.SESSION, IbkrPage.of(STATUS), quarter);
+    Ticket third =
+        budget.enter(RequestKind.SESSION, IbkrPage.of(STATUS), Optional.empty(), quarter);
     assertThat(budget.ownPause(third, quarter)).hasSeconds(1);
   }
 
@@ -283,13 +285,8 @@ final class RequestBudgetTest {
     assertThat(wanted.hasLeft()).isTrue();
   }
 
-  @ParameterizedTest
-  @CsvSource({"false, 20000, 25500", "true, 5000, 5500"})
-  void theDaemonLetsAProgramGoFirstOnALimitedPageButNotAlways(
-      boolean ordersAreRefused, long least, long most) {
-    if (ordersAreRefused) {
-      traffic.budget.stopYielding(traffic.nanos());
-    }
+  @Test
+  void theDaemonTakesTurnsWithAProgramThatWantsAnotherList() {
     Call poll = traffic.program("GET", LIST);
     traffic.step();
     Call daemons = traffic.ask(RequestKind.DAEMON_READ, LIST);
@@ -299,7 +296,7 @@ final class RequestBudgetTest {
       traffic.step();
     }
 
-    assertThat(daemons.waited()).isBetween(least, most);
+    assertThat(daemons.waited()).isBetween(5000L, 5500L);
   }
 
   @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +100,7 @@ final class SessionReadingTest {
   }
 
   private static Reply answer(int status, String body) {
-    return new Reply.Answered(status, json(body), body, Optional.empty());
+    return new Reply.Answered(status, json(body), body, Optional.empty(), Duration.ZERO);
   }
 
   private static JsonNode json(String body) {

@@ -2,6 +2,7 @@ package io.understudy.node.core.holdings;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -19,10 +20,20 @@ import java.util.stream.Stream;
  * @param all oldest first; a corrected execution appears once, as corrected
  * @param completeSince no execution of an API order from this moment on is missing; empty if any
  *     may be
+ * @param delay from the call that returned them until the broker was asked for this list
  */
 @Immutable
-public record Executions(ImmutableList<Execution> all, Optional<Instant> completeSince) {
+public record Executions(
+    ImmutableList<Execution> all, Optional<Instant> completeSince, Duration delay) {
   public static final Executions UNKNOWN = new Executions(ImmutableList.of(), Optional.empty());
+
+  public Executions(ImmutableList<Execution> all, Optional<Instant> completeSince) {
+    this(all, completeSince, Duration.ZERO);
+  }
+
+  public Executions requestedAfter(Duration wait) {
+    return new Executions(all, completeSince, wait);
+  }
 
   /**
    * Sorts them, and keeps the last version of each. The id of a correction differs from that of the

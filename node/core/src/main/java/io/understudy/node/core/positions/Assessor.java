@@ -22,7 +22,7 @@ public final class Assessor {
   private static final int ALLOWANCES_MAX = 1_000;
 
   /** After this time, IBKR should list a fill. */
-  private static final Duration LIST_LAG = Duration.ofSeconds(5);
+  public static final Duration LIST_LAG = Duration.ofSeconds(5);
 
   private final ImmutableListMultimap<String, Allowance> earlier;
   private final Leniency leniency;
