@@ -2,6 +2,7 @@ package io.understudy.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
 import java.math.BigInteger;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -85,9 +86,8 @@ public final class Handshake {
     }
     // With the sign byte, which IBKR includes.
     byte[] shared = theirs.modPow(exponent, keys.prime()).toByteArray();
-    byte[] token = Macs.of("HmacSHA1", shared, keys.secret());
-    String proof =
-        HexFormat.of().formatHex(Macs.of("HmacSHA1", token, keys.consumerKey().getBytes(UTF_8)));
+    byte[] token = Hashing.hmacSha1(shared).hashBytes(keys.secret()).asBytes();
+    String proof = Hashing.hmacSha1(token).hashString(keys.consumerKey(), UTF_8).toString();
     return MessageDigest.isEqual(proof.getBytes(UTF_8), signature.getBytes(UTF_8))
         ? Optional.of(LiveToken.of(keys, token, expiration, now))
         : Optional.empty();

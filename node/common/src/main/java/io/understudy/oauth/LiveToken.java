@@ -2,6 +2,7 @@ package io.understudy.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +48,7 @@ public final class LiveToken implements SessionToken {
   public String authorization(String method, URI address, RequestStamp moment) {
     SignatureBase signed =
         new SignatureBase(method, address, moment.parameters(keys, "HMAC-SHA256"));
-    return signed.header(Macs.of("HmacSHA256", token, signed.baseText().getBytes(UTF_8)));
+    return signed.header(Hashing.hmacSha256(token).hashString(signed.baseText(), UTF_8).asBytes());
   }
 
   byte[] bytes() {

@@ -1,6 +1,10 @@
 package io.understudy.oauth;
 
+import io.understudy.files.Pem;
 import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +20,7 @@ public final class NewKeys {
   public static final String PUBLIC_ENCRYPTION = "public_encryption.pem";
 
   private static final int PRIME_BITS = 2048;
+  private static final int KEY_BITS = 2048;
 
   /** Most candidates have a small divisor, which is found quickly. */
   private static final int DIVISORS_MAX = 1 << 16;
@@ -27,17 +32,32 @@ public final class NewKeys {
    * wants. This can take a few minutes.
    */
   public static Map<String, String> make(SecureRandom random) {
-    KeyPairs pairs = KeyPairs.make();
+    KeyPair signature = pair();
+    KeyPair encryption = pair();
     Map<String, String> files = new TreeMap<>();
-    files.put(KeyFile.SIGNATURE_KEY.fileName(), pairs.privateSignature());
-    files.put(PUBLIC_SIGNATURE, pairs.publicSignature());
-    files.put(KeyFile.ENCRYPTION_KEY.fileName(), pairs.privateEncryption());
-    files.put(PUBLIC_ENCRYPTION, pairs.publicEncryption());
+    files.put(KeyFile.SIGNATURE_KEY.fileName(), Pem.keyText(signature.getPrivate()));
+    files.put(PUBLIC_SIGNATURE, publicText(signature));
+    files.put(KeyFile.ENCRYPTION_KEY.fileName(), Pem.keyText(encryption.getPrivate()));
+    files.put(PUBLIC_ENCRYPTION, publicText(encryption));
     files.put(
         KeyFile.PARAMETERS.fileName(),
         OpensslKeys.parameters(
             safePrime(PRIME_BITS, random, () -> Thread.currentThread().isInterrupted())));
     return files;
+  }
+
+  static KeyPair pair() {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+      generator.initialize(KEY_BITS);
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JVM has RSA", e);
+    }
+  }
+
+  static String publicText(KeyPair pair) {
+    return Pem.text("PUBLIC KEY", pair.getPublic().getEncoded());
   }
 
   /**

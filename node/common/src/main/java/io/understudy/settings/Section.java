@@ -272,14 +272,6 @@ public final class Section {
 
   /** Whether nothing is wrong with these keys so far. */
   public boolean sound(String... keys) {
-    if (standIn) {
-      return false;
-    }
-    for (String key : keys) {
-      if (document.hasProblemAt(path(key))) {
-        return false;
-      }
-    }
-    return true;
+    return !standIn && Arrays.stream(keys).map(this::path).noneMatch(document::hasProblemAt);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.understudy.files.Pem;
 import java.math.BigInteger;
 import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
@@ -24,12 +25,13 @@ final class ConsumerKeysTest {
   /** A small group keeps the search short; the files get one that IBKR would accept. */
   @BeforeAll
   void makeFiles() throws Exception {
-    KeyPairs pairs = KeyPairs.make();
+    KeyPair signature = NewKeys.pair();
+    KeyPair encryption = NewKeys.pair();
     texts.put(KeyFile.CONSUMER_KEY, "TESTCONSK\r\n");
     texts.put(KeyFile.ACCESS_TOKEN, " 0A1b2c3d4e5f60718293\n");
-    texts.put(KeyFile.ACCESS_TOKEN_SECRET, encrypted(pairs.publicEncryption()) + "\n");
-    texts.put(KeyFile.SIGNATURE_KEY, pairs.privateSignature());
-    texts.put(KeyFile.ENCRYPTION_KEY, pairs.privateEncryption());
+    texts.put(KeyFile.ACCESS_TOKEN_SECRET, encrypted(NewKeys.publicText(encryption)) + "\n");
+    texts.put(KeyFile.SIGNATURE_KEY, Pem.keyText(signature.getPrivate()));
+    texts.put(KeyFile.ENCRYPTION_KEY, Pem.keyText(encryption.getPrivate()));
     texts.put(KeyFile.PARAMETERS, OpensslKeys.parameters(HandshakeTest.GROUP_14));
   }
 

@@ -3,6 +3,7 @@ package io.understudy.oauth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.hash.Hashing;
 import java.math.BigInteger;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -104,8 +105,11 @@ final class HandshakeTest {
   void aResponseOutsideTheGroupIsRefusedAlthoughItsSignatureFits(int number) {
     BigInteger response =
         number == -1 ? GROUP_14.subtract(BigInteger.ONE) : BigInteger.valueOf(number);
-    byte[] token = Macs.of("HmacSHA1", response.modPow(EXPONENT, GROUP_14).toByteArray(), upTo26());
-    String fits = HexFormat.of().formatHex(Macs.of("HmacSHA1", token, "TESTCONSK".getBytes(UTF_8)));
+    byte[] token =
+        Hashing.hmacSha1(response.modPow(EXPONENT, GROUP_14).toByteArray())
+            .hashBytes(upTo26())
+            .asBytes();
+    String fits = Hashing.hmacSha1(token).hashString("TESTCONSK", UTF_8).toString();
 
     assertThat(handshake.accept(response.toString(16), fits, 0, NOW)).isEmpty();
     assertThat(handshake.accept("xyz", fits, 0, NOW)).isEmpty();

@@ -9,7 +9,6 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LoginSecrets;
 import io.understudy.node.spi.Secret;
 import io.understudy.oauth.PackedKeys;
-import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Key;
@@ -86,22 +85,20 @@ public final class ConfiguredSecrets implements LoginSecrets {
 
   @Override
   public void check() throws DriverException {
-    try {
-      check(GatewayKeys.USERNAME_FILE, SecretKind.USERNAME);
-      check(GatewayKeys.PASSWORD_FILE, SecretKind.PASSWORD);
-      if (gateway.driver() == Driver.WEB_API) {
-        ConsumerKeyFiles.checked(gateway.path(GatewayKeys.WEB_KEYS));
-      }
-      check(GatewayKeys.TOTP_SECRET_FILE, SecretKind.TOTP);
-    } catch (Format.Rejected e) {
-      throw DriverException.permanentError(e.sentence());
+
+    check(GatewayKeys.USERNAME_FILE, SecretKind.USERNAME);
+    check(GatewayKeys.PASSWORD_FILE, SecretKind.PASSWORD);
+    if (gateway.driver() == Driver.WEB_API) {
+      var _ = ConsumerKeyFiles.read(gateway.path(GatewayKeys.WEB_KEYS));
     }
+    check(GatewayKeys.TOTP_SECRET_FILE, SecretKind.TOTP);
   }
 
-  private void check(Key<String> key, SecretKind kind) throws Format.Rejected {
+  private void check(Key<String> key, SecretKind kind) throws DriverException {
     Optional<Path> file = gateway.findPath(key);
     if (file.isPresent()) {
-      var _ = SecretFile.checked(file.get(), text -> kind.remark(text, totp));
+      var _ =
+          FileReading.orFail(() -> SecretFile.checked(file.get(), text -> kind.remark(text, totp)));
     }
   }
 

@@ -27,11 +27,7 @@ public final class ConsumerKeyFiles {
    *     contents
    */
   public static AccessKeys read(Path keys) throws DriverException {
-    try {
-      return checked(keys);
-    } catch (Format.Rejected e) {
-      throw DriverException.permanentError(e.sentence());
-    }
+    return FileReading.orFail(() -> checked(keys));
   }
 
   @CanIgnoreReturnValue // Callers that only check ignore them.

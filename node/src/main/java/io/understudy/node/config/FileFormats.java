@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Values that name files, relative to the directory of the configuration file, and checked while it
@@ -27,8 +28,8 @@ record FileFormats(Path base, Instant now, TotpCheck totp, List<String> remarks)
   Format<String> of(FileKind kind) {
     Format<Path> path =
         switch (kind) {
-          case DIRECTORY -> directory();
-          case PROGRAM -> executable();
+          case DIRECTORY -> matching("a directory", Files::isDirectory, "no such directory");
+          case PROGRAM -> matching("a program", Files::isExecutable, "no such program");
           case FILE -> file();
           case USERNAME -> secret(SecretKind.USERNAME);
           case PASSWORD -> secret(SecretKind.PASSWORD);
@@ -78,19 +79,15 @@ record FileFormats(Path base, Instant now, TotpCheck totp, List<String> remarks)
     return described("a directory", PrivateDirectory::problem);
   }
 
-  private Format<Path> directory() {
-    return described(
-        "a directory", path -> unless(Files.isDirectory(path), path + ": no such directory"));
-  }
-
-  private Format<Path> executable() {
-    return described(
-        "a program", path -> unless(Files.isExecutable(path), path + ": no such program"));
-  }
-
   /** A file that may come and go. */
   Format<Path> file() {
-    return described("a file", path -> unless(!Files.isDirectory(path), path + ": a directory"));
+    return matching("a file", path -> !Files.isDirectory(path), "a directory");
+  }
+
+  private Format<Path> matching(String expected, Predicate<Path> usable, String otherwise) {
+    return described(
+        expected,
+        path -> usable.test(path) ? Optional.empty() : Optional.of(path + ": " + otherwise));
   }
 
   private Format<Path> described(String expected, Function<Path, Optional<String>> problem) {
@@ -117,9 +114,5 @@ record FileFormats(Path base, Instant now, TotpCheck totp, List<String> remarks)
           return path;
         },
         Path::toString);
-  }
-
-  private static Optional<String> unless(boolean fine, String sentence) {
-    return fine ? Optional.empty() : Optional.of(sentence);
   }
 }

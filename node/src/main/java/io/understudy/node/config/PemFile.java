@@ -75,9 +75,7 @@ final class PemFile {
       }
       return certificates(file, bytes);
     } catch (IOException e) {
-      throw new Format.Rejected(
-          "%1$s: not readable by user %2$s (run: chown %2$s %1$s)"
-              .formatted(file, SecretFile.user()));
+      throw new Format.Rejected(SecretFile.denied(file, "readable"));
     }
   }
 

@@ -11,6 +11,9 @@ import java.util.Set;
 
 /** A directory that only this user may enter: for state, diagnoses and logs. */
 public final class PrivateDirectory {
+  private static final Set<PosixFilePermission> OWNER_ONLY =
+      PosixFilePermissions.fromString("rwx------");
+
   private PrivateDirectory() {}
 
   /**
@@ -22,9 +25,7 @@ public final class PrivateDirectory {
   public static Path prepare(Path directory) throws DriverException {
     try {
       if (!Files.exists(directory)) {
-        Files.createDirectories(
-            directory,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
       }
     } catch (IOException e) {
       throw DriverException.permanentError(
@@ -55,31 +56,12 @@ public final class PrivateDirectory {
       return Optional.of(directory + ": cannot be inspected (check its parent directories)");
     }
     if (!Files.isWritable(directory)) {
-      return Optional.of(
-          directory
-              + ": not writable by user "
-              + SecretFile.user()
-              + " (run: chown "
-              + SecretFile.user()
-              + " "
-              + directory
-              + ")");
+      return Optional.of(SecretFile.denied(directory, "writable"));
     }
     return Optional.empty();
   }
 
   static boolean sharesAccess(Set<PosixFilePermission> permissions) {
-    return permissions.stream()
-        .anyMatch(permission ->
-            switch (permission) {
-              case OWNER_READ, OWNER_WRITE, OWNER_EXECUTE -> false;
-              case GROUP_READ,
-                  GROUP_WRITE,
-                  GROUP_EXECUTE,
-                  OTHERS_READ,
-                  OTHERS_WRITE,
-                  OTHERS_EXECUTE ->
-                  true;
-            });
+    return !OWNER_ONLY.containsAll(permissions);
   }
 }

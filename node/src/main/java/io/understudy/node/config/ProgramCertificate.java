@@ -35,11 +35,7 @@ public record ProgramCertificate(Path certificate, Path key) {
 
   /** Reads and checks the files. */
   public Pair read(Instant now) throws DriverException {
-    try {
-      return checked(now);
-    } catch (Format.Rejected e) {
-      throw DriverException.permanentError(e.sentence());
-    }
+    return FileReading.orFail(() -> checked(now));
   }
 
   private Pair checked(Instant now) throws Format.Rejected {

@@ -38,15 +38,7 @@ final class RevokedFile {
   /** The list in effect, now and whenever the file changes. */
   static Reloaded<ImmutableSet<BigInteger>> reloaded(Path file) throws DriverException {
     return Reloaded.of(
-        "revoked",
-        ImmutableList.of(file),
-        () -> {
-          try {
-            return read(file);
-          } catch (Format.Rejected e) {
-            throw DriverException.permanentError(e.sentence());
-          }
-        });
+        "revoked", ImmutableList.of(file), () -> FileReading.orFail(() -> read(file)));
   }
 
   @CanIgnoreReturnValue // Callers that only check ignore it.

@@ -53,11 +53,7 @@ public final class SecretFile {
   }
 
   private static Secret secret(Path file, Rule<String, String> rule) throws DriverException {
-    try {
-      return new Secret(checked(file, rule).toCharArray());
-    } catch (Format.Rejected e) {
-      throw DriverException.permanentError(e.sentence());
-    }
+    return FileReading.orFail(() -> new Secret(checked(file, rule).toCharArray()));
   }
 
   /** The text of the file, converted by a rule. */
@@ -100,15 +96,7 @@ public final class SecretFile {
       }
       checkAccess(file, credentials);
       if (!Files.isReadable(file)) {
-        throw new Format.Rejected(
-            file
-                + ": not readable by user "
-                + user()
-                + " (run: chown "
-                + user()
-                + " "
-                + file
-                + ")");
+        throw new Format.Rejected(denied(file, "readable"));
       }
       if (Files.size(file) > BYTES_MAX) {
         throw new Format.Rejected(file + ": larger than 1 MiB (expected: one secret)");
@@ -162,5 +150,10 @@ public final class SecretFile {
 
   static String user() {
     return System.getProperty("user.name", "the daemon's user");
+  }
+
+  /** Says that the path is not readable or writable by this user, and how to fix that. */
+  static String denied(Path path, String access) {
+    return "%1$s: not %2$s by user %3$s (run: chown %3$s %1$s)".formatted(path, access, user());
   }
 }

@@ -11,58 +11,17 @@ import java.util.regex.Pattern;
  */
 public enum SecretKind {
   /** The name of IBKR's user. */
-  USERNAME {
-    @Override
-    Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected {
-      var _ = TypedLine.username(text);
-      return Optional.empty();
-    }
-  },
+  USERNAME,
   /** The password of IBKR's user. */
-  PASSWORD {
-    @Override
-    Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected {
-      return TypedLine.remark(TypedLine.secret(text));
-    }
-  },
+  PASSWORD,
   /** The key from which one-time codes are made. */
-  TOTP {
-    @Override
-    Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected {
-      try {
-        return totp.remark(text);
-      } catch (DriverException e) {
-        throw new Format.Rejected(String.valueOf(e.getMessage()));
-      }
-    }
-  },
+  TOTP,
   /** The token of the bot that sends alerts. */
-  TELEGRAM_TOKEN {
-    @Override
-    Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected {
-      if (!BOT_TOKEN.matcher(TypedLine.secret(text)).matches()) {
-        throw new Format.Rejected(
-            "is not a Telegram bot token (expected: the token from @BotFather: digits, a colon, then letters, digits, - or _)");
-      }
-      return Optional.empty();
-    }
-  },
+  TELEGRAM_TOKEN,
   /** All keys of IBKR's Web API for one user. */
-  WEB_API_KEYS {
-    @Override
-    Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected {
-      var _ = ConsumerKeyFiles.packed(text);
-      return Optional.empty();
-    }
-  },
+  WEB_API_KEYS,
   /** Any other secret of one line. */
-  LINE {
-    @Override
-    Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected {
-      var _ = TypedLine.secret(text);
-      return Optional.empty();
-    }
-  };
+  LINE;
 
   private static final Pattern BOT_TOKEN = Pattern.compile("[0-9]+:[A-Za-z0-9_-]+");
 
@@ -71,7 +30,37 @@ public enum SecretKind {
    *
    * @throws Format.Rejected when it cannot
    */
-  abstract Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected;
+  Optional<String> remark(String text, TotpCheck totp) throws Format.Rejected {
+    return switch (this) {
+      case USERNAME -> {
+        var _ = TypedLine.username(text);
+        yield Optional.empty();
+      }
+      case PASSWORD -> TypedLine.remark(TypedLine.secret(text));
+      case TOTP -> {
+        try {
+          yield totp.remark(text);
+        } catch (DriverException e) {
+          throw new Format.Rejected(String.valueOf(e.getMessage()));
+        }
+      }
+      case TELEGRAM_TOKEN -> {
+        if (!BOT_TOKEN.matcher(TypedLine.secret(text)).matches()) {
+          throw new Format.Rejected(
+              "is not a Telegram bot token (expected: the token from @BotFather: digits, a colon, then letters, digits, - or _)");
+        }
+        yield Optional.empty();
+      }
+      case WEB_API_KEYS -> {
+        var _ = ConsumerKeyFiles.packed(text);
+        yield Optional.empty();
+      }
+      case LINE -> {
+        var _ = TypedLine.secret(text);
+        yield Optional.empty();
+      }
+    };
+  }
 
   /**
    * Does the same for a secret as it was saved or typed, before the node stores it.

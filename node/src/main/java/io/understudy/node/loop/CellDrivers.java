@@ -49,42 +49,11 @@ public record CellDrivers(
    *
    * @param warm whether the program runs on a standby
    */
-  public record Standby(boolean warm, Inputs inputs) {
-    public static final Standby WARM = new Standby(true, () -> {});
-  }
+  public record Standby(boolean warm, Inputs inputs) {}
 
   /** Fails if a file or port that the configuration names cannot be used. */
   public interface Inputs {
     void check() throws DriverException;
-  }
-
-  /** On a node without the means to harm itself, with a gateway that needs no secrets. */
-  public CellDrivers(
-      GatewayId id,
-      GatewayDriver gateway,
-      SecondFactorKind secondFactor,
-      Optional<CodeSource> codes,
-      Optional<PositionSource> expected,
-      Tolerances tolerances,
-      TradingRelay relay,
-      Duration logoutTimeout,
-      Duration fenceTimeout) {
-    this(
-        id,
-        gateway,
-        secondFactor,
-        codes,
-        expected,
-        tolerances,
-        Scope.ALL,
-        relay,
-        logoutTimeout,
-        fenceTimeout,
-        FaultInjector.none(),
-        LoginSecrets.none(),
-        KnownBooks.local(id),
-        Optional.empty(),
-        Standby.WARM);
   }
 
   /** The read-only part of {@link #gateway}. */

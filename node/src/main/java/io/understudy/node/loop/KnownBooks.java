@@ -98,17 +98,6 @@ public final class KnownBooks {
     this.sendFrom = nanos.getAsLong();
   }
 
-  /** For a cell whose books no other node gets. */
-  public static KnownBooks local(GatewayId gateway) {
-    return new KnownBooks(
-        gateway,
-        new NodeId("local"),
-        BooksStore.NONE,
-        (_, _) -> false,
-        InstantSource.system(),
-        System::nanoTime);
-  }
-
   /**
    * Takes in an answer of the node's own source.
    *

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.holdings.Cancellation.Outcome;
+import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.model.MonotonicTime;
@@ -70,7 +71,8 @@ final class CancellerTest {
   private ImmutableList<WorkingOrder> listed(boolean inactive) {
     return open.stream()
         .filter(id -> id.equals("inactive") == inactive)
-        .map(id -> new WorkingOrder(id, "U1", "1", "BUY", "1", "PendingCancel", ""))
+        .map(id ->
+            new WorkingOrder(id, "U1", "1", "BUY", "1", "PendingCancel", "", Instrument.UNKNOWN))
         .collect(ImmutableList.toImmutableList());
   }
 

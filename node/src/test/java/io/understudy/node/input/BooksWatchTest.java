@@ -7,7 +7,7 @@ import io.understudy.node.config.PositionsConfig.Columns;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.driver.file.FilePositionSource;
-import io.understudy.node.loop.KnownBooks;
+import io.understudy.node.loop.PlainDrivers;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRows;
 import io.understudy.node.spi.PositionsReading;
@@ -67,7 +67,8 @@ final class BooksWatchTest {
 
   private BooksWatch watch(WatchedSource source) {
     BooksWatch watch =
-        new BooksWatch(LIVE, source, KnownBooks.local(LIVE), news::add, () -> clock.toNanos());
+        new BooksWatch(
+            LIVE, source, PlainDrivers.localBooks(LIVE), news::add, () -> clock.toNanos());
     watch.poll();
     return watch;
   }

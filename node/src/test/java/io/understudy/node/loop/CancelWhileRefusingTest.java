@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.api.InProcessApi;
 import io.understudy.node.api.Received;
+import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -37,7 +38,9 @@ class CancelWhileRefusingTest extends LivePair {
   @Test
   void aHaltedLeaderCancels() throws Exception {
     a.gateway.lists(
-        Optional.of(ImmutableList.of(new WorkingOrder("7", "U1", "1", "BUY", "1", "", ""))));
+        Optional.of(
+            ImmutableList.of(
+                new WorkingOrder("7", "U1", "1", "BUY", "1", "", "", Instrument.UNKNOWN))));
     a.expects(ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.TEN)));
     CancelOrdersRequest cancel =
         CancelOrdersRequest.newBuilder().setGateway("live").setReason("runaway").build();

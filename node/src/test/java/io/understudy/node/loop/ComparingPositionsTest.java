@@ -53,7 +53,7 @@ final class ComparingPositionsTest {
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
   private boolean gateIsOpen;
   private boolean givesWay;
-  private volatile KnownBooks books = KnownBooks.local(LIVE);
+  private volatile KnownBooks books = PlainDrivers.localBooks(LIVE);
   private Leniency leniency = Leniency.NONE;
 
   private static ImmutableList<Position> shares(int quantity) {
@@ -79,7 +79,7 @@ final class ComparingPositionsTest {
   }
 
   private CellDrivers drivers(Optional<PositionSource> expected) {
-    return new CellDrivers(
+    return PlainDrivers.of(
         LIVE,
         gateway,
         SecondFactorKind.NONE,
@@ -224,8 +224,9 @@ final class ComparingPositionsTest {
     gateway.lists(
         Optional.of(
             IntStream.rangeClosed(1, 1000)
-                .mapToObj(
-                    id -> new WorkingOrder("" + id, "U1", "265598", "BUY", "1", "Submitted", ""))
+                .mapToObj(id ->
+                    new WorkingOrder(
+                        "" + id, "U1", "265598", "BUY", "1", "Submitted", "", Instrument.UNKNOWN))
                 .collect(ImmutableList.toImmutableList())));
 
     OrderListing orders =

@@ -23,6 +23,7 @@ import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.NodeSettings;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.testing.SampleCell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -93,7 +94,7 @@ class EpochGuardTest {
 
   private static Decision decision(Phase phase, long epoch) {
     NodeRecord.CellRecord cell =
-        new NodeRecord.CellRecord(
+        SampleCell.plain(
             LIVE,
             phase,
             new Epoch(epoch),

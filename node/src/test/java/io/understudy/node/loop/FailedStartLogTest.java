@@ -35,7 +35,7 @@ class FailedStartLogTest {
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
   private final CellLanes lanes =
       new CellLanes(
-          new CellDrivers(
+          PlainDrivers.of(
               new GatewayId("live"),
               gateway,
               SecondFactorKind.NONE,

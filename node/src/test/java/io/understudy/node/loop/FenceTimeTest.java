@@ -40,7 +40,7 @@ class FenceTimeTest {
     Mailbox mailbox = new Mailbox();
     FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
     CellDrivers cell =
-        new CellDrivers(
+        PlainDrivers.of(
             new GatewayId("live"),
             gateway,
             SecondFactorKind.NONE,

@@ -171,7 +171,7 @@ final class HeavyPositionsTest {
       FilePositionSource source = new FilePositionSource(file, Columns.DEFAULT);
       Comparer comparer =
           new Comparer(
-              new CellDrivers(
+              PlainDrivers.of(
                   live,
                   new FakeGateway(new NodeId("a"), new FakeBroker()),
                   SecondFactorKind.NONE,

@@ -59,7 +59,8 @@ final class HoldingsReaderTest {
 
   @Test
   void anInactiveOrderIsShownAndNotCounted() {
-    WorkingOrder order = new WorkingOrder("7", "U1", "1", "SELL", "1", "Inactive", "");
+    WorkingOrder order =
+        new WorkingOrder("7", "U1", "1", "SELL", "1", "Inactive", "", Instrument.UNKNOWN);
     gateway.lists(Optional.of(ImmutableList.of()));
     gateway.listsAsInactive(order);
 

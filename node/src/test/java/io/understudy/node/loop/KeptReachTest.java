@@ -29,7 +29,7 @@ final class KeptReachTest {
   void anAnswerFromBeforeAFailedLoginIsNoSignOfAReturn() throws Exception {
     FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
     CellDrivers cell =
-        new CellDrivers(
+        PlainDrivers.of(
             TestNode.LIVE,
             gateway,
             SecondFactorKind.NONE,

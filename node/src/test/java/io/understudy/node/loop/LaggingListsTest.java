@@ -95,7 +95,7 @@ final class LaggingListsTest {
               shares(100), OptionalInt.empty(), Optional.of(start), Optional.of("e1"));
         };
     CellDrivers cell =
-        new CellDrivers(
+        PlainDrivers.of(
             LIVE,
             gateway,
             SecondFactorKind.NONE,

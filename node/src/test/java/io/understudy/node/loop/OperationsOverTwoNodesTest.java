@@ -10,6 +10,7 @@ import io.grpc.stub.StreamObserver;
 import io.understudy.node.api.InProcessApi;
 import io.understudy.node.api.Received;
 import io.understudy.node.core.holdings.Cancellation;
+import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.leadership.HistoryEntry;
@@ -246,7 +247,9 @@ class OperationsOverTwoNodesTest extends LivePair {
     var leader = ControlPlaneGrpc.newBlockingV2Stub(apiOfA.operator());
     var standby = ControlPlaneGrpc.newBlockingV2Stub(apiOfB.operator());
     a.gateway.lists(
-        Optional.of(ImmutableList.of(new WorkingOrder("7", "U1", "1", "BUY", "1", "", ""))));
+        Optional.of(
+            ImmutableList.of(
+                new WorkingOrder("7", "U1", "1", "BUY", "1", "", "", Instrument.UNKNOWN))));
     a.expects(ImmutableList.of(new Position("U1", "265598", "STK", BigDecimal.TEN)));
     Result differs = reconcile(apiOfA);
     assertThat(differs.getOutcome()).as(differs.getSentence()).isEqualTo(Outcome.OUTCOME_DEGRADED);

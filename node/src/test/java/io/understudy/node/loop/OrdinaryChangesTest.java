@@ -27,8 +27,6 @@ import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.driver.file.FilePositionSource;
 import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.spi.FaultInjector;
-import io.understudy.node.spi.LoginSecrets;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -90,11 +88,11 @@ final class OrdinaryChangesTest {
                 new FakeRelay(),
                 Duration.ZERO,
                 Duration.ZERO,
-                FaultInjector.none(),
-                LoginSecrets.none(),
+                PlainDrivers.noFaults(),
+                PlainDrivers.NO_SECRETS,
                 books,
                 Optional.empty(),
-                CellDrivers.Standby.WARM),
+                PlainDrivers.WARM),
             () -> now);
 
     Assessment compares(Leniency leniency, String... accepted) throws DriverException {

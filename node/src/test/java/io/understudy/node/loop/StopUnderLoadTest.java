@@ -57,7 +57,7 @@ class StopUnderLoadTest {
 
   private CellLanes lanes(GatewayId id) {
     CellDrivers cell =
-        new CellDrivers(
+        PlainDrivers.of(
             id,
             slowGateway(),
             SecondFactorKind.NONE,

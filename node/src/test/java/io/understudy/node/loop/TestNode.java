@@ -163,7 +163,7 @@ final class TestNode {
           }
           return new PositionSource.Expected(expected.get(), OptionalInt.empty());
         };
-    return new CellDrivers(
+    return PlainDrivers.of(
         LIVE,
         gateway,
         factor,

@@ -12,7 +12,6 @@ import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.spi.FaultInjector;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -46,9 +45,9 @@ final class TrialsTest {
             new FakeRelay(),
             Duration.ZERO,
             Duration.ZERO,
-            FaultInjector.none(),
+            PlainDrivers.noFaults(),
             () -> failIf(secretMissing, "no password"),
-            KnownBooks.local(live),
+            PlainDrivers.localBooks(live),
             Optional.empty(),
             new CellDrivers.Standby(warm, () -> {}));
     Trials trials =

@@ -17,7 +17,6 @@ import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.spi.DriverException;
-import io.understudy.node.spi.FaultInjector;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -48,13 +47,13 @@ class UnusableSecretsTest {
               new FakeRelay(),
               PATIENCE,
               PATIENCE,
-              FaultInjector.none(),
+              PlainDrivers.noFaults(),
               () -> {
                 throw DriverException.permanentError(CAUSE);
               },
-              KnownBooks.local(LIVE),
+              PlainDrivers.localBooks(LIVE),
               Optional.empty(),
-              CellDrivers.Standby.WARM),
+              PlainDrivers.WARM),
           new DeafPeers(),
           (_, _) -> true,
           clocks,

@@ -24,6 +24,7 @@ import io.understudy.node.core.records.TermResults;
 import io.understudy.node.loop.Installation;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.ClusterScript;
+import io.understudy.node.testing.SampleCell;
 import io.understudy.node.testing.SampleDrill;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Cell;
@@ -144,7 +145,7 @@ class AttentionTest {
   @Test
   void aStandbyThatCouldNotTakeOverSaysWhy() {
     CellRecord lame =
-        new CellRecord(
+        SampleCell.plain(
             ClusterScript.LIVE,
             Phase.STANDBY,
             new Epoch(0),

@@ -137,7 +137,7 @@ public final class ClusterScript {
     boolean serves = phase == Phase.SERVING;
     return cell(
         node,
-        new CellRecord(
+        SampleCell.plain(
             LIVE,
             phase,
             new Epoch(epoch),

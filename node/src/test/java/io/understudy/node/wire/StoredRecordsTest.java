@@ -21,6 +21,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
+import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.leadership.Claim;
 import io.understudy.node.core.leadership.Compliance;
@@ -171,7 +172,9 @@ final class StoredRecordsTest {
 
   @Test
   void listedOrdersFillsAndAgesReturn() throws Exception {
-    WorkingOrder order = new WorkingOrder("9000", "U1", "265598", "BUY", "5", "Submitted", "mine");
+    WorkingOrder order =
+        new WorkingOrder(
+            "9000", "U1", "265598", "BUY", "5", "Submitted", "mine", Instrument.UNKNOWN);
     for (OrderListing orders :
         ImmutableList.of(
             new OrderListing(

@@ -78,8 +78,9 @@ public final class GatewaySection {
       values.putByNode(key, section.section(key.name()).namedValues(Format.TEXT));
       return;
     }
+    Optional<T> standard = key.standard(file.dialect(), values);
     key.type()
-        .read(section, key, key.standard(file.dialect(), values), file)
+        .read(section, new Type.Wanted<>(key.name(), key.required(), standard, file))
         .ifPresent(value -> {
           if (value instanceof Section below) {
             sections.put(key.path(), below);

@@ -19,10 +19,22 @@ sealed interface Type<T> {
   Single<URI> HTTP_URI = matching(Format.HTTP_URI, "^https?://[^@]+$");
 
   /** Reads the key from its section; empty if it has neither a value nor a default. */
-  Optional<T> read(Section section, Key<T> key, Optional<T> standard, GatewayFile file);
+  Optional<T> read(Section section, Wanted<T> key);
 
   /** The value as YAML has it: a text, or lists and maps of texts. */
   Object tree(T value);
+
+  /** A key that is being read from a file, with its default in that file. */
+  record Wanted<T>(String name, boolean required, Optional<T> standard, GatewayFile file) {
+    Optional<T> single(Section section, Format<T> format) {
+      if (standard.isPresent()) {
+        return Optional.of(section.optional(name, format, standard.get()));
+      }
+      return required
+          ? Optional.of(section.required(name, format))
+          : section.optional(name, format);
+    }
+  }
 
   static <T> Single<T> matching(Format<T> format, String pattern) {
     return new Single<>(format, Map.of("type", "string", "pattern", pattern));
@@ -50,16 +62,6 @@ sealed interface Type<T> {
             Arrays.stream(type.getEnumConstants()).map(Format::printConstant).toList()));
   }
 
-  private static <T> Optional<T> single(
-      Section section, Key<T> key, Format<T> format, Optional<T> standard) {
-    if (standard.isPresent()) {
-      return Optional.of(section.optional(key.name(), format, standard.get()));
-    }
-    return key.required()
-        ? Optional.of(section.required(key.name(), format))
-        : section.optional(key.name(), format);
-  }
-
   /**
    * One value.
    *
@@ -73,9 +75,8 @@ sealed interface Type<T> {
     }
 
     @Override
-    public Optional<T> read(Section section, Key<T> key, Optional<T> standard, GatewayFile file) {
-      return single(
-          section, key, file.dialect() == Dialect.CLUSTER ? clusterFormat : format, standard);
+    public Optional<T> read(Section section, Wanted<T> key) {
+      return key.single(section, key.file().dialect() == Dialect.CLUSTER ? clusterFormat : format);
     }
 
     @Override
@@ -87,9 +88,8 @@ sealed interface Type<T> {
   /** A path on a node. It stays text, because {@code cluster.yaml} is read on another machine. */
   record File(FileKind kind) implements Type<String> {
     @Override
-    public Optional<String> read(
-        Section section, Key<String> key, Optional<String> standard, GatewayFile file) {
-      return single(section, key, file.paths().apply(kind), standard);
+    public Optional<String> read(Section section, Wanted<String> key) {
+      return key.single(section, key.file().paths().apply(kind));
     }
 
     @Override
@@ -102,11 +102,8 @@ sealed interface Type<T> {
   record Texts() implements Type<ImmutableList<String>> {
     @Override
     public Optional<ImmutableList<String>> read(
-        Section section,
-        Key<ImmutableList<String>> key,
-        Optional<ImmutableList<String>> standard,
-        GatewayFile file) {
-      return Optional.of(section.list(key.name(), Format.TEXT, standard.orElseThrow()));
+        Section section, Wanted<ImmutableList<String>> key) {
+      return Optional.of(section.list(key.name(), Format.TEXT, key.standard().orElseThrow()));
     }
 
     @Override
@@ -121,11 +118,9 @@ sealed interface Type<T> {
 
     @Override
     public Optional<ImmutableList<String>> read(
-        Section section,
-        Key<ImmutableList<String>> key,
-        Optional<ImmutableList<String>> standard,
-        GatewayFile file) {
-      ImmutableList<String> items = section.list(key.name(), each.format(), standard.orElseThrow());
+        Section section, Wanted<ImmutableList<String>> key) {
+      ImmutableList<String> items =
+          section.list(key.name(), each.format(), key.standard().orElseThrow());
       if (section.has(key.name())
           && section.sound(key.name(), key.name() + "[0]")
           && (items.size() < min || items.size() > MAX)) {
@@ -144,11 +139,7 @@ sealed interface Type<T> {
   /** A list of values. It has no default, so that an empty list differs from a missing key. */
   record Several<V>(Single<V> each) implements Type<ImmutableList<V>> {
     @Override
-    public Optional<ImmutableList<V>> read(
-        Section section,
-        Key<ImmutableList<V>> key,
-        Optional<ImmutableList<V>> standard,
-        GatewayFile file) {
+    public Optional<ImmutableList<V>> read(Section section, Wanted<ImmutableList<V>> key) {
       ImmutableList<V> values = section.list(key.name(), each.format(), ImmutableList.of());
       return section.has(key.name()) ? Optional.of(values) : Optional.empty();
     }
@@ -164,13 +155,10 @@ sealed interface Type<T> {
       implements Type<ImmutableMap<String, V>> {
     @Override
     public Optional<ImmutableMap<String, V>> read(
-        Section section,
-        Key<ImmutableMap<String, V>> key,
-        Optional<ImmutableMap<String, V>> standard,
-        GatewayFile file) {
+        Section section, Wanted<ImmutableMap<String, V>> key) {
       Section named = section.section(key.name());
       ImmutableMap.Builder<String, V> all = ImmutableMap.builder();
-      standard
+      key.standard()
           .orElseThrow()
           .forEach((name, value) -> all.put(name, named.optional(name, each.format(), value)));
       ImmutableMap<String, V> values =
@@ -191,10 +179,7 @@ sealed interface Type<T> {
   record Windows() implements Type<ImmutableList<Window>> {
     @Override
     public Optional<ImmutableList<Window>> read(
-        Section section,
-        Key<ImmutableList<Window>> key,
-        Optional<ImmutableList<Window>> standard,
-        GatewayFile file) {
+        Section section, Wanted<ImmutableList<Window>> key) {
       return Optional.of(
           section.sections(key.name()).stream()
               .map(Window::read)
@@ -215,8 +200,7 @@ sealed interface Type<T> {
    */
   record Group(Optional<String> mainKey, boolean optional) implements Type<Section> {
     @Override
-    public Optional<Section> read(
-        Section section, Key<Section> key, Optional<Section> standard, GatewayFile file) {
+    public Optional<Section> read(Section section, Wanted<Section> key) {
       if (optional) {
         return section.optionalSection(key.name());
       }

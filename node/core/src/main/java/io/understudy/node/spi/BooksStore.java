@@ -9,20 +9,6 @@ import java.util.Optional;
 
 /** Where the cluster keeps the leader's expected positions for the next leader. Any thread. */
 public interface BooksStore {
-  /** Keeps nothing. */
-  BooksStore NONE =
-      new BooksStore() {
-        @Override
-        public Optional<Copy> read() {
-          return Optional.empty();
-        }
-
-        @Override
-        public Written write(Copy copy, Epoch epoch) {
-          return new Written(0, true);
-        }
-      };
-
   /** Empty if there is none, or if it is damaged. Cheap while it has not changed. */
   Optional<Copy> read() throws DriverException;
 

@@ -68,12 +68,6 @@ public record ExpectedRow(
     side = BLANK.trimFrom(side);
   }
 
-  /** A row of a source that has only conids. */
-  public ExpectedRow(
-      String account, String conid, String instrumentClass, String quantity, String side) {
-    this(account, conid, instrumentClass, quantity, side, ExpectedSymbol.NONE);
-  }
-
   /**
    * Whether a column that happens to be called {@code side} gives the sign with this value. With
    * other values it may be the side of the last trade.

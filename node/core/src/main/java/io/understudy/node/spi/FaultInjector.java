@@ -16,19 +16,4 @@ public interface FaultInjector {
    * process. Returns once the cut has begun.
    */
   void partition(Duration lasting) throws DriverException;
-
-  /** A node without the means to harm itself. */
-  static FaultInjector none() {
-    return new FaultInjector() {
-      @Override
-      public void crash() throws DriverException {
-        throw DriverException.permanentError("This node cannot crash itself");
-      }
-
-      @Override
-      public void partition(Duration lasting) throws DriverException {
-        throw DriverException.permanentError("This node cannot cut itself off");
-      }
-    };
-  }
 }

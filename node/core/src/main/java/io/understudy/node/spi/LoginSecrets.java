@@ -20,9 +20,4 @@ public interface LoginSecrets {
   default HeldSecrets held() {
     return HeldSecrets.NONE;
   }
-
-  /** A gateway that needs none. */
-  static LoginSecrets none() {
-    return () -> {};
-  }
 }

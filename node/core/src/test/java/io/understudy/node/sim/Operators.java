@@ -141,7 +141,8 @@ final class Operators {
                 "simulated",
                 "ops",
                 false,
-                Optional.of(ImmutableSet.of())));
+                Optional.of(ImmutableSet.of()),
+                Optional.empty()));
     world.after(
         2 * cluster.lease().sessionTimeout().toNanos() + 60 * World.SECOND,
         () -> elected(unhalt).flatMap(Machine::daemon).ifPresent(daemon -> ask(daemon, unhalt)));
@@ -215,7 +216,14 @@ final class Operators {
   private Command.Meta meta(GatewayId gateway, Epoch epoch, boolean dryRun) {
     requests++;
     return new Command.Meta(
-        gateway, "request-" + requests, epoch, "simulated", "ops", dryRun, seen(gateway));
+        gateway,
+        "request-" + requests,
+        epoch,
+        "simulated",
+        "ops",
+        dryRun,
+        seen(gateway),
+        Optional.empty());
   }
 
   /** What some node shows of prohibitions. Every third command line is too old to say. */

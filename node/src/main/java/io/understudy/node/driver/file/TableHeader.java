@@ -2,6 +2,7 @@ package io.understudy.node.driver.file;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ExpectedRow;
 import java.nio.file.Path;
@@ -46,10 +47,7 @@ record TableHeader(Path file, long line, ImmutableList<String> names) {
 
   /** The index of the first column that has this name, or {@link #NOWHERE}. */
   int first(String wanted) {
-    return IntStream.range(0, names.size())
-        .filter(index -> names.get(index).equalsIgnoreCase(wanted))
-        .findFirst()
-        .orElse(NOWHERE);
+    return Iterables.indexOf(names, wanted::equalsIgnoreCase);
   }
 
   /**

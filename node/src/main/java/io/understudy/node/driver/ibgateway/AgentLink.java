@@ -2,6 +2,7 @@ package io.understudy.node.driver.ibgateway;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
@@ -204,11 +205,8 @@ final class AgentLink implements AutoCloseable {
     if (connected == null || ended) {
       return false;
     }
-    StringBuilder line = new StringBuilder();
-    for (String field : fields) {
-      line.append(line.isEmpty() ? "" : "\t").append(escaped(field));
-    }
-    ByteBuffer bytes = StandardCharsets.UTF_8.encode(line.append('\n').toString());
+    String line = String.join("\t", Lists.transform(fields, AgentLink::escaped));
+    ByteBuffer bytes = StandardCharsets.UTF_8.encode(line + "\n");
     try {
       while (bytes.hasRemaining()) {
         var _ = connected.write(bytes);

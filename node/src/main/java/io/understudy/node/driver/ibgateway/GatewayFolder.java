@@ -2,7 +2,6 @@ package io.understudy.node.driver.ibgateway;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.net.HostAndPort;
 import com.google.common.primitives.Longs;
@@ -22,7 +21,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,15 +62,6 @@ final class GatewayFolder {
 
   /** The longest path of a Unix socket, without the terminating zero byte. */
   private static final int SOCKET_PATH_MAX = 107;
-
-  /** Every tool that drives the program needs its English texts. */
-  private static final ImmutableMap<String, ImmutableMap<String, String>> SETTINGS =
-      ImmutableMap.of(
-          "Logon",
-          ImmutableMap.of(
-              "Locale", "en", "displayedproxymsg", "1", "UseSSL", "true", "s3store", "true"),
-          "IBGateway",
-          ImmutableMap.of("ApiOnly", "true", "TrustedIPs", "127.0.0.1"));
 
   private final Path base;
 
@@ -289,35 +278,29 @@ final class GatewayFolder {
    * @param zone empty to leave the program its own, so that its restart does not move
    */
   static ImmutableList<String> merged(List<String> lines, Optional<ZoneId> zone) {
-    ImmutableList<String> merged = merged(lines, SETTINGS);
-    return zone.map(named ->
-            merged(merged, ImmutableMap.of("Logon", ImmutableMap.of("TimeZone", named.getId()))))
-        .orElse(merged);
+    List<String> merged = new ArrayList<>(lines);
+    // Every tool that drives the program needs its English texts.
+    set(merged, "[Logon]", "Locale", "en");
+    set(merged, "[Logon]", "displayedproxymsg", "1");
+    set(merged, "[Logon]", "UseSSL", "true");
+    set(merged, "[Logon]", "s3store", "true");
+    zone.ifPresent(named -> set(merged, "[Logon]", "TimeZone", named.getId()));
+    set(merged, "[IBGateway]", "ApiOnly", "true");
+    set(merged, "[IBGateway]", "TrustedIPs", "127.0.0.1");
+    return ImmutableList.copyOf(merged);
   }
 
-  private static ImmutableList<String> merged(
-      List<String> lines, ImmutableMap<String, ImmutableMap<String, String>> settings) {
-    List<String> merged = new ArrayList<>(lines);
-    for (Map.Entry<String, ImmutableMap<String, String>> section : settings.entrySet()) {
-      String heading = "[" + section.getKey() + "]";
-      int start = merged.indexOf(heading);
-      if (start < 0) {
-        start = merged.size();
-        merged.add(heading);
-      }
-      for (Map.Entry<String, String> setting : section.getValue().entrySet()) {
-        int at = start + 1;
-        while (at < merged.size()
-            && !merged.get(at).startsWith("[")
-            && !merged.get(at).startsWith(setting.getKey() + "=")) {
-          at++;
-        }
-        if (at < merged.size() && !merged.get(at).startsWith("[")) {
-          merged.remove(at);
-        }
-        merged.add(start + 1, setting.getKey() + "=" + setting.getValue());
+  private static void set(List<String> lines, String heading, String key, String value) {
+    if (!lines.contains(heading)) {
+      lines.add(heading);
+    }
+    int first = lines.indexOf(heading) + 1;
+    for (int at = first; at < lines.size() && !lines.get(at).startsWith("["); at++) {
+      if (lines.get(at).startsWith(key + "=")) {
+        lines.remove(at);
+        break;
       }
     }
-    return ImmutableList.copyOf(merged);
+    lines.add(first, key + "=" + value);
   }
 }

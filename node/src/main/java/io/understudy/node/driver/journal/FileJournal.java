@@ -3,7 +3,6 @@ package io.understudy.node.driver.journal;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.PrivateDirectory;
 import io.understudy.node.core.cell.Decision;
-import io.understudy.node.core.cell.NodeState;
 import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.model.Now;
 import io.understudy.node.core.ports.NodeSettings;
@@ -92,24 +91,17 @@ public final class FileJournal implements Journal {
 
   @Override
   public void begin(NodeSettings settings, Now now) {
-    known =
-        Optional.of(
-            new JournalLine.Resume(
-                settings, Observations.none(now.monotonic()), NodeState.initial(settings, now)));
-    offer(new JournalWriter.Entry.Life(new JournalLine.Begin(now, settings)));
+    JournalLine.Begin begin = new JournalLine.Begin(now, settings);
+    known = Optional.of(begin.start());
+    offer(new JournalWriter.Entry.Life(begin));
     writer.hurry();
   }
 
   @Override
   public void pass(Now now, ImmutableList<Observation> observations, Decision decision) {
     JournalLine.Resume before = beforePass();
-    Observations seen = before.seen();
-    for (Observation observation : observations) {
-      seen = seen.with(observation, now);
-    }
-    known =
-        Optional.of(
-            new JournalLine.Resume(before.settings(), seen.after(decision), decision.next()));
+    Observations seen = before.seeing(observations, now);
+    known = Optional.of(before.after(seen, decision));
     boolean idle =
         observations.isEmpty()
             && decision.effects().isEmpty()

@@ -13,13 +13,32 @@ import io.understudy.node.core.ports.Observation;
 /** One line of the journal. */
 sealed interface JournalLine {
   /** A run begins, with the initial state and no observations. */
-  record Begin(Now now, NodeSettings settings) implements JournalLine {}
+  record Begin(Now now, NodeSettings settings) implements JournalLine {
+    /** What the core knows before the first pass. */
+    Resume start() {
+      return new Resume(
+          settings, Observations.none(now.monotonic()), NodeState.initial(settings, now));
+    }
+  }
 
   /**
    * The complete state before the next pass, from which a replay can start. Written at the
    * beginning of each further file, and after lost lines.
    */
-  record Resume(NodeSettings settings, Observations seen, NodeState state) implements JournalLine {}
+  record Resume(NodeSettings settings, Observations seen, NodeState state) implements JournalLine {
+    /** What the core has seen once these observations are added. */
+    Observations seeing(ImmutableList<Observation> observations, Now now) {
+      Observations all = seen;
+      for (Observation observation : observations) {
+        all = all.with(observation, now);
+      }
+      return all;
+    }
+
+    Resume after(Observations all, Decision decision) {
+      return new Resume(settings, all.after(decision), decision.next());
+    }
+  }
 
   /**
    * The observations of a pass, and the decision on them.

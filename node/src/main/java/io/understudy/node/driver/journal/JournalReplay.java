@@ -2,16 +2,11 @@ package io.understudy.node.driver.journal;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.cell.Decision;
-import io.understudy.node.core.cell.NodeState;
 import io.understudy.node.core.cell.Observations;
-import io.understudy.node.core.model.Now;
-import io.understudy.node.core.ports.NodeSettings;
-import io.understudy.node.core.ports.Observation;
 import io.understudy.node.core.rules.NodeDecider;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +27,7 @@ public final class JournalReplay {
   /** The version that wrote the present run. */
   private String writer;
 
-  private Optional<Point> point = Optional.empty();
+  private Optional<JournalLine.Resume> point = Optional.empty();
 
   /** The first run of another version that this one could not repeat. */
   private Optional<Difference> foreign = Optional.empty();
@@ -52,9 +47,6 @@ public final class JournalReplay {
     this.version = version;
     this.writer = version;
   }
-
-  /** The state before the next pass. */
-  private record Point(NodeSettings settings, Observations seen, NodeState state) {}
 
   /**
    * The first decision that differs from the journal, or the first line that cannot be read.
@@ -108,17 +100,6 @@ public final class JournalReplay {
       }
     }
     return replay.result(replay.foreign.map(replay::withOwnPasses));
-  }
-
-  /** Replays a journal and returns the result as a sentence, also if it cannot be read. */
-  public static String describe(Path journal, String version) {
-    try {
-      return replay(journal, version).sentence();
-    } catch (NoSuchFileException _) {
-      return journal + ": no such journal (name its directory, or one of its files)";
-    } catch (IOException e) {
-      return journal + ": cannot be read (" + e.getMessage() + ")";
-    }
   }
 
   private Result result(Optional<Difference> difference) {
@@ -182,14 +163,9 @@ public final class JournalReplay {
     return switch (line) {
       case JournalLine.Begin begin -> {
         lives++;
-        yield from(
-            new Point(
-                begin.settings(),
-                Observations.none(begin.now().monotonic()),
-                NodeState.initial(begin.settings(), begin.now())));
+        yield from(begin.start());
       }
-      case JournalLine.Resume resume ->
-          from(new Point(resume.settings(), resume.seen(), resume.state()));
+      case JournalLine.Resume resume -> from(resume);
       case JournalLine.Pass _, JournalLine.Failure _ when skipping -> Optional.empty();
       case JournalLine.Pass pass ->
           broken.or(() -> pass(pass).map(sentence -> new Difference(file, number, sentence)));
@@ -198,7 +174,7 @@ public final class JournalReplay {
     };
   }
 
-  private Optional<Difference> from(Point begin) {
+  private Optional<Difference> from(JournalLine.Resume begin) {
     broken = Optional.empty();
     skipping = false;
     writer = begin.settings().version();
@@ -211,21 +187,18 @@ public final class JournalReplay {
     if (point.isEmpty()) {
       return Optional.of("a pass with no start record before it");
     }
-    Point before = point.orElseThrow();
+    JournalLine.Resume before = point.orElseThrow();
     passes++;
     ownPasses += own() ? 1 : 0;
     Observations seen =
-        fold(
-            before.seen(),
-            UnchangedRecords.putBack(pass, before.seen()).observations(),
-            pass.now());
+        before.seeing(UnchangedRecords.putBack(pass, before.seen()).observations(), pass.now());
     Decision decision;
     try {
       decision = NodeDecider.decide(before.settings(), seen, before.state(), pass.now());
     } catch (RuntimeException bug) {
       return Optional.of(CORE_FAILS + bug);
     }
-    point = Optional.of(new Point(before.settings(), seen.after(decision), decision.next()));
+    point = Optional.of(before.after(seen, decision));
     return difference("effect", pass.effects(), decision.effects())
         .or(() -> difference("transition", pass.transitions(), decision.transitions()));
   }
@@ -239,15 +212,6 @@ public final class JournalReplay {
             ImmutableList.of(),
             ImmutableList.of()))
         .filter(sentence -> sentence.startsWith(CORE_FAILS));
-  }
-
-  private static Observations fold(
-      Observations seen, ImmutableList<Observation> observations, Now now) {
-    Observations folded = seen;
-    for (Observation observation : observations) {
-      folded = folded.with(observation, now);
-    }
-    return folded;
   }
 
   private static Optional<String> difference(String what, List<?> kept, List<?> decided) {

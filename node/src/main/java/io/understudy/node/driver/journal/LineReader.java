@@ -65,8 +65,7 @@ final class LineReader {
     return Shape.alternatives(sealed).stream()
         .filter(permitted -> permitted.getSimpleName().equals(name))
         .findFirst()
-        .orElseThrow(() ->
-            new MalformedLineException("'" + name + "' is not a valid " + sealed.getSimpleName()));
+        .orElseThrow(() -> new MalformedLineException(invalid(name, sealed)));
   }
 
   private static Object readRecord(JsonNode node, TypeToken<?> type) throws MalformedLineException {
@@ -156,11 +155,9 @@ final class LineReader {
         return parse(node.textValue(), raw);
       }
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw new MalformedLineException(
-          "'" + node.asText() + "' is not a valid " + raw.getSimpleName(), e);
+      throw new MalformedLineException(invalid(node.asText(), raw), e);
     }
-    throw new MalformedLineException(
-        "'" + node.asText() + "' is not a valid " + raw.getSimpleName());
+    throw new MalformedLineException(invalid(node.asText(), raw));
   }
 
   private static Object parse(String text, Class<?> raw) throws MalformedLineException {
@@ -181,14 +178,17 @@ final class LineReader {
     } else if (raw == ZoneId.class) {
       return ZoneId.of(text);
     }
-    throw new MalformedLineException("'" + text + "' is not a valid " + raw.getSimpleName());
+    throw new MalformedLineException(invalid(text, raw));
   }
 
   private static Object constant(String text, Class<?> type) throws MalformedLineException {
     return Arrays.stream(type.getEnumConstants())
         .filter(constant -> ((Enum<?>) constant).name().equals(text))
         .findFirst()
-        .orElseThrow(() ->
-            new MalformedLineException("'" + text + "' is not a valid " + type.getSimpleName()));
+        .orElseThrow(() -> new MalformedLineException(invalid(text, type)));
+  }
+
+  private static String invalid(String text, Class<?> type) {
+    return "'" + text + "' is not a valid " + type.getSimpleName();
   }
 }

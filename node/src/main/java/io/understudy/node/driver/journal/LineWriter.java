@@ -47,11 +47,7 @@ final class LineWriter {
     return switch (value) {
       case String text -> text;
       case Enum<?> constant -> constant.name();
-      case Long number -> number.toString();
-      case BigDecimal number -> number.toString();
-      case Duration duration -> duration.toString();
-      case Instant instant -> instant.toString();
-      case LocalTime time -> time.toString();
+      case Long _, BigDecimal _, Duration _, Instant _, LocalTime _ -> value.toString();
       case ZoneId zone -> zone.getId();
       default -> throw new IllegalStateException("no JSON for " + value.getClass());
     };

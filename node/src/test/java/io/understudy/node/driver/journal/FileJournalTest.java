@@ -99,7 +99,8 @@ class FileJournalTest {
     assertThat(files.getLast()).hasFileName("journal.jsonl.gz");
     assertThat(bytes(files)).isLessThan(40_000);
     for (Path file : files) {
-      assertThat(JournalReplay.describe(file, "test")).contains("every decision was the same");
+      assertThat(JournalReplay.replay(file, "test").sentence())
+          .contains("every decision was the same");
     }
     assertThat(JournalReplay.replay(directory(), "test").exact()).isTrue();
   }
@@ -132,7 +133,8 @@ class FileJournalTest {
     long aDay = bytes(JournalFiles.inOrder(directory())) * Duration.ofDays(1).dividedBy(watched);
 
     assertThat(aDay).isLessThan(Limits.DEFAULT.bytesMax());
-    assertThat(JournalReplay.describe(directory(), "test")).contains("every decision was the same");
+    assertThat(JournalReplay.replay(directory(), "test").sentence())
+        .contains("every decision was the same");
   }
 
   /** Leaves the journal as earlier versions write it. */
@@ -159,7 +161,7 @@ class FileJournalTest {
     assertThat(JournalFiles.inOrder(directory()))
         .map(file -> file.getFileName().toString())
         .containsExactly("journal.2.jsonl.gz", "journal.1.jsonl.gz", "journal.jsonl.gz");
-    assertThat(JournalReplay.describe(directory(), "test"))
+    assertThat(JournalReplay.replay(directory(), "test").sentence())
         .endsWith("3 runs, and every decision was the same");
   }
 
@@ -171,7 +173,7 @@ class FileJournalTest {
     Files.createDirectories(directory().resolve("packing/taken"));
     run();
     assertThat(directory().resolve("journal.1.jsonl")).exists();
-    assertThat(JournalReplay.describe(directory(), "test"))
+    assertThat(JournalReplay.replay(directory(), "test").sentence())
         .endsWith("2 runs, and every decision was the same");
   }
 
@@ -181,7 +183,7 @@ class FileJournalTest {
     run();
     assertThat(JournalFiles.inOrder(directory())).hasSize(1);
     assertThat(strictText().lines().filter(line -> line.contains("\"Begin\""))).hasSize(2);
-    assertThat(JournalReplay.describe(directory(), "test"))
+    assertThat(JournalReplay.replay(directory(), "test").sentence())
         .endsWith("2 runs, and every decision was the same");
   }
 
@@ -274,7 +276,8 @@ class FileJournalTest {
           return lines().contains("Resume");
         });
     journal.close();
-    assertThat(JournalReplay.describe(directory(), "test")).contains("every decision was the same");
+    assertThat(JournalReplay.replay(directory(), "test").sentence())
+        .contains("every decision was the same");
   }
 
   /** What the file holds; nothing while it does not exist, as for a moment between two files. */
@@ -319,7 +322,8 @@ class FileJournalTest {
           return lines().contains("Resume");
         });
     journal.close();
-    assertThat(JournalReplay.describe(directory(), "test")).contains("every decision was the same");
+    assertThat(JournalReplay.replay(directory(), "test").sentence())
+        .contains("every decision was the same");
   }
 
   /** Takes half of what it is given, then has no space left. */

@@ -1,10 +1,12 @@
 package io.understudy.node.driver.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +52,7 @@ class JournalReplayTest {
   void aChangedEffectIsFoundInItsLine() throws Exception {
     int line = lineWith("RenewLease");
     change(line, text -> text.replace("\"peerAddress\":\"a:1\"", "\"peerAddress\":\"a:2\""));
-    assertThat(JournalReplay.describe(file, "test"))
+    assertThat(JournalReplay.replay(file, "test").sentence())
         .startsWith(file + ", line " + line + ": effect ")
         .contains("differs: the journal has RenewLease", "the core decides RenewLease");
   }
@@ -59,7 +61,7 @@ class JournalReplayTest {
   void aChangedTransitionIsFoundInItsLine() throws Exception {
     int line = lineWith("\"from\":\"SELF_FENCING\"");
     change(line, text -> text.replace("\"to\":\"STANDBY\"", "\"to\":\"SERVING\""));
-    assertThat(JournalReplay.describe(file, "test"))
+    assertThat(JournalReplay.replay(file, "test").sentence())
         .contains("line " + line + ": transition 1 differs");
   }
 
@@ -75,7 +77,7 @@ class JournalReplayTest {
   @Test
   void aSpoiltLineInTheMiddleIsFound() throws Exception {
     change(5, text -> text.substring(0, text.length() / 2));
-    assertThat(JournalReplay.describe(file, "test"))
+    assertThat(JournalReplay.replay(file, "test").sentence())
         .startsWith(file + ", line 5: cannot be read: not JSON");
   }
 
@@ -122,7 +124,8 @@ class JournalReplayTest {
   void theVersionIsNamedAlsoIfItsSettingsCannotBeRead() throws Exception {
     Files.write(file, ofOldVersion());
     change(1, text -> text.replace("\"peerAddress\":", "\"gone\":"));
-    assertThat(JournalReplay.describe(file, "test")).contains("line 1: version old wrote this run");
+    assertThat(JournalReplay.replay(file, "test").sentence())
+        .contains("line 1: version old wrote this run");
   }
 
   @Test
@@ -130,7 +133,7 @@ class JournalReplayTest {
     assertThat(JournalReplay.replay(file, "next").exact()).isTrue();
     int line = lineWith("RenewLease");
     change(line, text -> text.replace("\"peerAddress\":\"a:1\"", "\"peerAddress\":\"a:2\""));
-    assertThat(JournalReplay.describe(file, "next"))
+    assertThat(JournalReplay.replay(file, "next").sentence())
         .contains("line " + line + ": version test wrote this run", "differs");
   }
 
@@ -148,20 +151,20 @@ class JournalReplayTest {
         FileJournalTest.text(directory.resolve("journal.1.jsonl.gz"))
             + FileJournalTest.text(directory.resolve("journal.jsonl.gz")));
     file = parent.resolve("both.jsonl");
-    assertThat(JournalReplay.describe(directory, "test"))
+    assertThat(JournalReplay.replay(directory, "test").sentence())
         .contains("version old wrote this run")
         .endsWith(
             "In the " + passes + " passes that version test wrote, every decision was the same");
 
     int line = old.size() + lineWith("RenewLease");
     change(line, text -> text.replace("\"peerAddress\":\"a:1\"", "\"peerAddress\":\"a:2\""));
-    assertThat(JournalReplay.describe(file, "test")).contains("line " + line + ": effect ");
+    assertThat(JournalReplay.replay(file, "test").sentence())
+        .contains("line " + line + ": effect ");
   }
 
   @Test
-  void aJournalThatIsNotThereIsSaidInASentence() {
-    Path missing = parent.resolve("missing.jsonl");
-    assertThat(JournalReplay.describe(missing, "test"))
-        .isEqualTo(missing + ": no such journal (name its directory, or one of its files)");
+  void aJournalThatIsNotThereCannotBeReplayed() {
+    assertThatThrownBy(() -> JournalReplay.replay(parent.resolve("missing.jsonl"), "test"))
+        .isInstanceOf(NoSuchFileException.class);
   }
 }

@@ -24,6 +24,7 @@ import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.GatewayRecords.Versioned;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.testing.SampleCell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class UsedCluster implements Function<Now, CoordinationSnapshot> {
         now.wall(),
         Optional.of(Duration.ofMillis(4_200)),
         ImmutableList.of(
-            new NodeRecord.CellRecord(
+            SampleCell.plain(
                 LIVE,
                 phase,
                 EPOCH,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.WorkingOrder;
 import java.time.Duration;
@@ -132,7 +133,15 @@ final class OrderListsTest {
                 .orders(ibkr.pages(), ImmutableSet.of("U1"), ImmutableSet.of())
                 .open())
         .containsExactly(
-            new WorkingOrder("473740665", "U1", "756733", "BUY", "1.5", "Submitted", "mine-7"));
+            new WorkingOrder(
+                "473740665",
+                "U1",
+                "756733",
+                "BUY",
+                "1.5",
+                "Submitted",
+                "mine-7",
+                Instrument.UNKNOWN));
   }
 
   @Test

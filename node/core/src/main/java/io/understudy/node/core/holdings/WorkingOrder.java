@@ -32,15 +32,4 @@ public record WorkingOrder(
     status = Sentence.cut(status, TEXT_MAX);
     reference = Sentence.cut(reference, TEXT_MAX);
   }
-
-  public WorkingOrder(
-      String id,
-      String account,
-      String instrument,
-      String side,
-      String quantity,
-      String status,
-      String reference) {
-    this(id, account, instrument, side, quantity, status, reference, Instrument.UNKNOWN);
-  }
 }

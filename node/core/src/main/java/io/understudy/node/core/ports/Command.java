@@ -75,18 +75,6 @@ public sealed interface Command {
       boolean dryRun,
       Optional<ImmutableSet<String>> seen,
       Optional<Duration> lasts) {
-    /** Without a time. */
-    public Meta(
-        GatewayId gateway,
-        String requestId,
-        Epoch expectedEpoch,
-        String reason,
-        String operator,
-        boolean dryRun,
-        Optional<ImmutableSet<String>> seen) {
-      this(gateway, requestId, expectedEpoch, reason, operator, dryRun, seen, Optional.empty());
-    }
-
     /** From a caller that does not say which prohibitions it has seen. */
     public Meta(
         GatewayId gateway,
@@ -95,7 +83,15 @@ public sealed interface Command {
         String reason,
         String operator,
         boolean dryRun) {
-      this(gateway, requestId, expectedEpoch, reason, operator, dryRun, Optional.empty());
+      this(
+          gateway,
+          requestId,
+          expectedEpoch,
+          reason,
+          operator,
+          dryRun,
+          Optional.empty(),
+          Optional.empty());
     }
   }
 

@@ -61,40 +61,6 @@ public record NodeRecord(
       Optional<EngineRecord> engine)
       implements NodeRecordCellRecordBuilder.With {
     /**
-     * A cell on a node that IBKR neither refuses nor distrusts, with a relay for this node alone.
-     */
-    public CellRecord(
-        GatewayId gateway,
-        Phase phase,
-        Epoch epoch,
-        Instant phaseSince,
-        Reason reason,
-        boolean ready,
-        boolean gateOpen,
-        GatewayStatus.ProcessState process,
-        GatewayStatus.SessionState session,
-        String gatewayDetail,
-        Optional<ReconciliationReport> reconciliation) {
-      this(
-          gateway,
-          phase,
-          epoch,
-          phaseSince,
-          reason,
-          ready,
-          gateOpen,
-          process,
-          session,
-          gatewayDetail,
-          reconciliation,
-          Access.PLAIN,
-          RelayRecord.LOCAL,
-          Optional.empty(),
-          Optional.of(Compliance.NONE),
-          Optional.empty());
-    }
-
-    /**
      * Whether it is ready, or would be but for its expected positions or its engine. That is still
      * better than a leader that cannot log in: the source may be back at any moment.
      */

@@ -296,10 +296,14 @@ final class AssessmentTest {
         .extracting(Discrepancy::instrument)
         .containsExactly("open-orders");
 
-    open = ImmutableList.of(new WorkingOrder("o0", "U1", APPLE, "BUY", "9", "Submitted", ""));
+    open =
+        ImmutableList.of(
+            new WorkingOrder("o0", "U1", APPLE, "BUY", "9", "Submitted", "", Instrument.UNKNOWN));
     assertThat(compared(100, 105).clean()).as("it has filled in part").isFalse();
 
-    open = ImmutableList.of(new WorkingOrder("o9", "U1", APPLE, "BUY", "9", "Submitted", ""));
+    open =
+        ImmutableList.of(
+            new WorkingOrder("o9", "U1", APPLE, "BUY", "9", "Submitted", "", Instrument.UNKNOWN));
     assertThat(compared(100, 105).clean()).isTrue();
   }
 }

@@ -97,7 +97,15 @@ class CompetingRulesTest {
     node.waits(Duration.ofSeconds(duringARetry ? 31 : 1));
 
     Command.Meta meta =
-        new Command.Meta(OneNode.LIVE, "r", Epoch.NONE, "test", "anna", false, Optional.empty());
+        new Command.Meta(
+            OneNode.LIVE,
+            "r",
+            Epoch.NONE,
+            "test",
+            "anna",
+            false,
+            Optional.empty(),
+            Optional.empty());
     node.sees(new Observation.CommandReceived(1, new Command.Login(meta)));
     if (duringARetry) {
       node.loginEnds(LoginResult.Kind.SESSION_LEFT);

@@ -32,6 +32,7 @@ import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.node.testing.SampleCell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -91,7 +92,7 @@ abstract class DrilledNode {
         node.now().wall(),
         Optional.of(Duration.ofSeconds(4)),
         ImmutableList.of(
-            new NodeRecord.CellRecord(
+            SampleCell.plain(
                 OneNode.LIVE,
                 Phase.STANDBY,
                 Epoch.NONE,

@@ -32,6 +32,7 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.node.testing.SampleCell;
 import io.understudy.node.testing.SampleEngine;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -711,7 +712,7 @@ final class EngineRulesTest {
   private void standsBehindB(OneNode a, EngineRecord there) throws Exception {
     FakeCoordination b = ensemble.driver();
     NodeRecord.CellRecord serving =
-        new NodeRecord.CellRecord(
+        SampleCell.plain(
             LIVE,
             Phase.SERVING,
             Epoch.NONE,

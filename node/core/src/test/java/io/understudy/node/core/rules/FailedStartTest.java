@@ -16,6 +16,7 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeCoordination;
 import io.understudy.node.spi.FakeEnsemble;
+import io.understudy.node.testing.SampleCell;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +45,7 @@ class FailedStartTest {
             node.now().wall(),
             Optional.of(Duration.ofSeconds(4)),
             ImmutableList.of(
-                new NodeRecord.CellRecord(
+                SampleCell.plain(
                     OneNode.LIVE,
                     Phase.STANDBY,
                     Epoch.NONE,

@@ -197,7 +197,15 @@ class MakeWayRulesTest {
     node.reconciles();
     var _ = standby(true);
     Command.Meta meta =
-        new Command.Meta(OneNode.LIVE, "r", Epoch.NONE, "test", "anna", false, Optional.empty());
+        new Command.Meta(
+            OneNode.LIVE,
+            "r",
+            Epoch.NONE,
+            "test",
+            "anna",
+            false,
+            Optional.empty(),
+            Optional.empty());
     node.sees(new Observation.CommandReceived(1, new Command.Login(meta)));
     node.waits(SECOND);
     assertThat(node.cell().loginOrdered()).isTrue();

@@ -76,7 +76,14 @@ final class PassingFaultsTest {
     commands++;
     Command.Meta meta =
         new Command.Meta(
-            OneNode.LIVE, "r" + commands, Epoch.NONE, "test", "ops", false, Optional.empty());
+            OneNode.LIVE,
+            "r" + commands,
+            Epoch.NONE,
+            "test",
+            "ops",
+            false,
+            Optional.empty(),
+            Optional.empty());
     node.sees(new Observation.CommandReceived(commands, command.apply(meta)));
     node.runsPrograms(MOMENT);
   }

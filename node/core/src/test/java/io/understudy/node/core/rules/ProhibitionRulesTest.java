@@ -63,7 +63,8 @@ final class ProhibitionRulesTest {
                 "fixed",
                 "olga",
                 false,
-                Optional.of(ImmutableSet.copyOf(seen)))));
+                Optional.of(ImmutableSet.copyOf(seen)),
+                Optional.empty())));
   }
 
   private void learns(Prohibition prohibition, boolean saved) {
