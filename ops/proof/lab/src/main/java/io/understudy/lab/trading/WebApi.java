@@ -82,6 +82,7 @@ final class WebApi implements TradingApi {
   private final class Connection implements Talk {
     private final SSLSocket socket;
     private final InputStream in;
+    private boolean open;
     private boolean served;
     private int lastStatus;
 
@@ -94,7 +95,7 @@ final class WebApi implements TradingApi {
 
     @Override
     public boolean order() throws IOException {
-      boolean answered = ask(order);
+      boolean answered = passesOrders() && ask(order);
       if (answered && !served && accountsFrom - System.nanoTime() <= 0) {
         accountsFrom = System.nanoTime() + ACCOUNTS_PAUSE.toNanos();
         SocketAddress relay = socket.getRemoteSocketAddress();
@@ -106,7 +107,13 @@ final class WebApi implements TradingApi {
 
     @Override
     public boolean query() throws IOException {
-      return ask(page);
+      return passesOrders() && ask(page);
+    }
+
+    /** A read stands for the order, and reads already pass while the node compares positions. */
+    private boolean passesOrders() throws IOException {
+      open = open || ask(request("/")) || !wasTurnedAway();
+      return open;
     }
 
     private boolean ask(byte[] request) throws IOException {

@@ -121,7 +121,7 @@ final class TradingClientTest {
           exchange.close();
         });
     server.createContext(
-        "/demo/",
+        "/",
         exchange -> {
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
