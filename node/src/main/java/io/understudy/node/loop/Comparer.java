@@ -93,6 +93,12 @@ final class Comparer {
   /** The notes of the last comparison, which the history has already. */
   private ImmutableList<String> noted = ImmutableList.of();
 
+  /** From when IBKR's positions surely hold all fills that were last listed. */
+  private Instant fillsHeldFrom = Instant.EPOCH;
+
+  /** Whether the books changed while the last reading waited for the fills. */
+  private boolean booksMoved;
+
   Comparer(CellDrivers cell, InstantSource wall) {
     this.cell = cell;
     this.wall = wall;
@@ -114,7 +120,7 @@ final class Comparer {
       found =
           cell.expected().isEmpty()
               ? unchecked()
-              : settled(compare, cell.expected().orElseThrow(), policy);
+              : confirmed(compare, cell.expected().orElseThrow(), policy);
     } finally {
       cell.books().comparing(false);
     }
@@ -180,6 +186,19 @@ final class Comparer {
   }
 
   /**
+   * Programs that catch up meanwhile may get ahead of a reading. While no order passes, a second
+   * one costs less than a false refusal.
+   */
+  private Assessment confirmed(
+      Effect.ComparePositions compare, PositionSource source, WaitPolicy policy)
+      throws DriverException {
+    Assessment found = settled(compare, source, policy);
+    return !found.report().clean() && booksMoved && cell.relay().intake().readsOnly()
+        ? settled(compare, source, policy)
+        : found;
+  }
+
+  /**
    * Reads until a reading finds a difference, or none can hide behind the latest fills. A reading
    * with rivals waits for the list of fills, which spaces the readings.
    */
@@ -190,6 +209,9 @@ final class Comparer {
     Assessment found = compared(compare, source, policy, Duration.ZERO);
     Rivals rivals = found.rivals();
     while (rivals.remain() && waited.elapsed().compareTo(rivals.waitMax()) < 0) {
+      // A reading just before that moment would have the same rivals, and cost another list.
+      Duration blurred = Duration.between(wall.instant(), fillsHeldFrom);
+      waitOut(blurred.compareTo(Assessor.LIST_LAG) < 0 ? blurred : Duration.ZERO, policy);
       found = compared(compare, source, policy, found.fillsLag());
       rivals = rivals.then(found.rivals());
     }
@@ -239,7 +261,8 @@ final class Comparer {
     KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
     Instant readAt = wall.instant();
     Assessment found = assessed(compare, books, first.held(), listed);
-    Instant newest = books.version().digest() == first.digest() ? first.readAt() : readAt;
+    booksMoved = books.version().digest() != first.digest();
+    Instant newest = booksMoved ? readAt : first.readAt();
     Instant whole =
         found.fillsLag().isZero() ? first.readAt().plus(fillsLag) : newest.plus(found.fillsLag());
     Duration lag = Comparators.max(fillsLag, found.fillsLag());
@@ -251,7 +274,11 @@ final class Comparer {
     if (!later.failure().isEmpty()) {
       throw DriverException.transientError(later.failure());
     }
-    Executions all = listed.executions().completedBy(later.executions(), readAt);
+    Executions all =
+        listed
+            .executions()
+            .completedBy(
+                later.executions(), Comparators.max(readAt, first.readAt().plus(fillsLag)));
     return trusted(compare, assessed(compare, books, first.held(), new Listed(all, "")), books);
   }
 
@@ -308,18 +335,23 @@ final class Comparer {
         books.expected().lastExecution().isPresent()
             ? found.booksAreCurrent()
             : found.report().clean();
+    // Books that have caught up agree with a lagging position too, if a rival makes up for it.
+    boolean ends = clean && (!again || at.isAfter(fillsHeldFrom));
     return new FirstTry(
         held,
         readAt,
         books.version().digest(),
         Fills.since(books.version().asOf(), at, reach(compare, books)),
         found.report(),
-        Optional.of(found).filter(_ -> clean));
+        Optional.of(found).filter(_ -> ends));
   }
 
   private Listed executions(Instant since, BooleanSupplier mayWait) {
     try {
-      return new Listed(cell.account().executions(since, mayWait), "");
+      Executions listed = cell.account().executions(since, mayWait);
+      fillsHeldFrom =
+          listed.all().isEmpty() ? Instant.EPOCH : listed.all().getLast().time().plus(Fills.BLUR);
+      return new Listed(listed, "");
     } catch (DriverException e) {
       return new Listed(Executions.UNKNOWN, "the fills are not known: " + failure(e, mayWait));
     }

@@ -32,6 +32,8 @@ final class LaggingListsTest {
 
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), new FakeBroker());
   private final Instant start = Instant.now();
+  private int booked = 100;
+  private String lastBooked = "e1";
   private Optional<Executions> listed = Optional.empty();
 
   @IndependentTest
@@ -58,6 +60,23 @@ final class LaggingListsTest {
             opens(
                 () -> gateway.executed(gateway.executionsAsked() < 2 ? listed : Optional.empty())))
         .hasMessageContaining("the fills are not known");
+  }
+
+  /** Ten shares have come without a fill, and the position lacks a purchase of ten at first. */
+  @IndependentTest
+  void booksThatCatchUpHideNoRival() throws DriverException {
+    gateway.holds(shares(110));
+    lists(
+        bought("e1", start.minusSeconds(60), "265598", 10),
+        bought("e2", start.plusSeconds(3), "265598", 10));
+
+    assertThat(
+            opens(() -> {
+              booked = 110;
+              lastBooked = "e2";
+              gateway.holds(shares(gateway.executionsAsked() > 2 ? 120 : 110));
+            }))
+        .isFalse();
   }
 
   /** Another holding differs for a good reason, so the fills are read. */
@@ -92,7 +111,7 @@ final class LaggingListsTest {
             catchUp.run();
           }
           return new PositionSource.Expected(
-              shares(100), OptionalInt.empty(), Optional.of(start), Optional.of("e1"));
+              shares(booked), OptionalInt.empty(), Optional.of(start), Optional.of(lastBooked));
         };
     CellDrivers cell =
         PlainDrivers.of(

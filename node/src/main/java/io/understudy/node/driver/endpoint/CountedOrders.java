@@ -42,12 +42,14 @@ final class CountedOrders implements RequestStage {
 
   @Override
   public Response send(Request request, Caller caller) {
-
     Optional<Placement> placement =
         OrderPages.placedAccount(request)
             .map(account -> Placement.of(account, request.body()))
             .or(() -> OrderPages.answeredQuestion(request).map(questions::get));
-    placement.map(Placement::children).ifPresent(relayed::add);
+    placement
+        .filter(_ -> caller.refusal().isEmpty())
+        .map(Placement::children)
+        .ifPresent(relayed::add);
     Response response = next.send(request, caller);
     if (placement.isPresent()) {
       count(placement.get(), OrderAnswer.of(response));

@@ -36,6 +36,9 @@ final class OrderSearch {
     private volatile Thread thread = Thread.ofVirtual().unstarted(() -> {});
     private Instant lastStart;
 
+    /** The gate of the last one who has asked for it. */
+    private volatile BooleanSupplier gate = () -> false;
+
     Reading(Instant begun) {
       this.begun = begun;
       this.lastStart = begun;
@@ -86,12 +89,12 @@ final class OrderSearch {
       readings.put(account, reading);
     }
     reading.mark = Math.max(reading.mark, mark);
+    reading.gate = caller.gate();
     boolean hopeful = isWithinTimeout(reading.begun);
     if (!reading.thread.isAlive() && (hopeful || !isWithinTimeout(reading.lastStart))) {
       Reading started = reading;
       reading.lastStart = clock.instant();
-      reading.thread =
-          Thread.ofVirtual().name("order-search").start(() -> read(account, started, caller));
+      reading.thread = Thread.ofVirtual().name("order-search").start(() -> read(account, started));
     }
     return hopeful
         || (reading.thread.isAlive()
@@ -122,7 +125,8 @@ final class OrderSearch {
     }
   }
 
-  private void read(String account, Reading reading, Caller caller) {
+  private void read(String account, Reading reading) {
+    Caller caller = new Caller(() -> reading.gate.getAsBoolean(), () -> true);
     BooleanSupplier isNeeded =
         () -> readings.get(account) == reading && !book.isRead(account, reading.mark);
     do {

@@ -56,7 +56,12 @@ final class Pacing implements RequestStage {
   private Response sendInTurn(Request request, Caller caller, Runnable beforeSending) {
     // A browser needs the headers that answer its own Origin.
     Optional<ListRequest> list =
-        Optional.of(new ListRequest(request.target(), caller.outlet().isEmpty(), beforeSending))
+        Optional.of(
+                new ListRequest(
+                    request.target(),
+                    caller.outlet().isEmpty(),
+                    caller.cameBeforeVerdict(),
+                    beforeSending))
             .filter(_ -> request.method().equals("GET") && request.header("Origin").isEmpty());
     Turn turn =
         limits.await(gateway, request.method(), request.page(), list, () -> !caller.isWanted());

@@ -66,7 +66,7 @@ record Placement(
             new Named(new OrderBook.Id(account, id), i, order.path("quantity").decimalValue()));
         parent = i;
       } else if (isChild(order)) {
-        children.add(RelayedOrders.placeholder(id(orders.get(parent)), i - parent));
+        children.add(RelayedOrders.placeholder(order.path("parentId").asText(), i - parent));
       } else {
         allNamed = false;
       }

@@ -70,9 +70,13 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
 
   @Override
   public Response send(Request request, Caller caller) {
+    if (gate.intake().readsOnly() && sessions.accounts().isEmpty()) {
+      // Programs must not catch up on a paper account in place of the live one.
+      return Response.notServing();
+    }
     if (caller.cameBeforeVerdict() && !ReadsOnly.isHarmless(request)) {
       // The program will repeat it, so its search can run beside the comparison.
-      OrderPages.placedAccount(request).ifPresent(this::search);
+      OrderPages.placedAccount(request).filter(_ -> maySearch()).ifPresent(this::search);
       return ReadsOnly.refusal(Undelivered.GATE_SHUT);
     }
     return choices.send(request, caller);
@@ -98,12 +102,16 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
       // Not earlier: the comparison and the programs get the first turn of each list.
       Countdown quiet = Countdown.of(TWO_TURNS);
       when(
-          () ->
-              sessions.firstAccount().isPresent()
-                  && (book.orElseThrow().hasSeenExecutions() || quiet.isOver()),
+          () -> maySearch() && (book.orElseThrow().hasSeenExecutions() || quiet.isOver()),
           session,
-          () -> sessions.firstAccount().ifPresent(this::search));
+          () -> sessions.accounts().stream().findFirst().ifPresent(this::search));
     }
+  }
+
+  /** IBKR lists the executions of the selected account. */
+  private boolean maySearch() {
+    return sessions.accounts().size() == 1
+        || (sessions.accounts().size() > 1 && choices.isSelected());
   }
 
   /** For an order that does not wait yet. It ends early, so a failure counts against no order. */

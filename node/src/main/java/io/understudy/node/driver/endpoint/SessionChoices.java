@@ -161,7 +161,7 @@ final class SessionChoices implements RequestStage {
     return response;
   }
 
-  private boolean isSelected() {
+  boolean isSelected() {
     return loading.isDone() && selecting.isDone();
   }
 

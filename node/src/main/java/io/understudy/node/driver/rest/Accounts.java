@@ -39,9 +39,6 @@ public final class Accounts {
   private final ExecutionLists executionLists;
   private final AccountPages values;
 
-  /** From the last reading of positions in this session. */
-  private ImmutableSet<String> known = ImmutableSet.of();
-
   /**
    * How to read them.
    *
@@ -126,18 +123,18 @@ public final class Accounts {
   }
 
   private ImmutableSet<String> accounts(Pages pages) throws DriverException {
-    return known.isEmpty() ? readAccounts(pages) : known;
+    return sessions.accounts().isEmpty() ? readAccounts(pages) : sessions.accounts();
   }
 
   private ImmutableSet<String> readAccounts(Pages pages) throws DriverException {
     know(new AccountList(pages).read(settings.mode()));
-    return known;
+    return sessions.accounts();
   }
 
   private void know(ImmutableSet<String> accounts) {
-    known = accounts;
+
     values.know(accounts);
-    sessions.firstAccount(accounts.stream().findFirst());
+    sessions.accounts(accounts);
     limits.onlyAccount(
         settings.gateway(), accounts.size() == 1 ? accounts.asList().getFirst() : "");
   }

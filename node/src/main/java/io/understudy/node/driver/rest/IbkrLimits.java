@@ -95,7 +95,8 @@ public final class IbkrLimits {
    * @param isAborted asked repeatedly by the calling thread; ends the wait
    */
   public Turn await(Request request, Duration waitMax, BooleanSupplier isAborted) {
-    Optional<ListRequest> list = Optional.of(new ListRequest(request.path(), true, () -> {}));
+    Optional<ListRequest> list =
+        Optional.of(new ListRequest(request.path(), true, false, () -> {}));
     return await(
         request.gateway(), request.kind(), IbkrPage.of(request.path()), list, waitMax, isAborted);
   }
@@ -312,13 +313,11 @@ public final class IbkrLimits {
   /** A request that is under way. For the thread that sends it. */
   private final class Granted implements Turn.Granted {
     private final GatewayId gateway;
-
     private final Ticket ticket;
     private boolean isEnded;
 
     private Granted(GatewayId gateway, Ticket ticket) {
       this.gateway = gateway;
-
       this.ticket = ticket;
     }
 

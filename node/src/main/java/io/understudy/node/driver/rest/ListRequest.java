@@ -11,9 +11,11 @@ import java.util.regex.Pattern;
  * @param target path and query
  * @param takesMoreDays whether a longer list of executions will do. A trading program gets only the
  *     days that it has asked for
+ * @param beforeVerdict whether orders wait for the daemon's comparison, whose lists then go first
  * @param onSent run when another request leaves that will answer this one
  */
-public record ListRequest(String target, boolean takesMoreDays, Runnable onSent) {
+public record ListRequest(
+    String target, boolean takesMoreDays, boolean beforeVerdict, Runnable onSent) {
   private static final Pattern DAYS = Pattern.compile("(?<=[?&])days=([1-7])(?=&|$)");
 
   /** 0 if it names none. IBKR then lists its current day, whose beginning is not known. */

@@ -55,8 +55,8 @@ public final class RelayedOrders {
     for (JsonNode row : rows) {
       long parent = row.path("orderId").asLong(row.path("order_id").asLong());
       String name = row.path("order_ref").asText("");
-      boolean isParent = parent > 0 && !name.isEmpty();
-      for (int place = 1; isParent && known.contains(placeholder(name, place)); place++) {
+
+      for (int place = 1; parent > 0 && known.contains(placeholder(name, place)); place++) {
         children.add(parent + place);
       }
     }

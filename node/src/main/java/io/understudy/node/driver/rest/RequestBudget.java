@@ -66,7 +66,7 @@ final class RequestBudget {
   private static final long STARVED = Duration.ofSeconds(2).toNanos();
 
   /** A comparison needs executions that are requested so long after it has read the positions. */
-  private static final long EXECUTIONS_LAG = Assessor.LIST_LAG.plusMillis(200).toNanos();
+  private static final long EXECUTIONS_LAG = Assessor.LIST_LAG.plusMillis(300).toNanos();
 
   /** How long their list is put off for that. An earlier call would cost a further turn. */
   private static final long PUT_OFF_MAX = Duration.ofMillis(2500).toNanos();
@@ -265,6 +265,7 @@ final class RequestBudget {
         && now >= pageFreeAt(ticket, 0, now)
         && !isPageBusy(ticket)
         && !awaitsLongerList(ticket)
+        && !delaysVerdict(ticket)
         && !isPutOff(ticket, now)
         && !waitsForQuestion(ticket, now);
   }
@@ -403,6 +404,13 @@ final class RequestBudget {
   private boolean awaitsLongerList(Ticket ticket) {
     return ticket.carrier.isEmpty()
         && waiting.stream().anyMatch(one -> answers(one, ticket) && !answers(ticket, one));
+  }
+
+  private boolean delaysVerdict(Ticket ticket) {
+    return ticket.list.filter(ListRequest::beforeVerdict).isPresent()
+        && waiting.stream()
+            .anyMatch(
+                one -> one.kind.isDaemons() && one.sharesPageWith(ticket) && !answers(ticket, one));
   }
 
   private boolean isPutOff(Ticket ticket, long now) {

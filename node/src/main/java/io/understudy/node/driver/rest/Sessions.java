@@ -1,5 +1,6 @@
 package io.understudy.node.driver.rest;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -28,7 +29,7 @@ public final class Sessions {
   private final OrderTally tally = new OrderTally();
   private final RelayedOrders relayed = new RelayedOrders();
   private volatile Optional<Watcher> watcher = Optional.empty();
-  private volatile Optional<String> firstAccount = Optional.empty();
+  private volatile ImmutableSet<String> accounts = ImmutableSet.of();
   private boolean loggingIn = true;
 
   public void watch(Watcher only) {
@@ -48,13 +49,16 @@ public final class Sessions {
     return relayed;
   }
 
-  /** Empty until the daemon has read the accounts of this login. */
-  public Optional<String> firstAccount() {
-    return firstAccount;
+  /**
+   * Empty until the daemon has read the accounts of this login, and found them live or paper as
+   * configured.
+   */
+  public ImmutableSet<String> accounts() {
+    return accounts;
   }
 
-  public void firstAccount(Optional<String> account) {
-    firstAccount = account;
+  public void accounts(ImmutableSet<String> found) {
+    accounts = found;
   }
 
   /** The next session is the first of a login. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.node.driver.rest.RestSession;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.testing.SystemTier;
@@ -88,6 +89,10 @@ final class ReadsOnlyTest {
   void beforeTheVerdictAProgramReadsButTheNodeDoesNotServe(Driver driver) throws Exception {
     try (PlayedEndpoint played = PlayedEndpoint.open(driver)) {
       played.gate().compare();
+      assertThat(played.ask("GET", "/v1/api/iserver/accounts", "").statusCode())
+          .as("before the daemon has checked the accounts")
+          .isEqualTo(503);
+      played.endpoint().sessions().accounts(ImmutableSet.of(PlayedEndpoint.ACCOUNT));
 
       assertThat(played.ask("GET", "/v1/api/iserver/accounts", "").statusCode()).isEqualTo(200);
       for (HttpResponse<String> answer :

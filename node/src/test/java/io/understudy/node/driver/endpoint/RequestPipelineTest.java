@@ -39,7 +39,7 @@ final class RequestPipelineTest {
     var _ = loggedIn(true);
 
     await("the account is selected").until(() -> ibkr.bodies("account").size() == 1);
-    sessions.firstAccount(Optional.of("U1"));
+    sessions.accounts(ImmutableSet.of("U1", "U2"));
     await("the lists are asked for").until(() -> !ibkr.bodies("account/trades").isEmpty());
     assertThat(ibkr.bodies("account/orders")).isNotEmpty();
 
@@ -50,6 +50,7 @@ final class RequestPipelineTest {
   @Test
   void anOrderBeforeTheVerdictIsToBeRepeatedAndBeginsItsSearch() {
     gate.compare();
+    sessions.accounts(ImmutableSet.of("U1"));
     gate.refuseOrders(true);
     Caller early = new Caller(() -> true, () -> true, Optional.empty(), ReadsOnly.reason(gate));
     Request order = ScriptedIbkr.post("account/U1/orders", "{'orders': [{'cOID': 'one'}]}");

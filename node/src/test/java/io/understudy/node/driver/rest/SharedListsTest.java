@@ -15,6 +15,7 @@ final class SharedListsTest {
 
   private final RequestBudget budget = new RequestBudget();
   private long now;
+  private boolean beforeVerdict;
 
   @ParameterizedTest
   @CsvSource({
@@ -97,8 +98,18 @@ final class SharedListsTest {
     Ticket daemon = daemon(TRADES);
     assertThat(budget.isNext(program, now) || budget.isNext(daemon, now)).isFalse();
 
-    pass(1100);
+    pass(1200);
     assertThat(budget.isNext(program, now)).isTrue();
+  }
+
+  @Test
+  void beforeTheVerdictAnotherListWaitsForThatOfTheComparison() {
+    beforeVerdict = true;
+    Ticket today = program(ACCOUNT + "trades");
+    assertThat(budget.isNext(today, now)).isTrue();
+
+    assertThat(budget.isNext(daemon(TRADES), now)).isTrue();
+    assertThat(budget.isNext(today, now)).isFalse();
   }
 
   private Ticket program(String target) {
@@ -113,7 +124,9 @@ final class SharedListsTest {
     return budget.enter(
         kind,
         IbkrPage.of(target),
-        Optional.of(new ListRequest(target, kind.isDaemons(), () -> {})),
+        Optional.of(
+            new ListRequest(
+                target, kind.isDaemons(), beforeVerdict && !kind.isDaemons(), () -> {})),
         now);
   }
 

@@ -47,7 +47,7 @@ public final class Fills {
   private static final Duration ENGINE_LAG = Duration.ofSeconds(30);
 
   /** IBKR's clock against ours, its stamps of whole seconds, and the lag of its positions. */
-  private static final Duration BLUR = Duration.ofSeconds(10);
+  public static final Duration BLUR = Duration.ofSeconds(10);
 
   private static final Duration BUSY = Duration.ofSeconds(20);
 
