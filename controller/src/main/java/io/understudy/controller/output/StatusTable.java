@@ -114,7 +114,7 @@ final class StatusTable {
 
   private static Table.Cell gate(Cell cell) {
     if (!cell.getGateOpen()) {
-      return Table.Cell.of(cell.getReadsInHalt() ? "reads" : "shut");
+      return Table.Cell.of(cell.getReadsOnly() ? "reads" : "shut");
     }
     return cell.getRefusesOrders()
         ? Table.Cell.of("reads", Style.BAD)

@@ -246,7 +246,7 @@ final class ClusterJson {
     json.put("leader", cell.getLeader());
     json.put("ready", cell.getReady());
     json.put("gateOpen", cell.getGateOpen());
-    json.put("readsInHalt", cell.getReadsInHalt());
+    json.put("readsOnly", cell.getReadsOnly());
     json.put("refusesOrders", cell.getRefusesOrders());
     json.put("session", cell.getSession().name().replace("BROKERAGE_SESSION_", ""));
     json.put("process", cell.getProcess().name().replace("GATEWAY_PROCESS_", ""));

@@ -237,7 +237,7 @@ final class GatewayAttention {
                     last.truncatedTo(ChronoUnit.SECONDS)))
         .or(() ->
             relays.stream()
-                .filter(RelayRecord::readsInHalt)
+                .filter(RelayRecord::readsOnly)
                 .findAny()
                 .map(_ -> "this halt has refused no order"))
         .filter(_ -> gateway.getDirectives().getTradingHalted())

@@ -140,7 +140,7 @@ final class FromStored {
             refused.getHaltOrders(),
             WireTimes.instantIf(refused.hasLastHaltOrder(), refused.getLastHaltOrder())),
         message.getRefusesOrders(),
-        message.getReadsInHalt(),
+        message.getReadsOnly(),
         Optional.of(
                 new RelayRecord.Use(
                     message.getRelayConnections(),

@@ -87,7 +87,7 @@ public final class ShownMessages {
     relay.address().ifPresent(message::setRelay);
     message.setRelayReadsClientAddress(relay.readsClientAddress());
     message.setRefusesOrders(relay.refusesOrders());
-    message.setReadsInHalt(relay.readsInHalt());
+    message.setReadsOnly(relay.readsOnly());
     relay
         .use()
         .ifPresent(use -> {

@@ -45,7 +45,7 @@ function drawWire(cell, row, side) {
   const carries = gate ? cell.gateOpen : cell.session === "ESTABLISHED";
   const odd = !gate && cell.session === "COMPETING";
   const open = cell.refusesOrders ? "orders refused" : "gate open";
-  const shut = cell.readsInHalt ? "orders refused" : "gate shut";
+  const shut = cell.readsOnly ? "reads only" : "gate shut";
   const words = gate ? (cell.gateOpen ? open : shut) : SESSION[cell.session];
   const wire = make("div", {class: `wire ${side} ${carries ? "live" : odd ? "odd" : ""} ${tone(cell) === "good" ? "well" : ""}`}, make("span", {}, words));
   wire.style.setProperty("--row", row);

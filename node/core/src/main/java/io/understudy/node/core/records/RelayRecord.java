@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param readsClientAddress whether a node that passes a client on may name the client's address;
  *     an older relay would take that for the client's first bytes
  * @param refusesOrders whether programs can only read while its gate is open
- * @param readsInHalt whether programs can read although a halt or a comparison keeps its gate shut
+ * @param readsOnly whether programs can read although a halt or a comparison keeps its gate shut
  * @param use empty from a version that does not report it
  */
 @Immutable
@@ -20,7 +20,7 @@ public record RelayRecord(
     boolean readsClientAddress,
     Refusals refusals,
     boolean refusesOrders,
-    boolean readsInHalt,
+    boolean readsOnly,
     Optional<Use> use) {
   /** A relay for its own node alone. */
   public static final RelayRecord LOCAL =

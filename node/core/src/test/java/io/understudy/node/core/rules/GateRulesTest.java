@@ -60,7 +60,7 @@ final class GateRulesTest {
     assertThat(node.record().gateOpen()).isTrue();
     node.ends(Effect.ShutRelay.class);
     assertThat(node.record().gateOpen()).isFalse();
-    assertThat(node.record().relay().readsInHalt()).isTrue();
+    assertThat(node.record().relay().readsOnly()).isTrue();
     node.isOrdered(Directives.NONE);
     assertThat(node.asks(Effect.ShutRelay.class)).isFalse();
     assertThat(node.record().gateOpen()).isTrue();
@@ -77,7 +77,7 @@ final class GateRulesTest {
     node.isOrdered(HALTED);
     node.compares();
     node.waits(Duration.ofSeconds(2));
-    assertThat(node.record().relay().readsInHalt()).isTrue();
+    assertThat(node.record().relay().readsOnly()).isTrue();
     assertThat(node.asks(Effect.StartEngine.class)).isFalse();
     node.isOrdered(Directives.NONE);
     node.engineIs(EngineStatus.Activity.RUNNING);
@@ -101,7 +101,7 @@ final class GateRulesTest {
     node.relayIsSlow();
     node.waits(Duration.ofSeconds(2));
 
-    assertThat(node.record().relay().readsInHalt()).isTrue();
+    assertThat(node.record().relay().readsOnly()).isTrue();
     assertThat(node.record().gateOpen()).isFalse();
     assertThat(node.asks(Effect.StartEngine.class)).isFalse();
 

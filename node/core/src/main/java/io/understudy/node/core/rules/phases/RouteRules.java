@@ -51,7 +51,7 @@ public final class RouteRules {
         .flatMap(snapshot -> Optional.ofNullable(snapshot.nodes().get(leader)))
         .flatMap(record -> record.cell(cell.gateway()))
         .filter(other ->
-            (other.phase() == Phase.SERVING && other.gateOpen()) || other.relay().readsInHalt())
+            (other.phase() == Phase.SERVING && other.gateOpen()) || other.relay().readsOnly())
         .flatMap(other -> to(leader, other));
   }
 
