@@ -5,6 +5,8 @@
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # shellcheck source-path=SCRIPTDIR source=jdk.sh
 . "$ROOT/ops/lib/jdk.sh"
+# shellcheck source-path=SCRIPTDIR source=version.sh
+. "$ROOT/ops/lib/version.sh"
 # Options that keep Netty and protobuf from printing warnings on a JVM of that version.
 QUIET_JVM=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
@@ -72,26 +74,6 @@ find_jdk() {
 
 find_maven() {
   command -v mvn >/dev/null || die "Maven (mvn) is not on the PATH; install version 3.8.7 or later (Debian: apt-get install maven)"
-}
-
-# What the build is made of, for git.
-SOURCES=(':(glob)**/src/main/**' ':(glob)**/pom.xml' ops/host)
-
-pom_version() {
-  sed -n '/<artifactId>understudy<\/artifactId>/{n;s/.*<version>\(.*\)<\/version>.*/\1/p;q}' "$ROOT/pom.xml"
-}
-
-# What the programs of a build say that they are: a snapshot with the commit that last changed its sources, as far as git knows, so that
-# an operator can tell one from another.
-build_version() {
-  local version commit dirty
-  version=$(pom_version)
-  commit=$(git -C "$ROOT" log -1 --abbrev=8 --format=%h -- "${SOURCES[@]}" 2>/dev/null) || commit=''
-  if [[ $version == *-SNAPSHOT && -n $commit ]]; then
-    dirty=$(git -C "$ROOT" status --porcelain -- "${SOURCES[@]}")
-    version+="+$commit${dirty:+.dirty}"
-  fi
-  echo "$version"
 }
 
 # class_path MODULE: the class path of a built module.

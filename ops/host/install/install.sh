@@ -226,7 +226,7 @@ own_packages() {
 # deb_of PACKAGE: prints its file for this host's architecture, nothing when there is none.
 deb_of() { find -L "$DEBS/" -maxdepth 1 \( -name "$1_*_all.deb" -o -name "$1_*_$(dpkg --print-architecture).deb" \); }
 version_of() { dpkg-query -W -f '${Version}' "$1"; }
-# same_package PACKAGE DEB: also compares its files, because two builds of a snapshot have the same version.
+# same_package PACKAGE DEB: also compares its files, because two builds can have the same version.
 same_package() {
   installed "$1" && [ "$(version_of "$1")" = "$(dpkg-deb -f "$2" Version)" ] && cmp -s <(dpkg-deb --info "$2" md5sums) "/var/lib/dpkg/info/$1.md5sums"
 }

@@ -4,7 +4,7 @@ const { REASONS, Unchecked, Stop } = require('./problems.cjs');
 const STEPS = require('./steps.cjs');
 
 /** The report takes a text from the cluster or from IBKR only if it has one of these forms. */
-const OWN_VERSION = /^\d{1,3}\.\d{1,3}\.\d{1,3}(-SNAPSHOT)?(\+[0-9a-f]{8}(\.dirty)?)?$/;
+const OWN_VERSION = /^\d{1,3}\.\d{1,3}\.\d{1,3}(-SNAPSHOT)?([+~]((\d{14}\.)?[0-9a-f]{8}(\.dirty)?|0\.unknown|maven))?$/;
 const PROGRAM_VERSION = /^(\d{1,3}(\.\d{1,3}){1,2}[a-z]?|[0-9a-f]{8} of \d\d? [A-Z][a-z]{2} \d{4})$/;
 const LOGIN_RESULT = /^[A-Z]+(_[A-Z]+){1,3}$/;
 
