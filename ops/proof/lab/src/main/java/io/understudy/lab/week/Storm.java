@@ -194,7 +194,7 @@ final class Storm {
       nextLostAnswer = now.plusSeconds(random.nextInt(10, LOST_ANSWER_SECONDS_MAX));
       damage.loseAnswer(random.nextBoolean());
       lostAnswers.add(now);
-      timeline.status("lab", "orders lost answer " + lostAnswers.size());
+      timeline.status("lab", "asks for lost answer " + lostAnswers.size());
     }
     if (now.isAfter(nextJudgement)) {
       judge();
