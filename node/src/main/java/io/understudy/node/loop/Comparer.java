@@ -46,6 +46,11 @@ final class Comparer {
   /** More than these are dropped before the next ones are made: memory may not hold both. */
   private static final int KEPT_MEANWHILE_MAX = 2_000;
 
+  /**
+   * A list is asked for so long before it is needed, or a program could take the last turn before.
+   */
+  private static final Duration QUEUE_AHEAD = Duration.ofSeconds(2);
+
   private static final Duration STEP = Duration.ofMillis(100);
 
   /**
@@ -246,6 +251,7 @@ final class Comparer {
     }
     requireWanted(policy);
 
+    waitOut(fillsLag.minus(QUEUE_AHEAD), policy);
     BooleanSupplier forFills = policy.forFills().get();
     BooleanSupplier mayWait =
         compare.leniency() == Leniency.NONE

@@ -146,6 +146,11 @@ public final class IbkrLimits {
     change(gateway, budget -> budget.loginGoesOn(nanoTime.getAsLong()));
   }
 
+  /** A session has just come up: trading programs wait for a second. */
+  void sessionOpened(GatewayId gateway) {
+    change(gateway, budget -> budget.sessionOpened(nanoTime.getAsLong()));
+  }
+
   /** A session is about to open: the daemon's next request for the status may leave sooner. */
   public void allowStatusSoon(GatewayId gateway) {
     change(gateway, RequestBudget::allowStatusSoon);

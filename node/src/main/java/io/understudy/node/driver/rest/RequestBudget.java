@@ -115,6 +115,7 @@ final class RequestBudget {
   private long nextStatus;
   private long nextValidation;
   private long silentUntil;
+  private long programsFrom;
   private long executionsWholeAt;
   private String onlyAccount = "";
   private long programsListOrdersUntil;
@@ -221,6 +222,14 @@ final class RequestBudget {
     nextValidation = now + VALIDATED;
   }
 
+  /**
+   * The requests with which a gateway program has opened it still count, and only the daemon leaves
+   * room for them.
+   */
+  void sessionOpened(long now) {
+    programsFrom = now + SECOND + MARGIN;
+  }
+
   /** The daemon's next request for the status need not wait a whole second. */
   void allowStatusSoon() {
     nextStatus = Math.min(nextStatus, lastStatus + STATUS_SOON);
@@ -262,6 +271,9 @@ final class RequestBudget {
   private boolean isFree(Ticket ticket, long now) {
     return hasPlace(ticket.kind, now)
         && now >= silentUntil
+        && (ticket.kind.isDaemons()
+            || ticket.kind == RequestKind.CANCELLATION
+            || now >= programsFrom)
         && now >= pageFreeAt(ticket, 0, now)
         && !isPageBusy(ticket)
         && !awaitsLongerList(ticket)

@@ -7,6 +7,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
@@ -54,6 +55,7 @@ public final class RestSession {
    */
   public record Timings(Duration call, Duration reopen, Duration tickleEvery) {}
 
+  private final GatewayId gateway;
   private final Timings timings;
   private final InstantSource clock;
   private final IbkrLimits limits;
@@ -77,6 +79,7 @@ public final class RestSession {
       IbkrLimits limits,
       Sessions sessions,
       BooleanSupplier programsCall) {
+    this.gateway = accounts.gateway();
     this.timings = timings;
     this.clock = clock;
     this.limits = limits;
@@ -238,6 +241,7 @@ public final class RestSession {
       case ESTABLISHED -> {
         if (!numbered) {
           numbered = true;
+          limits.sessionOpened(gateway);
           sessions.begin();
         }
       }

@@ -286,6 +286,19 @@ final class RequestBudgetTest {
   }
 
   @Test
+  void programsLeaveRoomForTheRequestsThatHaveOpenedTheSession() {
+    traffic.budget.sessionOpened(traffic.nanos());
+    Call read = traffic.program("GET", SNAPSHOT);
+    Call cancellation = traffic.program("DELETE", ORDER);
+    Call daemons = traffic.ask(RequestKind.DAEMON_READ, LIST);
+
+    traffic.pass(2000);
+
+    assertThat(read.waited()).isBetween(1000L, 1100L);
+    assertThat(List.of(cancellation.waited(), daemons.waited())).containsOnly(0L);
+  }
+
+  @Test
   void theDaemonTakesTurnsWithAProgramThatWantsAnotherList() {
     Call poll = traffic.program("GET", LIST);
     traffic.step();

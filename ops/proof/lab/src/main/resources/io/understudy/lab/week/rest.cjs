@@ -39,7 +39,7 @@ module.exports = class {
     this.watchExecutions();
   }
 
-  /** The first answer of a session may lack executions, and later fills come no other way, so it keeps asking. */
+  /** Later fills come no other way, so it keeps asking. */
   async watchExecutions() {
     for (await sleep(LIST_PAUSE); !this.closed; await sleep(LIST_PAUSE)) {
       (await this.executions().catch(() => [])).forEach(this.engine.book);
@@ -56,9 +56,10 @@ module.exports = class {
     }
   }
 
-  /** Each may have to wait five seconds for its turn, so they wait together. */
+  /** Each may have to wait five seconds for its turn, so they wait together. The first answer of a session may lack the executions. */
   async lists() {
-    const [open, executions] = await Promise.all([this.openOrders(), this.executions()]);
+    const loaded = this.executions().then(first => (first.length > 0 ? first : this.executions()));
+    const [open, executions] = await Promise.all([this.openOrders(), loaded]);
     return { open, executions };
   }
 
