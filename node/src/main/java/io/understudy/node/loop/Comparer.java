@@ -7,6 +7,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
@@ -98,8 +99,8 @@ final class Comparer {
   /** The notes of the last comparison, which the history has already. */
   private ImmutableList<String> noted = ImmutableList.of();
 
-  /** From when IBKR's positions surely hold all fills that were last listed. */
-  private Instant fillsHeldFrom = Instant.EPOCH;
+  /** The newest one that IBKR has listed since the last result. */
+  private Optional<Execution> newestFill = Optional.empty();
 
   /** Whether the books changed while the last reading waited for the fills. */
   private boolean booksMoved;
@@ -129,6 +130,7 @@ final class Comparer {
     } finally {
       cell.books().comparing(false);
     }
+    newestFill = Optional.empty();
     discrepancies = found.discrepancies();
     found = found.noting(news(found.notes()));
     ImmutableList<Allowance> allowances = found.allowances();
@@ -215,7 +217,10 @@ final class Comparer {
     Rivals rivals = found.rivals();
     while (rivals.remain() && waited.elapsed().compareTo(rivals.waitMax()) < 0) {
       // A reading just before that moment would have the same rivals, and cost another list.
-      Duration blurred = Duration.between(wall.instant(), fillsHeldFrom);
+      Duration blurred =
+          newestFill
+              .map(fill -> Duration.between(wall.instant(), fill.time().plus(Fills.BLUR)))
+              .orElse(Duration.ZERO);
       waitOut(blurred.compareTo(Assessor.LIST_LAG) < 0 ? blurred : Duration.ZERO, policy);
       found = compared(compare, source, policy, found.fillsLag());
       rivals = rivals.then(found.rivals());
@@ -340,23 +345,31 @@ final class Comparer {
     boolean clean =
         books.expected().lastExecution().isPresent()
             ? found.booksAreCurrent()
+                && newestFill.stream().allMatch(fill -> bothEndWith(fill, books, at))
             : found.report().clean();
-    // Books that have caught up agree with a lagging position too, if a rival makes up for it.
-    boolean ends = clean && (!again || at.isAfter(fillsHeldFrom));
+
     return new FirstTry(
         held,
         readAt,
         books.version().digest(),
         Fills.since(books.version().asOf(), at, reach(compare, books)),
         found.report(),
-        Optional.of(found).filter(_ -> ends));
+        Optional.of(found).filter(_ -> clean));
+  }
+
+  /**
+   * Otherwise books that have caught up may agree with a lagging position, because a rival makes up
+   * for the fill.
+   */
+  private static boolean bothEndWith(Execution fill, KnownBooks.Newest books, Instant heldAt) {
+    return books.expected().lastExecution().equals(Optional.of(fill.id()))
+        && heldAt.isAfter(fill.time().plus(Fills.BLUR));
   }
 
   private Listed executions(Instant since, BooleanSupplier mayWait) {
     try {
       Executions listed = cell.account().executions(since, mayWait);
-      fillsHeldFrom =
-          listed.all().isEmpty() ? Instant.EPOCH : listed.all().getLast().time().plus(Fills.BLUR);
+      newestFill = listed.all().reverse().stream().findFirst();
       return new Listed(listed, "");
     } catch (DriverException e) {
       return new Listed(Executions.UNKNOWN, "the fills are not known: " + failure(e, mayWait));

@@ -186,8 +186,9 @@ public final class Endpoint implements AutoCloseable {
     return forwarder.usedWithin(Duration.ofMinutes(1));
   }
 
+  /** Before a verdict, programs must not catch up on a paper account in place of the live one. */
   private Optional<Upstream> upstream() {
-    return upstream.get();
+    return upstream.get().filter(_ -> !gate.intake().readsOnly() || !sessions.accounts().isEmpty());
   }
 
   private void accept(SocketChannel channel) {
@@ -202,7 +203,8 @@ public final class Endpoint implements AutoCloseable {
     channel
         .pipeline()
         .addLast(
-            new FirstBytes(handler::turnAway, () -> handler.isAdmitted() && upstream().isPresent()))
+            new FirstBytes(
+                handler::turnAway, () -> handler.isAdmitted() && upstream.get().isPresent()))
         .addLast(context.get().newHandler(channel.alloc(), shared.handshakes))
         .addLast(
             new HttpServerCodec(

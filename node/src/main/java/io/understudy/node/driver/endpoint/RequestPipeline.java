@@ -70,10 +70,7 @@ final class RequestPipeline implements RequestStage, Sessions.Watcher {
 
   @Override
   public Response send(Request request, Caller caller) {
-    if (gate.intake().readsOnly() && sessions.accounts().isEmpty()) {
-      // Programs must not catch up on a paper account in place of the live one.
-      return Response.notServing();
-    }
+
     if (caller.cameBeforeVerdict() && !ReadsOnly.isHarmless(request)) {
       // The program will repeat it, so its search can run beside the comparison.
       OrderPages.placedAccount(request).filter(_ -> maySearch()).ifPresent(this::search);
