@@ -17,6 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class HttpListener implements AutoCloseable {
   private static final int CONNECTIONS_MAX = 1_000;
   private static final int BACKLOG = 200;
+  private static final int PROBE_SECONDS = 5;
+  private static final int PROBES_MAX = 120;
 
   /** Makes an answer of a request; called on the thread of the connection. */
   public interface Handler {
@@ -101,6 +104,7 @@ public final class HttpListener implements AutoCloseable {
         return;
       }
       socket.setTcpNoDelay(true);
+      watchPeer(socket);
       InputStream in = new BufferedInputStream(socket.getInputStream());
       OutputStream out = socket.getOutputStream();
       boolean goOn = true;
@@ -115,6 +119,18 @@ public final class HttpListener implements AutoCloseable {
       places.release();
       handler.closed(connection);
     }
+  }
+
+  /**
+   * A host that loses power closes nothing, so its gateway would never count as gone. Once it is
+   * back, it answers a probe with a reset. A cut line may last ten minutes.
+   */
+  private static void watchPeer(Socket socket) throws IOException {
+    socket
+        .setOption(ExtendedSocketOptions.TCP_KEEPIDLE, PROBE_SECONDS)
+        .setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS)
+        .setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES_MAX);
+    socket.setKeepAlive(true);
   }
 
   private static @Nullable HttpRequest read(InputStream in, Socket socket, long connection)
