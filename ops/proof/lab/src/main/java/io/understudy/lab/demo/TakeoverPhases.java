@@ -33,7 +33,8 @@ final class TakeoverPhases {
 
   /**
    * How long orders waited only for rivals. A comparison needs the positions, and then a list with
-   * the fills. Only rivals make it read the positions again after that.
+   * the fills. It reads the positions again after that for rivals, or else after a failure or a
+   * difference, which the benchmark does not cause.
    *
    * @param calls the broker's events during the comparison
    * @param caughtUp when the slower program had its lists; if that was during the comparison, it

@@ -99,18 +99,22 @@ final class Damage implements AutoCloseable {
 
   /**
    * The next order, change or cancellation is carried out, and its answer is lost. A gap saves up
-   * no more than one such loss.
+   * no more than one such loss. Returns whether one is due now.
    */
-  void loseAnswer(boolean silently) {
+  boolean loseAnswer(boolean silently) {
     if (driver.speaksTws()) {
-      watch
-          .leader()
-          .filter(leader -> leader.phase().equals("SERVING") && isHealthy(leader.node()))
-          .ifPresent(leader -> tell(leader.node(), "lose-answer"));
-    } else if (!broker.hasFault("answer-withheld") && !broker.hasFault("answer-dropped")) {
+      Optional<StatusWatch.Status> serving =
+          watch
+              .leader()
+              .filter(leader -> leader.phase().equals("SERVING") && isHealthy(leader.node()));
+      serving.ifPresent(leader -> tell(leader.node(), "lose-answer"));
+      return serving.isPresent();
+    }
+    if (!broker.hasFault("answer-withheld") && !broker.hasFault("answer-dropped")) {
       ObjectNode fault = fault(silently ? "answer-withheld" : "answer-dropped", Optional.empty());
       add(fault.put("path", "/iserver/account/" + LabCluster.ACCOUNT + "/order").put("count", 1));
     }
+    return true;
   }
 
   Span.Weather weather() {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -77,6 +78,16 @@ public record EngineLog(ImmutableList<JsonNode> lines) {
   ImmutableList<Instant> trades() {
     return of("placed", "changed", "cancelled").stream()
         .map(EngineLog::at)
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  /** When it sent an order, a change or a cancellation that the relay did not turn away. */
+  ImmutableList<Instant> requests() {
+    ImmutableList<JsonNode> all = of("sent", "turnedAway");
+    IntPredicate isSent = i -> i == all.size() || all.get(i).path("event").asText().equals("sent");
+    return IntStream.range(0, all.size())
+        .filter(i -> isSent.test(i) && isSent.test(i + 1))
+        .mapToObj(i -> at(all.get(i)))
         .collect(ImmutableList.toImmutableList());
   }
 

@@ -192,9 +192,10 @@ final class Storm {
     }
     if (now.isAfter(nextLostAnswer) && now.isBefore(end)) {
       nextLostAnswer = now.plusSeconds(random.nextInt(10, LOST_ANSWER_SECONDS_MAX));
-      damage.loseAnswer(random.nextBoolean());
-      lostAnswers.add(now);
-      timeline.status("lab", "asks for lost answer " + lostAnswers.size());
+      if (damage.loseAnswer(random.nextBoolean())) {
+        lostAnswers.add(now);
+        timeline.status("lab", "orders lost answer " + lostAnswers.size());
+      }
     }
     if (now.isAfter(nextJudgement)) {
       judge();
@@ -445,7 +446,7 @@ final class Storm {
           "program " + (gaps.size() + 1),
           new ProgramGaps(
               spans,
-              ImmutableSortedSet.copyOf(log.of("sent").stream().map(EngineLog::at).toList()),
+              ImmutableSortedSet.copyOf(log.requests()),
               ImmutableSortedSet.copyOf(log.trades()),
               losses));
     }

@@ -148,6 +148,7 @@ async function send(order) {
       return await sendOnce(order);
     } catch (problem) {
       if (!problem.readOnly && !problem.notYet) throw problem;
+      say('turnedAway', { reference: order.reference });
       await sleep(problem.notYet ? RETRY_PAUSE : 1000);
       if (problem.readOnly) await readPositions();
     }
