@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,10 @@ final class Holdings {
   private final Map<String, BigDecimal> cash = new LinkedHashMap<>();
   private ArrayNode orders = Json.array();
   private ArrayNode trades = Json.array();
+
+  /** When each order of the Web API arrived, by its number. */
+  private final Map<Integer, Instant> arrivals = new HashMap<>();
+
   private int coldOrderLists = 1;
   private final Contracts contracts = new Contracts();
   private ObjectNode snapshot = Json.object();
@@ -196,6 +201,10 @@ final class Holdings {
   /** The orders of the day, whatever session they were placed in. */
   ArrayNode orders() {
     return orders;
+  }
+
+  Map<Integer, Instant> arrivals() {
+    return arrivals;
   }
 
   ArrayNode trades() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The part of the control API that trades. It needs no session.
@@ -79,6 +80,8 @@ final class MarketControl {
       // The TWS API has a stop's price in a field of its own.
       BigDecimal limit = number(row, "price");
       order.put("price", limit.signum() == 0 ? number(row, "auxPrice") : limit);
+      Optional.ofNullable(holdings.arrivals().get(row.path("orderId").asInt()))
+          .ifPresent(at -> order.put("arrived", at.toEpochMilli()));
       orders.add(order.set("status", row.get("status")));
     }
     ArrayNode executions = book.putArray("executions");

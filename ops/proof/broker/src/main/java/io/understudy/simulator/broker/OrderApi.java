@@ -232,6 +232,7 @@ final class OrderApi {
       judge.orderPlaced(
           session.user().name(), session.source(), wanted.path("cOID").asText(), call.at());
       session.view().placed(lastOrderId);
+      holdings.arrivals().put(lastOrderId, call.at());
       answers.add(accepted(order));
       Fills.ifAtMarket(holdings, order, call.at());
     }

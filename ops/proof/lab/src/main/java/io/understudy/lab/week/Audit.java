@@ -80,12 +80,23 @@ record Audit(EngineLog engine, JsonNode broker) {
     sent()
         .forEach(
             line -> firstSent.putIfAbsent(line.path("reference").asText(), EngineLog.at(line)));
+    // The relay confirms the repetition of such an order without sending it.
+    ImmutableSet<String> earlier =
+        broker
+            .path("orders")
+            .valueStream()
+            .filter(order -> order.path("arrived").asLong(Long.MAX_VALUE) <= done.toEpochMilli())
+            .map(Audit::reference)
+            .collect(ImmutableSet.toImmutableSet());
     return Stream.concat(
             references().stream()
                 .filter(ref -> firstSent.getOrDefault(ref, Instant.EPOCH).isAfter(done)),
             engine.of("placed", "changed", "cancelled").stream()
                 .filter(line -> line.path("sent").asLong() > done.toEpochMilli())
                 .filter(line -> EngineLog.at(line).isBefore(end))
+                .filter(line ->
+                    !line.path("event").asText().equals("placed")
+                        || !earlier.contains(line.path("reference").asText()))
                 .map(line -> line.path("reference").asText()))
         .distinct()
         .map(ref -> "the order " + ref + " reached IBKR " + when)

@@ -94,6 +94,21 @@ final class AuditTest {
   }
 
   @Test
+  void aRepetitionThatIsConfirmedInAHaltCountsOnlyIfTheOrderArrivedThen() throws Exception {
+    String engine =
+"""
+{"at":10,"event":"sent","reference":"week-1","request":"place"}
+{"at":21,"event":"placed","reference":"week-1","sent":20}
+""";
+    String broker = "{\"orders\": [{\"reference\": \"week-1\", \"arrived\": 11}]}";
+    Instant done = Instant.ofEpochMilli(15);
+
+    assertThat(audit(engine, broker).ofStop(done, Instant.MAX, "in a halt")).isEmpty();
+    assertThat(audit(engine, broker.replace("11", "16")).ofStop(done, Instant.MAX, "in a halt"))
+        .containsExactly("the order week-1 reached IBKR in a halt");
+  }
+
+  @Test
   void findsRestingOrdersThatDiffer() throws Exception {
     String order =
         """
