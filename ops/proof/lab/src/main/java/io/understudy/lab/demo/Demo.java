@@ -126,11 +126,12 @@ public final class Demo implements Callable<Integer> {
     out.println("  " + cluster.commandLine().program() + " status --watch");
     for (LabNode node : cluster.nodes()) {
       out.println(
-          "Node %s has pid %d, its relay at %s, and its status page at https://%s"
+          "Node %s: pid %d, relay %s, health http://%s/health, status page https://%s"
               .formatted(
                   node.id(),
                   node.daemon().pid(),
                   node.endpoints().relayAddress(),
+                  node.endpoints().httpAddress(),
                   node.endpoints().pageAddress()));
     }
     out.println(
