@@ -23,8 +23,7 @@ import java.util.Optional;
  * The orders of one request, as far as they can be recognised again.
  *
  * @param named those with an id of their own
- * @param children the {@link RelayedOrders#placeholder}s of those that follow their parent without
- *     an id
+ * @param children the {@link RelayedOrders#placeholder}s of the children, unless all have an id
  * @param size how many orders the request has
  * @param allNamed whether every order has an id, apart from the children of a bracket
  * @param digest of the body
@@ -57,6 +56,7 @@ record Placement(
     ImmutableList.Builder<Named> named = ImmutableList.builder();
     boolean allNamed = true;
     ImmutableSet.Builder<Long> children = ImmutableSet.builder();
+    boolean hasUnnamedChild = orders.valueStream().anyMatch(Placement::isChild);
     int parent = 0;
     for (int i = 0; i < orders.size(); i++) {
       JsonNode order = orders.get(i);
@@ -64,11 +64,14 @@ record Placement(
       if (!id.isEmpty() && id.length() <= ID_LENGTH_MAX) {
         named.add(
             new Named(new OrderBook.Id(account, id), i, order.path("quantity").decimalValue()));
-        parent = i;
-      } else if (isChild(order)) {
-        children.add(RelayedOrders.placeholder(order.path("parentId").asText(), i - parent));
       } else {
-        allNamed = false;
+        allNamed &= isChild(order);
+      }
+      String parentId = order.path("parentId").asText("");
+      if (parentId.isEmpty()) {
+        parent = i;
+      } else if (hasUnnamedChild) {
+        children.add(RelayedOrders.placeholder(parentId, i - parent));
       }
     }
     return new Placement(

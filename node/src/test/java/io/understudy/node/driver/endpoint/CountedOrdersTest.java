@@ -70,6 +70,15 @@ final class CountedOrdersTest {
     assertThat(kept).filteredOn(number -> number > 0).containsOnly(4002L, 4003L);
   }
 
+  @Test
+  void aChildWithAnIdDoesNotShiftThePlaceOfItsSibling() {
+    String bracket =
+        "{'orders': [{'cOID': 'e'}, {'cOID': 'p', 'parentId': 'e'}, {'parentId': 'e'}]}";
+
+    assertThat(Placement.of("U1", post("account/U1/orders", bracket).body()).children())
+        .containsOnly(RelayedOrders.placeholder("e", 1), RelayedOrders.placeholder("e", 2));
+  }
+
   private Set<Long> kept() {
     Set<Long> kept = ConcurrentHashMap.newKeySet();
     relayed.keepIn(numbers -> {
