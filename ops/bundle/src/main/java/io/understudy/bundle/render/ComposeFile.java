@@ -213,7 +213,7 @@ final class ComposeFile {
                 network,
                 after,
                 RIGHTS,
-                ZooKeeperUnit.MEMORY,
+                ZooKeeperUnit.memory(cluster),
                 ZooKeeperUnit.TASKS,
                 bundle,
                 name));

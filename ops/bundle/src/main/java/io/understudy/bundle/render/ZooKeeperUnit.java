@@ -1,6 +1,7 @@
 package io.understudy.bundle.render;
 
 import com.google.common.base.Joiner;
+import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.HostRole;
 
 /**
@@ -10,12 +11,15 @@ import io.understudy.bundle.cluster.HostRole;
 final class ZooKeeperUnit {
   static final String NAME = "understudy-zookeeper.service";
 
-  /** MiB of memory, and threads with processes, that a server may use. */
-  static final int MEMORY = 320;
-
+  /** Threads and processes that a server may use. */
   static final int TASKS = 256;
 
   private ZooKeeperUnit() {}
+
+  /** In MiB. A server keeps its last 500 writes, and a node's record grows with each gateway. */
+  static int memory(ClusterFile cluster) {
+    return cluster.gateways().size() > 1 ? 512 : 320;
+  }
 
   static RenderedFile of(Place place) {
     return UnitFile.of(
@@ -56,7 +60,7 @@ final class ZooKeeperUnit {
                     place.cluster().name(),
                     ZooKeeperConf.USER,
                     ZooKeeperConf.CONFIG,
-                    MEMORY,
+                    memory(place.cluster()),
                     TASKS)
             + UnitFile.hardening(
                 "CapabilityBoundingSet=",

@@ -49,13 +49,13 @@ class ComposeFileTest {
   @Test
   void aServerHasTheLimitsOfItsUnit() {
     assertThat(on(Clusters.GAMMA).get("zookeeper"))
-        .containsEntry("mem_limit", "320m")
+        .containsEntry("mem_limit", "512m")
         .containsEntry("pids_limit", 256);
     assertThat(
             Rendered.file(
                 Rendered.bundle(Clusters.GAMMA),
                 "/etc/systemd/system/understudy-zookeeper.service"))
-        .contains("MemoryMax=320M\n", "TasksMax=256\n");
+        .contains("MemoryMax=512M\n", "TasksMax=256\n");
   }
 
   @Test

@@ -9,15 +9,25 @@ import io.understudy.lab.process.Host;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.testing.LongTier;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import javax.net.ssl.SSLException;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @LongTier
 final class ZooKeeperEnsembleTest {
+  private final Pki pki = Pki.create("lab");
 
   @TempDir Path directory;
 
@@ -66,13 +76,51 @@ final class ZooKeeperEnsembleTest {
     }
   }
 
+  /** A server keeps the last 500 writes in its heap, and can delete only whole logs. */
+  @Test
+  void theLargestRecordOfANodeFillsNeitherTheHeapNorOneLog() throws Exception {
+    try (LabProcesses processes = new LabProcesses()) {
+      ZooKeeperEnsemble ensemble = start(processes, ZooKeeperEnsemble.Timing.ZOOKEEPER_SAMPLE);
+      byte[] record = new byte[256 << 10];
+      ZooKeeper client = connect(ensemble);
+      try {
+        await().until(() -> client.getState().isConnected());
+        List<ACL> anyone = Arrays.asList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
+        client.create("/node", record, anyone, CreateMode.EPHEMERAL);
+        for (int version = 0; version < 600; version++) {
+          client.setData("/node", record, version);
+        }
+      } finally {
+        client.close();
+      }
+
+      assertThat(ensemble.hosts()).allMatch(host -> ensemble.server(host).isAlive());
+      assertThat(ensemble.dataOf("witness").resolve("version-2").toFile().listFiles())
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(file.length()).isLessThan(32 << 20));
+    }
+  }
+
+  private ZooKeeper connect(ZooKeeperEnsemble ensemble) throws IOException {
+    Identity identity = issue(pki, "client", Pki.Role.NODE);
+    ZKClientConfig config = new ZKClientConfig();
+    config.setProperty("zookeeper.client.secure", "true");
+    config.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+    config.setProperty("zookeeper.ssl.keyStore.location", identity.keyAndCertificate().toString());
+    config.setProperty("zookeeper.ssl.trustStore.location", identity.authority().toString());
+    return new ZooKeeper(ensemble.connectString(), 60_000, _ -> {}, config);
+  }
+
   private ZooKeeperEnsemble start(LabProcesses processes) {
-    Pki pki = Pki.create("lab");
+    return start(processes, ZooKeeperEnsemble.Timing.QUICK);
+  }
+
+  private ZooKeeperEnsemble start(LabProcesses processes, ZooKeeperEnsemble.Timing timing) {
     return ZooKeeperEnsemble.start(
         processes,
         Installation.find(),
         directory,
-        ZooKeeperEnsemble.Timing.QUICK,
+        timing,
         ImmutableMap.of(
             Host.loopback("a"),
             issue(pki, "a", Pki.Role.NODE),
