@@ -86,6 +86,8 @@ final class ControlApi {
               desk.takeByHuman(user(parts, 1), body.path("kind").asText("tws"), clock.instant()));
       case "POST third-party-logout" -> done(() -> logOutThirdParty(user(parts, 1), body));
       case "GET book" -> Optional.of(HttpResponse.json(200, MarketControl.book(holdings(parts))));
+      case "POST archive" ->
+          Optional.of(HttpResponse.json(200, MarketControl.archive(holdings(parts), body)));
       case "POST fills" -> done(() -> MarketControl.fill(holdings(parts), body, clock.instant()));
       case "POST manual-trades" ->
           done(() -> MarketControl.tradeByHand(holdings(parts), body, clock.instant()));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The part of the control API that trades. It needs no session.
@@ -90,6 +91,37 @@ final class MarketControl {
           .ifPresent(order -> executions.add(execution(order, trade)));
     }
     return book;
+  }
+
+  /**
+   * Shortens the lists to the newest {@code keep} rows, and returns the others in the form of the
+   * book. An order stays while it works, or has a listed execution.
+   */
+  static ObjectNode archive(Holdings holdings, ObjectNode body) {
+    int keep = body.path("keep").asInt(-1);
+    if (keep < 0) {
+      throw new BadInputException("keep: " + body.path("keep") + " (expected: 0 or more)");
+    }
+    ObjectNode removed = book(holdings);
+    while (holdings.trades().size() > keep) {
+      holdings.trades().remove(0);
+    }
+    Set<String> executions = Set.copyOf(holdings.trades().findValuesAsText("execution_id"));
+    Set<String> executed = Set.copyOf(holdings.trades().findValuesAsText("order_id"));
+    for (int i = holdings.orders().size() - keep - 1; i >= 0; i--) {
+      JsonNode order = holdings.orders().get(i);
+      if (!OrderRows.works(order) && !executed.contains(order.path("orderId").asText())) {
+        holdings.orders().remove(i);
+      }
+    }
+    Set<String> orders = Set.copyOf(holdings.orders().findValuesAsText("orderId"));
+    removed
+        .withArrayProperty("orders")
+        .removeIf(row -> orders.contains(row.path("permId").asText()));
+    removed
+        .withArrayProperty("executions")
+        .removeIf(row -> executions.contains(row.path("id").asText()));
+    return removed.retain("orders", "executions");
   }
 
   private static ObjectNode execution(JsonNode order, JsonNode trade) {

@@ -19,6 +19,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The WebSocket connections of the Web API.
@@ -26,15 +28,19 @@ import java.util.function.Function;
  * <p>On connect the client gets {@code system}, {@code act} and {@code sts}; then a heartbeat every
  * ten seconds, and {@code sts} whenever its brokerage session changes. After {@code sor} it gets
  * the orders, and then each order that changes, until {@code uor} or the end of the brokerage
- * session. Messages wait in a bounded queue for each connection; a client that does not read loses
- * the connection. Safe for threads.
+ * session. After {@code smd} it gets ticks of that contract, until {@code umd} or the same end.
+ * Messages wait in a bounded queue for each connection; a client that does not read loses the
+ * connection. Safe for threads.
  */
 final class Streams {
   private static final int QUEUE_MAX = 1_000;
   private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final Pattern MARKET_DATA = Pattern.compile("[su]md\\+([0-9]{1,9})\\+.*");
 
   private static final class Stream {
     private final BlockingQueue<String> outgoing = new ArrayBlockingQueue<>(QUEUE_MAX);
+    private final Set<Integer> quoted = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     /** The orders as last reported; empty without a subscription. Guarded by the broker's lock. */
@@ -83,6 +89,7 @@ final class Streams {
         .getOrDefault(session, Set.of())
         .forEach(stream -> {
           stream.reported = Optional.empty();
+          stream.quoted.clear();
           stream.send(message);
         });
   }
@@ -139,6 +146,7 @@ final class Streams {
     switch (message.split("\\+", 2)[0]) {
       case "sor" -> source.locked(() -> subscribe(session, stream));
       case "uor" -> source.locked(() -> stream.reported = Optional.empty());
+      case "smd", "umd" -> source.locked(() -> quote(session, stream, message));
       case "tic" ->
           stream.send(
               Json.object()
@@ -156,12 +164,37 @@ final class Streams {
     }
   }
 
+  private static void quote(SsoSession session, Stream stream, String message) {
+    Matcher request = MARKET_DATA.matcher(message);
+    if (request.matches() && session.brokerage() == SsoSession.Brokerage.HELD) {
+      Integer conid = Integer.valueOf(request.group(1));
+      if (message.startsWith("smd")) {
+        stream.quoted.add(conid);
+      } else {
+        stream.quoted.remove(conid);
+      }
+    }
+  }
+
+  /** Field 31 is the last price. */
+  private JsonNode tick(int conid) {
+    long now = clock.millis();
+    ObjectNode tick = Json.object().put("conidEx", Integer.toString(conid)).put("conid", conid);
+    return tick.put("_updated", now).put("31", "185.2" + now % 10).put("topic", "smd+" + conid);
+  }
+
   private void write(Stream stream, WebSocket socket, OutputStream out) {
     long beatAt = System.nanoTime() + HEARTBEAT_NANOS;
+    long tickAt = System.nanoTime() + TICK_NANOS;
     try (out) {
       while (!stream.closed) {
-        String message = stream.outgoing.poll(beatAt - System.nanoTime(), TimeUnit.NANOSECONDS);
+        String message = stream.outgoing.poll(tickAt - System.nanoTime(), TimeUnit.NANOSECONDS);
         if (message == null) {
+          stream.quoted.forEach(conid -> stream.send(tick(conid)));
+          tickAt = System.nanoTime() + TICK_NANOS;
+          if (System.nanoTime() - beatAt < 0) {
+            continue;
+          }
           message = heartbeat();
           beatAt = System.nanoTime() + HEARTBEAT_NANOS;
         }

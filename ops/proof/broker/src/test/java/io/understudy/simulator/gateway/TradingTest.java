@@ -113,6 +113,34 @@ final class TradingTest {
   }
 
   @Test
+  void theStreamRepeatsTicksOfTheSubscribedContract() throws Exception {
+    try (Stream stream = new Stream(gateway.address())) {
+      stream.send("smd+265598+{\"fields\":[\"31\"]}");
+      await().until(() -> stream.messages("smd+265598").size() > 1);
+      assertThat(stream.messages("smd+265598").getFirst().path("31").asDouble()).isPositive();
+    }
+  }
+
+  @Test
+  void anArchiveTakesOnlyEndedOrdersWithoutAListedExecution() {
+    for (String reference : List.of("old", "executed")) {
+      String id =
+          body(gateway.post(ORDERS, ORDER.replace("own-1", reference))).at("/0/order_id").asText();
+      world.control("POST", "fills/" + USER, "{\"orderId\": " + id + "}");
+    }
+    gateway.post(ORDERS, ORDER.replace("own-1", "working"));
+    gateway.post(ORDERS, ORDER.replace("own-1", "newest"));
+
+    JsonNode archived = world.control("POST", "archive/" + USER, "{\"keep\": 1}");
+
+    assertThat(archived.path("orders").findValuesAsText("reference")).containsExactly("old");
+    assertThat(archived.path("executions").findValuesAsText("reference")).containsExactly("old");
+    assertThat(world.control("GET", "book/" + USER, "").findValuesAsText("reference"))
+        .contains("executed", "working", "newest")
+        .doesNotContain("old");
+  }
+
+  @Test
   void anOrderIsChangedAndItsFillsAreListedWithThoseMadeByHand() {
     String id = body(gateway.post(ORDERS, ORDER)).at("/0/order_id").asText();
     String change = ORDERS.replace("orders", "order/" + id);
