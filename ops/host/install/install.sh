@@ -223,8 +223,8 @@ own_packages() {
   if grep -rqs /opt/understudy/node/ "$BUNDLE/files$UNITS"; then echo understudy-node; fi
   echo understudy
 }
-# deb_of PACKAGE: prints its file for this host's architecture, nothing when there is none.
-deb_of() { find -L "$DEBS/" -maxdepth 1 \( -name "$1_*_all.deb" -o -name "$1_*_$(dpkg --print-architecture).deb" \); }
+# deb_of PACKAGE: prints its file for this host's architecture or without one in its name, nothing when there is none.
+deb_of() { find -L "$DEBS/" -maxdepth 1 -name "$1_*.deb" \( ! -name '*_*_*' -o -name '*_all.deb' -o -name "*_$(dpkg --print-architecture).deb" \); }
 version_of() { dpkg-query -W -f '${Version}' "$1"; }
 # same_package PACKAGE DEB: also compares its files, because two builds can have the same version.
 same_package() {

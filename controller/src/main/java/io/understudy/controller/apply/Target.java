@@ -108,7 +108,7 @@ public final class Target {
     String script =
         """
         file=%s; name=${file%%%%_*}
-        [[ $file == *_all.deb || $file == *_"$(dpkg --print-architecture)".deb ]] || exit 0
+        [[ ${file##*/} != *_*_* || $file == *_all.deb || $file == *_"$(dpkg --print-architecture)".deb ]] || exit 0
         [ "$(dpkg-query -W -f '${db:Status-Status} ${Package}_${Version}_${Architecture}.deb' "$name")" = "installed $file" ] &&
           cmp -s - "/var/lib/dpkg/info/$name.md5sums"
         """

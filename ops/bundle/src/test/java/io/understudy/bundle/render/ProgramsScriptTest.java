@@ -201,7 +201,9 @@ final class ProgramsScriptTest {
           .contains("is arm64, and was offered only understudy-runtime_2_amd64.deb");
     }
     assertThat(run("HAS=2" + host)).isEqualTo(new Tool.Ended(0, ""));
-    Path own = Files.createFile(folder.resolve("understudy-runtime_2_arm64.deb"));
+    Path renamed = Files.createFile(folder.resolve("understudy-runtime_2.deb"));
+    assertThat(run("HAS=" + host)).isEqualTo(new Tool.Ended(0, renamed + "\n"));
+    Path own = Files.move(renamed, folder.resolve("understudy-runtime_2_arm64.deb"));
     assertThat(run("HAS=" + host)).isEqualTo(new Tool.Ended(0, own + "\n"));
     Files.createFile(folder.resolve("understudy-runtime_3_arm64.deb"));
     assertThat(run("HAS=" + host).output()).contains("several versions");
