@@ -1,6 +1,10 @@
 package io.understudy.lab.process;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * The private directory of one run. Removed at its end, also when the run is interrupted; kept when
@@ -32,7 +36,25 @@ public final class LabDirectory implements AutoCloseable {
   @Override
   public void close() {
     if (!kept) {
+      removeBrowserProfiles();
       PrivateFiles.deleteTree(path);
+    }
+  }
+
+  /**
+   * A path in here is too long for Chromium, so a killed daemon leaves a link to another folder.
+   */
+  private void removeBrowserProfiles() {
+    try (Stream<Path> files = Files.walk(path)) {
+      for (Path link :
+          files.filter(file -> file.endsWith("browser") && Files.isSymbolicLink(file)).toList()) {
+        Path profile = Files.readSymbolicLink(link);
+        if (String.valueOf(profile.getFileName()).matches("understudy[0-9]+")) {
+          PrivateFiles.deleteTree(profile);
+        }
+      }
+    } catch (IOException | UncheckedIOException _) {
+      // A shutdown hook removes the same tree.
     }
   }
 }
