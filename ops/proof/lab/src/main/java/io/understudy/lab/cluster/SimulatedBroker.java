@@ -111,6 +111,11 @@ public final class SimulatedBroker {
     return call("GET", "book/" + user, "");
   }
 
+  /** Keeps so many of the newest orders and executions, and returns the others as a book. */
+  public JsonNode archive(String user, int kept) {
+    return call("POST", "archive/" + user, "{\"keep\": %d}".formatted(kept));
+  }
+
   /** Fills so much of the order with that permanent id. */
   public void fill(String user, long order, int quantity) {
     var _ =

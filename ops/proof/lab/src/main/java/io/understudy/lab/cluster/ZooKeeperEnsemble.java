@@ -167,7 +167,16 @@ public final class ZooKeeperEnsemble {
 
   /** The version that the server on that machine says it has, such as {@code 3.9.7}. */
   public String version(String host) {
-    return field(member(host), "Zookeeper version: ").replaceFirst("-.*", "");
+    return field(member(host), "srvr", "Zookeeper version: ").replaceFirst("-.*", "");
+  }
+
+  /** A number from the answer to {@code mntr}, such as {@code zk_znode_count}. */
+  public long statistic(String host, String name) {
+    StringBuilder value = new StringBuilder();
+    server(host)
+        .awaitReady(
+            START_LIMIT, () -> !value.append(field(member(host), "mntr", name + "\t")).isEmpty());
+    return Long.parseLong(value.toString());
   }
 
   /** Where the server on that machine stores its data. */
@@ -278,6 +287,8 @@ public final class ZooKeeperEnsemble {
     minSessionTimeout=2000
     maxSessionTimeout=60000
     dataDir=%s
+    autopurge.purgeInterval=1
+    autopurge.snapRetainCount=3
     quorumListenOnAllIPs=false
     admin.enableServer=false
     4lw.commands.whitelist=srvr,mntr,ruok
@@ -310,11 +321,11 @@ public final class ZooKeeperEnsemble {
 
   /** What the server says that it is: leader, follower, or nothing while it serves no client. */
   private static String mode(Member member) {
-    return field(member, "Mode: ");
+    return field(member, "srvr", "Mode: ");
   }
 
-  private static String field(Member member, String label) {
-    return ask(member, "srvr")
+  private static String field(Member member, String word, String label) {
+    return ask(member, word)
         .lines()
         .filter(line -> line.startsWith(label))
         .map(line -> line.substring(label.length()))

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Bytes;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
@@ -16,9 +17,13 @@ import io.understudy.lab.process.LabProcess;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Signals;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /** The trading engine, {@code engine.cjs}, as a process on the operator's host. One thread. */
 final class Engine {
@@ -29,6 +34,7 @@ final class Engine {
 
   private final LabProcess process;
   private EngineLog log = EngineLog.EMPTY;
+  private long bytesRead;
 
   private Engine(LabProcess process) {
     this.process = process;
@@ -41,8 +47,9 @@ final class Engine {
     }
   }
 
-  static Engine start(LabCluster cluster, int seed) {
+  static Engine start(LabCluster cluster, int seed, Optional<Duration> period) {
     ObjectNode settings = JSON.createObjectNode();
+    period.ifPresent(each -> settings.put("period", each.toMillis()));
     if (cluster.settings().speaksTws()) {
       settings.put("shares", ABOVE_PRECAUTION);
     }
@@ -55,13 +62,26 @@ final class Engine {
    * @param settings what it trades, and its books at first
    */
   static Engine start(LabCluster cluster, long seed, String name, ObjectNode settings) {
+    return launch(cluster, "engine.cjs", name, settings.put("seed", Math.abs(seed)));
+  }
+
+  /** Starts {@code visitors.cjs}, which has the engine's connections and its form of log. */
+  static Engine startVisitors(LabCluster cluster) {
+    ObjectNode settings =
+        JSON.createObjectNode().put("token", cluster.viewerTokenFile().toString());
+    return launch(cluster, "visitors.cjs", "visitors", settings);
+  }
+
+  private static Engine launch(
+      LabCluster cluster, String script, String name, ObjectNode settings) {
     settings.put("api", cluster.settings().speaksTws() ? "tws" : "rest");
-    settings.put("account", LabCluster.ACCOUNT).put("seed", Math.abs(seed));
+    settings.put("account", LabCluster.ACCOUNT);
     settings.put("authority", cluster.authority().toString());
     for (LabNode node : cluster.nodes()) {
       ObjectNode relay = settings.withArrayProperty("nodes").addObject();
       relay.put("name", node.id()).put("host", node.host().address());
       relay.put("port", node.endpoints().relay());
+      relay.put("page", "https://" + node.endpoints().pageAddress());
       if (cluster.settings().books() == LabSettings.Books.ON_EACH_NODE) {
         relay.put("leader", "http://" + node.endpoints().httpAddress() + "/leader");
         relay.put("books", cluster.expectedPositions(node).toString());
@@ -71,7 +91,7 @@ final class Engine {
         PrivateFiles.write(cluster.directory().resolve(name + ".json"), settings.toString());
     ImmutableList<String> command =
         ImmutableList.<String>builder()
-            .addAll(ForeignClient.node(Installation.find().root(), Engine.class, "engine.cjs"))
+            .addAll(ForeignClient.node(Installation.find().root(), Engine.class, script))
             .add(file.toString())
             .build();
     return new Engine(
@@ -85,8 +105,12 @@ final class Engine {
     if (!process.isAlive()) {
       throw new LabException("The engine has ended" + process.last());
     }
-    try {
-      log = log.grownTo(Files.readString(process.log()));
+    try (InputStream file = Files.newInputStream(process.log())) {
+      file.skipNBytes(bytesRead);
+      byte[] added = file.readAllBytes();
+      int whole = Bytes.lastIndexOf(added, (byte) '\n') + 1;
+      bytesRead += whole;
+      log = log.withLines(new String(added, 0, whole, StandardCharsets.UTF_8));
       return log;
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read " + process.log(), e);

@@ -33,7 +33,7 @@ public record EngineLog(ImmutableList<JsonNode> lines) {
 
   /** One log of the texts that several instances have printed. */
   public static EngineLog merged(List<String> texts) {
-    return joined(texts.stream().map(EMPTY::grownTo).toList());
+    return joined(texts.stream().map(EMPTY::withLines).toList());
   }
 
   static EngineLog joined(List<EngineLog> logs) {
@@ -45,15 +45,14 @@ public record EngineLog(ImmutableList<JsonNode> lines) {
   }
 
   /**
-   * The log that has grown to that text. Leaves out a line that is still being written, and what
+   * This log, followed by that text. Leaves out a line that is still being written, and what
    * Node.js itself says.
    */
-  EngineLog grownTo(String text) {
+  EngineLog withLines(String text) {
     Stream<JsonNode> added =
         text.substring(0, text.lastIndexOf('\n') + 1)
             .lines()
             .filter(line -> line.startsWith("{\"at\""))
-            .skip(lines.size())
             .map(EngineLog::json);
     return new EngineLog(
         Stream.concat(lines.stream(), added).collect(ImmutableList.toImmutableList()));

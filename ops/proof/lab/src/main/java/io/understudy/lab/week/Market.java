@@ -83,6 +83,8 @@ final class Market {
         .path("orders")
         .valueStream()
         .filter(Audit::works)
+        // A visitor's single share is in nobody's books.
+        .filter(order -> order.path("quantity").asInt() >= LOT)
         .collect(ImmutableList.toImmutableList());
   }
 }

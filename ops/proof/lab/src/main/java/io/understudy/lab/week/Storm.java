@@ -413,7 +413,7 @@ final class Storm {
     narrator.say(changes.summary());
     ImmutableList<String> critical = alerts.critical();
     narrator.say("Critical alerts: " + (critical.isEmpty() ? "none" : String.join(", ", critical)));
-    narrator.say(Trading.summary(programs.log(), broker));
+    narrator.say(Trading.summary(audit(), broker));
     narrator.say("What nodes and programs said is in " + writeTimeline());
   }
 

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -32,14 +34,36 @@ final class Trading implements AutoCloseable {
   private final Engine engine;
   private final Market market;
   private final Pager pager;
+  private final OrderArchive archive;
+
+  /**
+   * How much the engine trades.
+   *
+   * @param period between its requests; empty for about two a second
+   * @param listed see {@link OrderArchive}
+   */
+  record Load(Optional<Duration> period, OptionalInt listed) {
+    static final Load LIGHT = new Load(Optional.empty(), OptionalInt.empty());
+
+    /**
+     * Ten times as much; with REST, the relay holds it to IBKR's limits. The REST list ends at
+     * 1,000 orders, and IB Gateway's stand-in reads all lists again after each request.
+     */
+    static Load heavy(LabCluster cluster) {
+      return new Load(
+          Optional.of(Duration.ofMillis(50)),
+          OptionalInt.of(cluster.settings().speaksTws() ? 30 : 200));
+    }
+  }
 
   /** Returns when the engine has resting orders, and has booked a fill. */
-  Trading(LabCluster cluster, int seed, Narrator narrator) {
+  Trading(LabCluster cluster, int seed, Narrator narrator, Load load) {
     this.cluster = cluster;
     this.broker = cluster.broker();
     this.narrator = narrator;
     broker.addFault(FORGETFUL);
-    this.engine = Engine.start(cluster, seed);
+    this.engine = Engine.start(cluster, seed, load.period());
+    this.archive = new OrderArchive(broker, load.listed());
     this.market = new Market(broker, seed, Market.Flow.QUIET);
     this.pager = new Pager(cluster);
     awaitTrades(Instant.EPOCH, Waiting.PATIENCE);
@@ -158,13 +182,14 @@ final class Trading implements AutoCloseable {
   }
 
   String summary() {
-    return summary(engine.log(), broker);
+    return summary(audit(), broker);
   }
 
-  static String summary(EngineLog log, SimulatedBroker broker) {
+  static String summary(Audit audit, SimulatedBroker broker) {
+    EngineLog log = audit.engine();
     return "%d orders, %d changes, %d cancellations, %d fills booked, %d logins"
         .formatted(
-            broker.book(LabCluster.USER).path("orders").size(),
+            audit.broker().path("orders").size(),
             log.of("changed").size(),
             log.of("cancelled").size(),
             log.of("booked").size(),
@@ -182,6 +207,7 @@ final class Trading implements AutoCloseable {
         POLL_PAUSE,
         () -> {
           market.move();
+          archive.collectIfDue();
           pager.listen();
           return condition.getAsBoolean();
         });
@@ -196,8 +222,8 @@ final class Trading implements AutoCloseable {
   }
 
   private long fillsIn(EngineLog.Gap gap) {
-    return broker
-        .book(LabCluster.USER)
+    return archive
+        .wholeBook()
         .path("executions")
         .valueStream()
         .map(fill -> Instant.parse(fill.path("time").asText()))
@@ -207,7 +233,7 @@ final class Trading implements AutoCloseable {
 
   /** The engine is read first: the broker has whatever it had confirmed by then. */
   private Audit audit() {
-    return new Audit(engine.log(), broker.book(LabCluster.USER));
+    return new Audit(engine.log(), archive.wholeBook());
   }
 
   static void expectNone(List<String> findings) {

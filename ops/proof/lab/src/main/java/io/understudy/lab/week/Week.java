@@ -29,7 +29,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a week, some of its events, or a storm on the hosts of the fault lab, and judges it. */
+/**
+ * Runs a week, some of its events, a storm or a long run on the hosts of the fault lab, and judges
+ * it.
+ */
 @Command(
     name = "week",
     mixinStandardHelpOptions = true,
@@ -38,7 +41,12 @@ public final class Week implements Callable<Integer> {
   private static final int USAGE = 2;
 
   /** The broker keeps every order, and its lists have a limit. */
-  private static final int MINUTES_MAX = 60;
+  private static final int STORM_MINUTES_MAX = 60;
+
+  private static final int STORM_MINUTES = 10;
+
+  /** The lab keeps every order in its memory. */
+  private static final int LONG_MINUTES_MAX = 360;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -64,10 +72,16 @@ public final class Week implements Callable<Integer> {
   private boolean storm;
 
   @Option(
+      names = "--long",
+      description = "Heavy trading through many switchovers; nothing may grow.")
+  private boolean longRun;
+
+  @Option(
       names = "--minutes",
       paramLabel = "M",
-      description = "How long the storm lasts. Default: ${DEFAULT-VALUE}")
-  private int minutes = 10;
+      description =
+          "Default: " + STORM_MINUTES + " for a storm, " + LongRun.MINUTES + " for a long run")
+  private Optional<Integer> wantedMinutes = Optional.empty();
 
   @Option(
       names = "--on-halt",
@@ -96,12 +110,17 @@ public final class Week implements Callable<Integer> {
       System.err.println("lab: " + e.getMessage());
       return USAGE;
     }
+    Duration length = Duration.ofMinutes(minutes());
+    if (longRun) {
+      out.printf("A long run of %d minutes with %s, seed %d%n", minutes(), driver, seed);
+      return onCluster((cluster, hosts) -> new LongRun(cluster, hosts, narrator, length).run(seed));
+    }
     if (!storm) {
       out.printf("A week with %s, seed %d: %s%n", driver, seed, events);
       return onCluster((cluster, hosts) -> live(events, cluster, hosts));
     }
-    StormPlan plan = StormPlan.of(seed, Duration.ofMinutes(minutes), driver);
-    out.printf("A storm of %d minutes with %s, seed %d:%n", minutes, driver, seed);
+    StormPlan plan = StormPlan.of(seed, length, driver);
+    out.printf("A storm of %d minutes with %s, seed %d:%n", minutes(), driver, seed);
     plan.blows().forEach(blow -> narrator.say(blow.toString()));
     return planOnly ? 0 : onCluster((cluster, hosts) -> Storm.blow(plan, cluster, hosts, narrator));
   }
@@ -113,18 +132,29 @@ public final class Week implements Callable<Integer> {
     if (storm && !named.isEmpty()) {
       throw new LabException("a storm has no events; leave out --storm or " + named);
     }
-    if (!storm && (planOnly || spec.commandLine().getParseResult().hasMatchedOption("minutes"))) {
-      throw new LabException("--minutes and --plan need --storm");
+    if (longRun && (storm || !named.isEmpty())) {
+      throw new LabException("a long run has only switchovers; leave out --storm and the events");
+    }
+    if (!storm && !longRun && wantedMinutes.isPresent()) {
+      throw new LabException("--minutes needs --storm or --long");
+    }
+    if (!storm && planOnly) {
+      throw new LabException("--plan needs --storm");
     }
     if (!storm && spec.commandLine().getParseResult().hasMatchedOption("on-halt")) {
       throw new LabException("--on-halt needs --storm");
     }
-    if (minutes < 1 || minutes > MINUTES_MAX) {
-      throw new LabException("--minutes %d (expected: 1 to %d)".formatted(minutes, MINUTES_MAX));
+    int minutesMax = longRun ? LONG_MINUTES_MAX : STORM_MINUTES_MAX;
+    if (minutes() < 1 || minutes() > minutesMax) {
+      throw new LabException("--minutes %d (expected: 1 to %d)".formatted(minutes(), minutesMax));
     }
     if (!planOnly) {
       Engine.checkLibrary(driver);
     }
+  }
+
+  private int minutes() {
+    return wantedMinutes.orElse(longRun ? LongRun.MINUTES : STORM_MINUTES);
   }
 
   private int onCluster(BiConsumer<LabCluster, SupervisedHosts> story) {
@@ -148,7 +178,7 @@ public final class Week implements Callable<Integer> {
   }
 
   private void live(ImmutableList<Event> events, LabCluster cluster, SupervisedHosts hosts) {
-    try (Trading trading = new Trading(cluster, seed, narrator)) {
+    try (Trading trading = new Trading(cluster, seed, narrator, Trading.Load.LIGHT)) {
       cluster.differences().lines().forEach(narrator::say);
       EventRunner.shortened().forEach(narrator::say);
       EventRunner happenings = new EventRunner(cluster, hosts, trading, narrator);

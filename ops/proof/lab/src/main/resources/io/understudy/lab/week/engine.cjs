@@ -9,8 +9,9 @@
 //
 // With `lot`, its orders are multiples of that, and some are brackets. Several programs of one account differ in `program`.
 // With `adopts`, it prints IBKR's positions when it connects, and while its orders are refused.
+// With `period`, it sends a request each time that so many milliseconds have passed, instead of about two a second.
 //
-// A connection (rest.cjs, tws.cjs) has the methods open, positions, lists, place, change, cancel and close. They
+// A connection (rest.cjs, tws.cjs) has the methods open, positions, lists, quote, place, change, cancel and close. They
 // throw when the connection is lost, an error with `refused` when only that request failed, one with `readOnly` while the relay refuses orders,
 // and one with `notYet` while it passes only reads after a login.
 const fs = require('node:fs');
@@ -29,6 +30,8 @@ const PREFIX = `week${PROGRAM || ''}-`;
 /** After this time, IBKR's lists show what has happened. */
 const LIST_LAG = 6000;
 const RETRY_PAUSE = 250;
+/** With `period`, it makes up for so much time that slow answers have taken. */
+const BACKLOG_MAX = 1000;
 
 const saved = settings.state && fs.existsSync(settings.state) ? JSON.parse(fs.readFileSync(settings.state, 'utf8')) : settings;
 /** Ends each reference, for the broker's judge. */
@@ -233,11 +236,13 @@ async function settle(known, mayBeLate) {
 
 async function work() {
   const listsComplete = Date.now() + LIST_LAG;
+  let due = Date.now();
   moving = false;
   for (let first = true; !moving; first = false) {
     if (unsettled.length > 0 && Date.now() > listsComplete) await settle(unsettled, () => false);
     await step(first);
-    await sleep(300 + random(400));
+    due = settings.period ? Math.max(due + settings.period, Date.now() - BACKLOG_MAX) : Date.now() + 300 + random(400);
+    await sleep(Math.max(0, due - Date.now()));
   }
 }
 

@@ -1,4 +1,5 @@
 // The engine's connection to the REST endpoint.
+const { randomBytes } = require('node:crypto');
 const fs = require('node:fs');
 const https = require('node:https');
 const tls = require('node:tls');
@@ -17,6 +18,9 @@ const refusal = answer => Object.assign(new Error(JSON.stringify(answer)), { ref
 /** IBKR wants no cOID for the child of a bracket, so its lists show none. */
 const childName = ({ conid, side, price }) => `${conid} ${side.startsWith('B') ? 'BUY' : 'SELL'} ${Number(price).toFixed(2)}`;
 const name = row => row.order_ref || childName(row);
+
+/** Its mask is zero. */
+const shortTextFrame = text => Buffer.concat([Buffer.from([0x81, 0x80 + text.length, 0, 0, 0, 0]), Buffer.from(text)]);
 
 module.exports = class {
   /** With its cOID, the endpoint places an order once, however often it is sent. */
@@ -61,6 +65,20 @@ module.exports = class {
     const loaded = this.executions().then(first => (first.length > 0 ? first : this.executions()));
     const [open, executions] = await Promise.all([this.openOrders(), loaded]);
     return { open, executions };
+  }
+
+  /** Subscribes to that contract and the next ones. Node.js 20 has no WebSocket, and counting ticks needs little of one. */
+  async quote({ conid }, times, ticked) {
+    const { host, port } = this.node;
+    const headers = { Connection: 'Upgrade', Upgrade: 'websocket', 'Sec-WebSocket-Version': 13, 'Sec-WebSocket-Key': randomBytes(16).toString('base64') };
+    this.stream = await new Promise((resolve, reject) => {
+      https.get({ ...this.agent.options, host, port, path: '/v1/api/ws', headers, agent: false, signal: AbortSignal.timeout(SILENCE_MAX) })
+        .on('upgrade', (_, socket) => resolve(socket))
+        .on('response', answer => reject(new Error(`/ws: ${answer.resume().statusCode}`)))
+        .on('error', reject);
+    });
+    this.stream.on('error', () => {}).on('data', data => data.toString().match(/"smd\+/g)?.forEach(ticked));
+    for (let i = 0; i < times; i++) this.stream.write(shortTextFrame(`smd+${conid + i}+{"fields":["31"]}`));
   }
 
   async positions() {
@@ -119,6 +137,7 @@ module.exports = class {
 
   close() {
     this.closed = true;
+    this.stream?.destroy();
     this.agent.destroy();
   }
 

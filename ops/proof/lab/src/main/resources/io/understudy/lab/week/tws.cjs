@@ -57,6 +57,11 @@ module.exports = class {
     this.lateFills = setTimeout(() => this.lost || this.ib.reqExecutions(REQUEST + 2, {}), this.engine.LIST_LAG);
   }
 
+  quote(instrument, times, ticked) {
+    this.ib.on(EventName.tickPrice, ticked);
+    for (let i = 0; i < times; i++) this.ib.reqMktData(REQUEST + 3 + i, contract(instrument), '', false, false);
+  }
+
   async positions() {
     const held = {};
     const note = (_, { conId }, quantity) => { held[conId] = quantity; };

@@ -136,7 +136,7 @@ final class AuditTest {
   }
 
   private static Audit audit(String engine, String broker) throws Exception {
-    return new Audit(EngineLog.EMPTY.grownTo(engine), new JsonMapper().readTree(broker));
+    return new Audit(EngineLog.EMPTY.withLines(engine), new JsonMapper().readTree(broker));
   }
 
   private static List<String> findings(String engine, String broker) throws Exception {

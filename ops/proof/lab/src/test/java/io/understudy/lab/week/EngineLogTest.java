@@ -9,7 +9,7 @@ final class EngineLogTest {
   @Test
   void aRequestThatWasTurnedAwayCannotHaveLostItsAnswer() {
     EngineLog log =
-        EngineLog.EMPTY.grownTo(
+        EngineLog.EMPTY.withLines(
 """
 {"at":1,"event":"sent"}
 {"at":2,"event":"turnedAway"}
