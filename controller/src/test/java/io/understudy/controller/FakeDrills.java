@@ -36,6 +36,7 @@ public final class FakeDrills extends DrillsGrpc.DrillsImplBase {
           .build();
   private volatile String relay = "127.0.0.1:1";
   private volatile @Nullable StatusRuntimeException refusal;
+  private volatile @Nullable StatusRuntimeException relayRefusal;
 
   public static PreflightCheck check(
       String code, boolean passed, String sentence, boolean mayOverrule) {
@@ -54,6 +55,10 @@ public final class FakeDrills extends DrillsGrpc.DrillsImplBase {
 
   public void relayAt(String address) {
     relay = address;
+  }
+
+  public void refuseRelay(StatusRuntimeException failure) {
+    relayRefusal = failure;
   }
 
   /** Refuses to start drills. */
@@ -123,6 +128,11 @@ public final class FakeDrills extends DrillsGrpc.DrillsImplBase {
 
   @Override
   public void getRelay(GetRelayRequest request, StreamObserver<GetRelayResponse> observer) {
+    StatusRuntimeException refused = relayRefusal;
+    if (refused != null) {
+      observer.onError(refused);
+      return;
+    }
     observer.onNext(GetRelayResponse.newBuilder().setAddress(relay).build());
     observer.onCompleted();
   }

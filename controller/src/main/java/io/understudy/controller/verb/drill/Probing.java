@@ -32,11 +32,13 @@ final class Probing implements AutoCloseable {
   private static final Duration LAST_ANSWER = Duration.ofSeconds(2);
 
   private final ProbingClient client;
+  private final boolean idle;
   private final List<String> remarks;
   private final long begun = System.nanoTime();
 
-  private Probing(ProbingClient client, List<String> remarks) {
-    this.client = client;
+  private Probing(List<Relay> relays, List<String> remarks) {
+    this.client = ProbingClient.start(relays);
+    this.idle = relays.isEmpty();
     this.remarks = remarks;
   }
 
@@ -55,16 +57,21 @@ final class Probing implements AutoCloseable {
             .ifPresentOrElse(
                 relays::add, () -> remarks.add(outOfReach(node.getId(), told.getAddress())));
       } catch (Failure failure) {
-        remarks.add(
-            "Node " + node.getId() + " did not say where its relay is: " + failure.sentence());
+        // That is how a node answers for a relay that is not meant to be probed.
+        if (!failure.reason().equals("UNKNOWN_GATEWAY")) {
+          remarks.add(
+              "Node " + node.getId() + " did not say where its relay is: " + failure.sentence());
+        }
       }
     }
-    return new Probing(ProbingClient.start(relays), remarks);
+    return new Probing(relays, remarks);
   }
 
   /** Waits a moment for the first answer, without which no outage can be measured. */
   void settle(String leader, DrillLines lines) throws InterruptedException {
-    if (!client.awaitAnswer(leader, begun, FIRST_ANSWER)) {
+    if (idle) {
+      remarks.add("This host probes no relay, so all figures come from the nodes.");
+    } else if (!client.awaitAnswer(leader, begun, FIRST_ANSWER)) {
       remarks.add(
           "The relay of "
               + leader
@@ -76,6 +83,9 @@ final class Probing implements AutoCloseable {
 
   /** Says which relays answer, when that has changed. */
   void tell(DrillLines lines) {
+    if (idle) {
+      return;
+    }
     List<String> answering = client.log().answering();
     lines.sayOnce(
         "client",

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,6 +203,20 @@ final class DrillRunVerbTest {
     assertThat(report("switchover.md"))
         .contains("figures come from the nodes")
         .contains("| **out of service** | **4.25 s** | **–** |");
+  }
+
+  @Test
+  void relaysThatAreNotMeantToBeProbedAreNoFault() {
+    for (FakeDrills node : List.of(drillsA, drillsB)) {
+      node.refuseRelay(
+          FakeControlPlane.error(Code.NOT_FOUND, "UNKNOWN_GATEWAY", "no HTTP", Map.of()));
+    }
+    script.add(() -> become(SampleDrills.passed()));
+
+    Harness.Run run = drill("--kind", "switchover");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.err()).containsOnlyOnce("client: ").contains("all figures come from the nodes");
   }
 
   @Test
