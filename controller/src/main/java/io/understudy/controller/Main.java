@@ -7,6 +7,7 @@ import io.understudy.controller.verb.Environment;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.logging.Level;
@@ -57,7 +58,8 @@ public final class Main {
         ZoneId.systemDefault(),
         context -> new TlsChannels(Credentials.read(context, clock)),
         Thread::sleep,
-        Main::onInterrupt);
+        Main::onInterrupt,
+        new HashSet<>());
   }
 
   private static Environment.Registration onInterrupt(Runnable message) {

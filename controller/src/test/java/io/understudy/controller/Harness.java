@@ -28,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -240,7 +241,8 @@ public final class Harness implements AutoCloseable {
         message -> {
           interruptMessages.add(message);
           return () -> interruptMessages.remove(message);
-        });
+        },
+        new HashSet<>());
   }
 
   private static OutputStream closed() {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,6 +117,7 @@ class RunbookCommandsTest {
           throw new UnsupportedOperationException(context.toString());
         },
         duration -> {},
-        message -> () -> {});
+        message -> () -> {},
+        new HashSet<>());
   }
 }

@@ -5,6 +5,8 @@ import static io.understudy.controller.apply.Shell.PRIVATE;
 import static io.understudy.controller.apply.Shell.quote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
@@ -90,14 +92,30 @@ public final class Target {
         sources.debs().stream()
             .filter(deb -> role.votes() || !name(deb).startsWith("understudy-node_"))
             .toList();
-    if (!needed.stream().allMatch(this::has)) {
+    if (!needed.stream().allMatch(this::has) && !wereSent(needed, "debs")) {
       progress.accept("copying the packages");
       send(needed, "debs");
     }
-    if (role.node() && !sources.replaced().isEmpty()) {
+    if (role.node() && !sources.replaced().isEmpty() && !wereSent(sources.programs(), "named")) {
       progress.accept("copying IBKR's download");
       send(sources.programs(), "named");
     }
+  }
+
+  /** `cluster replace` inspects each host twice through one shell. */
+  private boolean wereSent(List<Path> files, String folder) {
+    for (Path file : files) {
+      Reply sum = shell.run("sha256sum " + quote(LARGE + "/" + folder + "/" + name(file)));
+      try {
+        if (sum.status() != 0
+            || !sum.output().contains("" + MoreFiles.asByteSource(file).hash(Hashing.sha256()))) {
+          return false;
+        }
+      } catch (IOException e) {
+        throw Failure.usage(file + " cannot be read.");
+      }
+    }
+    return true;
   }
 
   /**

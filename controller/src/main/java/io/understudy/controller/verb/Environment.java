@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param variables the process environment
  * @param channels opens connections with the credentials of a context
  * @param interrupts runs actions when the user interrupts the program
+ * @param noted the lines that {@link #noteOnce} has shown
  */
 public record Environment(
     Map<String, String> variables,
@@ -31,11 +33,12 @@ public record Environment(
     ZoneId zone,
     Function<Context, Channels> channels,
     Pause pause,
-    Interrupts interrupts) {
+    Interrupts interrupts,
+    Set<String> noted) {
 
   public Environment printingTo(PrintStream other) {
     return new Environment(
-        variables, home, other, err, terminal, clock, zone, channels, pause, interrupts);
+        variables, home, other, err, terminal, clock, zone, channels, pause, interrupts, noted);
   }
 
   /** Standard output for human readers. */
@@ -59,6 +62,13 @@ public record Environment(
   /** Shows a message of this program beside the result. */
   public void tell(String sentence) {
     notes().text("understudy: " + sentence);
+  }
+
+  /** For work that a command does twice: first on a draft, to show its plan. */
+  public void noteOnce(String line) {
+    if (noted.add(line)) {
+      notes().println(line);
+    }
   }
 
   /** Runs an action when the process is interrupted. */

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
+import io.understudy.bundle.cluster.HostRole;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.testing.SystemTier;
@@ -330,6 +331,31 @@ final class RolloutTest implements Control {
             "b/etc/understudy/host.json",
             "b/etc/understudy/credentials/live-password")) {
       Files.createFile(top.resolve(file));
+    }
+  }
+
+  @Test
+  void aSecondInspectionCopiesOnlyWhatHasChanged() throws IOException {
+    Path deb = Files.writeString(top.resolve("understudy_1_all.deb"), "package");
+    Path program = Files.writeString(top.resolve("new.sh"), "first");
+    Sources sources =
+        new Sources(
+            top.resolve("bundles"),
+            ImmutableList.of(deb),
+            true,
+            ImmutableList.of(program),
+            ImmutableSet.of(Driver.IB_GATEWAY));
+    try (Shell shell = open("b", PASSWORD)) {
+      Runnable inspection =
+          () -> new Target("b", HostRole.STANDBY, "", shell).stage(sources, told::add);
+      inspection.run();
+      inspection.run();
+      assertThat(told).containsExactly("copying the packages", "copying IBKR's download");
+
+      Files.writeString(program, "other");
+      inspection.run();
+      assertThat(told).hasSize(3);
+      assertThat(top.resolve("b" + Shell.LARGE + "/named/new.sh")).hasContent("other");
     }
   }
 

@@ -159,7 +159,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
           copies.add(host.id(), shell.get());
         }
       } else if (access.skips(host.id())) {
-        tell(host.id() + ": left out; it keeps its former keys and settings");
+        root.environment()
+            .noteOnce(host.id() + ": left out; it keeps its former keys and settings");
       } else if (!options.dryRun()
           && (!host.device()
               || changed.stream().anyMatch(path -> path.startsWith(host.id() + "/")))) {

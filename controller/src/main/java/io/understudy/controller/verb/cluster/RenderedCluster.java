@@ -78,7 +78,7 @@ record RenderedCluster(
 
   private static ImmutableList<String> warned(Understudy root, ClusterFile cluster) {
     ImmutableList<String> warnings = cluster.warnings();
-    warnings.forEach(root.environment().notes()::println);
+    warnings.forEach(root.environment()::noteOnce);
     return warnings;
   }
 

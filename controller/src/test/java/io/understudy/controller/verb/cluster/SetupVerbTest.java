@@ -292,6 +292,22 @@ class SetupVerbTest {
   }
 
   @Test
+  void theDraftAndTheInstallationShareOneWarning() throws Exception {
+    assertThat(setup("--yes", project("a", "paper"))).isZero();
+    Path file = folder.resolve("cluster.yaml");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace(
+                "positions:\n",
+                "positions:\n      source: csv-file\n      path: /home/books.csv\n"));
+
+    assertThat(setup("--yes")).isZero();
+
+    assertThat(harness.complained()).containsOnlyOnce("systemd hides /home/books.csv");
+  }
+
+  @Test
   void anObstacleStopsBeforeTheInstallationAndASecondImportIsNeverIgnored() throws Exception {
     checked = "@Agent live.gateway\tTool\tservice=gw\tSSH_TUNNEL=yes\n";
     assertThatThrownBy(() -> setup("--yes", project("a", "live")))
