@@ -53,11 +53,12 @@ class StatusPageInChromiumTest {
   private static final Optional<Path> PICTURES =
       Optional.ofNullable(System.getProperty("understudy.pictures")).map(Path::of);
 
+  private static final String VERSION = "0.2.0";
   private static final String SUBMITTED =
       "SUBMITTED: the gateway accepted the credentials and the code";
 
   @TempDir private Path folder;
-  private final ClusterScript cluster = new ClusterScript();
+  private final ClusterScript cluster = new ClusterScript().running(VERSION);
   private final FakeNodeControl control = new FakeNodeControl(cluster.status());
   private final List<HistoryEntry> lines = new ArrayList<>();
   private final LivingLoop loop = new LivingLoop(control);
@@ -95,7 +96,7 @@ class StatusPageInChromiumTest {
         Optional.of(Duration.ofNanos(11_400_000)),
         Optional.of(Duration.ofMillis(-3)),
         Optional.of(Duration.ofSeconds(74)),
-        Optional.of("0.1.0"),
+        Optional.of(VERSION),
         ImmutableList.of(),
         ImmutableList.of());
   }

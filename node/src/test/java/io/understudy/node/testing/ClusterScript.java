@@ -90,6 +90,7 @@ public final class ClusterScript {
   private final Map<NodeId, CellRecord> cells = new TreeMap<>();
   private final Map<NodeId, String> addresses = new TreeMap<>();
   private Instant now = Instant.parse("2026-11-20T12:00:00Z");
+  private String release = "0.1.0";
   private boolean connected = true;
   private boolean snapshot = true;
   private Optional<Duration> lease = Optional.of(Duration.ofSeconds(5));
@@ -446,12 +447,18 @@ public final class ClusterScript {
     return new CoordinationSnapshot(nodes.buildOrThrow(), ImmutableMap.of(LIVE, records));
   }
 
+  /** The version that both nodes run. */
+  public ClusterScript running(String both) {
+    release = both;
+    return this;
+  }
+
   private NodeRecord record(NodeId node) {
     return new NodeRecord(
         node,
         INSTANCE,
         addresses.getOrDefault(node, node + ".example:7443"),
-        "0.1.0",
+        release,
         now,
         lease,
         Optional.ofNullable(cells.get(node)).map(ImmutableList::of).orElseGet(ImmutableList::of));
