@@ -12,7 +12,7 @@ play_ibkr() {
   mkdir -p "$played/www/portal"
   cd "$played" || return
   openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj '/CN=IBKR of the lab' -keyout key.pem -out certificate.pem \
-    -addext subjectAltName=DNS:api.ibkr.com,DNS:download2.interactivebrokers.com 2>/dev/null
+    -addext subjectAltName=DNS:api.ibkr.com,DNS:download2.interactivebrokers.com,DNS:alerts.example.org,DNS:ping.example.org 2>/dev/null
   openssl pkcs12 -export -inkey key.pem -in certificate.pem -passout "pass:$KEYSTORE_PASSWORD" -out broker.p12
   "$JAVA_HOME/bin/keytool" -importcert -noprompt -file certificate.pem -storetype JKS -keystore cacerts -storepass changeit 2>/dev/null
   "$JAVA_HOME/bin/jar" --create --no-manifest --file "$zip" -C "$1" .
@@ -21,6 +21,25 @@ play_ibkr() {
   setsid env --chdir=www nsenter --net="/run/netns/$BROKER" -- openssl s_server -quiet -HTTP -http_server_binmode -accept "$DOWNLOADS_ADDRESS:443" \
     -key ../key.pem -cert ../certificate.pem </dev/null >downloads.log 2>&1 &
   start_broker --tls "$played/broker.p12" --tls-port 443
+}
+
+# play_webhooks HOST NODE...: for the nodes, that host is the two services of docs/first-day.md. It writes each call to /srv/webhooks/calls.
+play_webhooks() {
+  local host=$1 node
+  shift
+  install -D -t "$(disk "$host")/srv/webhooks" "$WORLD"/played/{key,certificate}.pem
+  cat >"$(disk "$host")/srv/webhooks/server.cjs" <<'SERVER'
+const fs = require('node:fs');
+require('node:https').createServer({ key: fs.readFileSync('key.pem'), cert: fs.readFileSync('certificate.pem') }, async (call, answer) => {
+  const { status, commonLabels } = await require('node:stream/consumers').json(call);
+  fs.appendFileSync('calls', `https://${call.headers.host}${call.url} ${commonLabels.alertname} ${status}\n`);
+  answer.end();
+}).listen(443);
+SERVER
+  on "$host" systemd-run --quiet --working-directory=/srv/webhooks --property=Restart=always node server.cjs
+  for node in "$@"; do
+    echo "$(public_address "$host") alerts.example.org ping.example.org" >>"$(disk "$node")/etc/hosts"
+  done
 }
 
 # Prints the index of the packages in the mirror of the shared root.

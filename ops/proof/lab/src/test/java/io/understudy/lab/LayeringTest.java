@@ -27,8 +27,10 @@ final class LayeringTest {
           .put("trading", ImmutableList.of("process", "cluster"))
           .put("fault", BASE)
           .put("week", ImmutableList.of("process", "cluster", "trading", "fault"))
-          .put("hosts", ImmutableList.of("process", "cluster", "trading", "fault", "week"))
           .put("runbook", BASE)
+          .put(
+              "hosts",
+              ImmutableList.of("process", "cluster", "trading", "fault", "week", "runbook"))
           .put("upgrade", BASE)
           .put("alert", BASE)
           .put("demo", ImmutableList.of("process", "cluster", "trading", "week"))

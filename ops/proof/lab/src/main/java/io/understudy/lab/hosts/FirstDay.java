@@ -131,8 +131,12 @@ final class FirstDay {
   }
 
   String types(Terminal terminal, String line) {
+    return types(terminal, 0, line);
+  }
+
+  String types(Terminal terminal, int status, String line) {
     scene.narrator().typed(line);
-    String shown = terminal.types(LIMIT, line);
+    String shown = terminal.types(status, LIMIT, line);
     shown.lines().forEach(scene.narrator()::say);
     if (shown.contains(secret("password")) || shown.contains(secret("totp"))) {
       throw new LabException("`" + line + "` showed a secret on the terminal");

@@ -103,7 +103,17 @@ final class FirstDayStory {
                 KeptGateway::setUp),
             kept("serve", "the login takes the stack over", KeptGateway::serve),
             kept("deploy", "a new version of the engine costs no login", KeptGateway::deploy),
-            kept("grow", "the README's lines to a cluster of three", KeptGateway::grow),
+            kept("grow", "the page's lines to a cluster of three", KeptGateway::grow),
+            kept("books", "wrong books stop the orders", stack -> new Safeguards(stack).books()),
+            kept("alerts", "an alert reaches the webhook", stack -> new Safeguards(stack).alerts()),
+            kept(
+                "drill",
+                "a switchover and its way back pass",
+                stack -> new Safeguards(stack).drill()),
+            kept(
+                "switchover",
+                "the second node leads when the faults begin",
+                KeptGateway::switchover),
             kept(
                 "halt",
                 "no user and no container places an order during a halt",
@@ -121,7 +131,11 @@ final class FirstDayStory {
             kept(
                 "remove",
                 "one command gives the stack back, with its newest state",
-                KeptGateway::remove)));
+                KeptGateway::remove),
+            step(
+                NAME + "/external/page",
+                "docs/first-day.md shows what its commands have printed",
+                day -> new PageReader(day).compare())));
   }
 
   private static HostStory kept(

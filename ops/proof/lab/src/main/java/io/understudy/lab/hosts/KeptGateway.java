@@ -24,7 +24,7 @@ import java.util.function.Function;
  * engine, keeps both, and leaves again.
  */
 record KeptGateway(FirstDay day, Dashboards dashboards) {
-  private static final String HOME = "/opt/trading";
+  static final String HOME = "/opt/trading";
   private static final String GATEWAY = "algo-trader-ib-gateway-1";
   private static final String ENGINE = "algo-trader-engine-1";
   private static final String TOOL_RUNS = "pgrep -f 'desktop[.]LoginTool'";
@@ -81,15 +81,11 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   String setUp() {
     DebianHost first = day.first();
     String started = startOf(first, GATEWAY + " " + ENGINE);
-    String setup =
-        Readme.withOwnGateway(world().installation().root())
-            .get(1)
-            .replace("compose.yaml", HOME + "/compose.yaml");
     var _ = day.types("cd ~/debs");
-    EngineSights.expect(day.types(setup + " --dry-run"), "ufw gets the cluster's rules");
+    EngineSights.expect(reader().types("--dry-run"), "ufw gets the cluster's rules");
     require(!Files.exists(first.disk(FirstDay.FOLDER)), "The dry run has left a folder");
     expectAsBefore("firewall", FIREWALL);
-    require(!day.types(setup).contains("at IBKR:"), "setup has asked for a secret");
+    require(!reader().types("setup --import").contains("at IBKR:"), "setup has asked for a secret");
     for (String[] line :
         List.of(
             new String[] {"status"}, new String[] {"logout", "--reason", "too early", "--yes"})) {
@@ -113,7 +109,8 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
               "No login");
           return Instant.now();
         });
-    var _ = day.types(Readme.withOwnGateway(world().installation().root()).getLast());
+    var _ = reader().types("login");
+    var _ = reader().types("status");
     awaitOrders(first, Instant.now());
     Instant recreated = Instant.parse(startOf(first, GATEWAY));
     Duration gap =
@@ -154,7 +151,8 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
 
   String grow() {
     int logouts = day.scene().logouts();
-    Readme.in(world().installation().root()).toThree().forEach(day::types);
+    var _ = reader().types("cluster grow");
+    var _ = reader().types("cluster apply");
     DebianHost leader = leader();
     awaitOrders(leader, Instant.now());
     require(day.scene().logouts() == logouts + 1, "The former leader's gateway has not logged out");
@@ -165,6 +163,17 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     return leader.id() + " serves";
   }
 
+  /** After the two takeovers that follow, the removal has to fetch the state from that node. */
+  String switchover() {
+    DebianHost second = world().other(day.first());
+    if (!leader().equals(second)) {
+      awaitNextCode();
+      var _ = day.types("understudy failover --reason story");
+    }
+    awaitOrders(second, Instant.now());
+    return second.id() + " serves";
+  }
+
   String remove() {
     DebianHost first = day.first();
     DebianHost leader = leader();
@@ -172,7 +181,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     var _ = leader.shell(SQL + "'create table last_word as select 4711'");
     int logins = day.scene().logins();
     String line = Readme.toLeave(world().installation().root()).getFirst();
-    EngineSights.expect(day.types(line), "client 1 up to");
+    EngineSights.expect(reader().types(line), "client 1 up to");
     EngineSights.expect(day.types(line), "an earlier run has started");
     awaitOrders(first, Instant.now());
     expectAsBefore("stack", STACK);
@@ -197,7 +206,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     var _ = day.first().shell("(%s) | diff /root/%s -".formatted(script, name));
   }
 
-  private static void require(boolean holds, String otherwise) {
+  static void require(boolean holds, String otherwise) {
     if (!holds) {
       throw new LabException(otherwise);
     }
@@ -368,7 +377,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     Waiting.pause(CODE_STEP.minusSeconds(Instant.now().getEpochSecond() % CODE_STEP.toSeconds()));
   }
 
-  private DebianHost leader() {
+  DebianHost leader() {
     EngineCluster.awaitWhole(world());
     return EngineCluster.leader(world());
   }
@@ -377,18 +386,22 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     return node.shell("docker inspect -f '{{.State.StartedAt}}' %s || true".formatted(container));
   }
 
-  private void awaitOrders(DebianHost node, Instant since) {
+  void awaitOrders(DebianHost node, Instant since) {
     EngineCluster.await(
         "orders from " + node.id(), () -> !orders("engine-" + node.id(), since).isEmpty());
   }
 
   /** The references that begin so, of the orders that were sent since then and reached IBKR. */
-  private List<String> orders(String name, Instant since) {
+  List<String> orders(String name, Instant since) {
     return world().broker().orders(LabCluster.USER).keySet().stream()
         .filter(reference -> reference.matches(name + ".*-[0-9]{13}"))
         .filter(reference ->
             Long.parseLong(reference.substring(reference.length() - 13)) > since.toEpochMilli())
         .toList();
+  }
+
+  private PageReader reader() {
+    return new PageReader(day);
   }
 
   private HostsWorld world() {

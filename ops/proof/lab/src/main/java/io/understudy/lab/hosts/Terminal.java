@@ -69,8 +69,12 @@ final class Terminal implements AutoCloseable {
 
   /** Types a line that has to succeed, and returns what the terminal showed. */
   String types(Duration limit, String line) {
+    return types(0, limit, line);
+  }
+
+  String types(int status, Duration limit, String line) {
     Finished finished = typesAnyhow(limit, line);
-    if (finished.exitCode() != 0) {
+    if (finished.exitCode() != status) {
       throw new LabException(
           "`%s` ended with status %d: %s"
               .formatted(line, finished.exitCode(), tail(finished.output())));

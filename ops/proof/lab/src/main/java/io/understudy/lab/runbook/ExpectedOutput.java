@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * addresses with a port, epochs and process ids are only compared by their kind. {@code …} stands
  * for any text in a line, and for any number of lines when it stands alone.
  */
-final class ExpectedOutput {
+public final class ExpectedOutput {
   private static final String ANYTHING = "…";
 
   /** In the order in which they are looked for. */
@@ -41,7 +41,7 @@ final class ExpectedOutput {
   private ExpectedOutput() {}
 
   /** What differs, in a sentence; empty when nothing does, or when nothing is expected. */
-  static Optional<String> difference(ImmutableList<String> expected, String actual) {
+  public static Optional<String> difference(ImmutableList<String> expected, String actual) {
     if (expected.isEmpty()) {
       return Optional.empty();
     }
