@@ -44,17 +44,26 @@ public final class DrillLines {
       show(
           "drill",
           canvas.paint(DrillTables.style(drill.getStage()), DrillWords.stage(drill.getStage()))
-              + ", "
-              + DrillWords.sentence(drill));
+              // The result follows, with the sentence of the verdict.
+              + (DrillWords.ended(drill) ? "" : ", " + DrillWords.sentence(drill)));
     }
   }
 
   /** What a node does with the gateway; a standby's countdown is no change. */
   public void cell(String gateway, Cell cell) {
     String phase = PhaseWords.name(cell.getPhase());
-    if (changed(cell.getNode(), phase + " " + cell.getEpoch())) {
+    if (changed(cell.getNode(), state(cell))) {
       say(gateway, phase + " on " + cell.getNode() + ", " + cell.getWhy().getSentence());
     }
+  }
+
+  /** What a node did before the drill is no step of it. */
+  public void before(Cell cell) {
+    shown.put(cell.getNode(), state(cell));
+  }
+
+  private static String state(Cell cell) {
+    return cell.getPhase() + " " + cell.getEpoch();
   }
 
   /** A line of its own. */

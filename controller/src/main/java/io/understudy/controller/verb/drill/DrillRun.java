@@ -77,6 +77,7 @@ final class DrillRun {
     try (ClusterClient watching = root.connect(SILENCE_MAX);
         Probing probing =
             Probing.start(watching.drills(), snapshot.cluster(), request.getGateway())) {
+      root.gatewayOf(snapshot.cluster()).getCellsList().forEach(lines::before);
       probing.settle(leader(), lines);
       Optional<Integer> ended = beginning.get();
       if (ended.isPresent()) {

@@ -114,7 +114,10 @@ final class DrillRunVerbTest {
     assertThat(request.getMutation().getExpectedEpoch()).isEqualTo(7);
     assertThat(run.err())
         .containsSubsequence(
-            "FAULT, hands over to b", "RECOVERED, b serves", "FALLING_BACK, b serves", "PASSED, ")
+            "FAULT, hands over to b",
+            "RECOVERED, b serves",
+            "FALLING_BACK, b serves",
+            "drill: PASSED  (at")
         .contains("client: the relay of a answers", "client: the relay of b answers")
         .contains("live: SERVING on b");
     assertThat(run.out()).startsWith("Drill passed (live): ").contains("by the client on ");
@@ -166,7 +169,7 @@ final class DrillRunVerbTest {
     Harness.Run run = drill("--kind", "crash", "--no-fall-back");
 
     assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(run.err()).contains("PASSED, b serves");
+    assertThat(run.out()).startsWith("Drill passed (live): b serves");
     assertThat(drillsB.measured).hasSize(1);
     assertThat(drillsB.measured.getFirst().getMeasurement().hasOutage()).isTrue();
   }
@@ -217,6 +220,16 @@ final class DrillRunVerbTest {
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.err()).containsOnlyOnce("client: ").contains("all figures come from the nodes");
+  }
+
+  @Test
+  void theStateBeforeTheDrillIsNoStep() {
+    script.add(() -> stage(DrillStage.DRILL_STAGE_FAULT, "hands over to b"));
+    script.add(() -> become(SampleDrills.passed()));
+
+    assertThat(drill("--kind", "switchover").err())
+        .contains("drill: FAULT")
+        .doesNotContain("STANDBY on b");
   }
 
   @Test
