@@ -38,7 +38,7 @@ public final class HaltVerb extends ProhibitionVerb {
     return new Plan(
         "The trading gate of "
             + gateway.getId()
-            + " will be shut: its trading clients are cut off until "
+            + " will be shut: no order passes until "
             + Remedies.in(cluster).command("unhalt", gateway)
             + (timed() ? " or until its time is up" : "")
             + ". The login stays."
