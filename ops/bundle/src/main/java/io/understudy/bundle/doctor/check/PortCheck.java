@@ -134,6 +134,6 @@ final class PortCheck implements Check {
         "A program that the bundle does not know listens outside the tunnel: " + socket + ".",
         "sudo ss -lntup 'sport = :"
             + socket.port()
-            + "'; the firewall should block access from outside");
+            + "'; unless you need it from outside, as for ssh, the firewall should block it");
   }
 }
