@@ -326,7 +326,7 @@ compose_check() (
   find_compose 2>/dev/null || { finding EngineMissing "Compose cannot read $FOLDER/.env, so the engine cannot start here." "cd $FOLDER && docker compose config"; exit; }
   if ! has jq; then
     $PREVIEW || { finding EngineMissing "jq is not installed, so the engine cannot start here." "sudo apt-get install jq"; exit; }
-    finding Changes "The compose project of $GATEWAY is checked when jq has been installed, before the daemon restarts." -
+    finding Changes "The compose project of ${GATEWAY%.gateway} is checked when jq has been installed, before the daemon restarts." -
     tell_changes
     exit
   fi

@@ -19,6 +19,8 @@ CHECK=false CODES=false CODE=Other DIFFERENCES=0 STATUS=1 STEP=''
 
 # Programs decide by the code, and only show the sentence.
 say() { if $CODES; then printf '@%s\t%s\n' "$1" "$2"; else echo "$2"; fi; } # CODE SENTENCE
+# UNDERSTUDY_CALLER names the verb that runs this script on its terminal. It shows the long steps as its own, and not each change.
+working() { echo "${UNDERSTUDY_CALLER:-working}: $1"; } # STEP
 fail() { # SENTENCE [CODE]
   say "Failed ${2:-Other}" "${0##*/}: $1" >&2
   exit "$STATUS"
@@ -41,7 +43,7 @@ change() {
   if $CHECK; then say "Differs $CODE" "differs: $what"; return; fi
   STEP=$what
   "$@"
-  say "Changed $CODE" "changed: $what"
+  [ -n "${UNDERSTUDY_CALLER:-}" ] || say "Changed $CODE" "changed: $what"
 }
 
 # quietly COMMAND...: shows output only when it fails, except for messages of our own packages.
@@ -51,7 +53,7 @@ quietly() {
   # Through a file, because a pipe stays open in what the command leaves running.
   until said=$(log=$(mktemp); trap 'cat "$log"; rm -f "$log"' EXIT; "$@" </dev/null >"$log" 2>&1 || exit); do
     [[ $said =~ 'Could not get lock'|dpkg.*' locked by ' ]] || { tail -n 15 <<<"$said" >&2; return 1; }
-    ((waits++)) || echo "working: waiting for dpkg's lock, which another program holds; a new host often updates itself first"
+    ((waits++)) || working "waiting for dpkg's lock, which another program holds; a new host often updates itself first"
     ((waits < 600)) || fail "another program has held dpkg's lock for 20 minutes; lslocks shows which. Run it again when that has ended"
     sleep 2
   done

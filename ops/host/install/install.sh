@@ -276,7 +276,7 @@ check_packages() {
 }
 install_from_debian() {
   export DEBIAN_FRONTEND=noninteractive
-  echo "working: apt-get is installing $*, which can take minutes"
+  working "apt-get is installing $*, which can take minutes"
   # Mirrors drop old versions, so lists that are some weeks old name files that are gone.
   quietly apt-get update -q || true
   quietly apt-get install -q -y --no-install-recommends "$@" ||
@@ -297,14 +297,14 @@ provide_dependencies() { # DEB...
   local unmet
   unmet=$(unmet_dependencies "$@" | paste -sd,)
   [ -n "$unmet" ] || return 0
-  echo "working: apt-get is installing $unmet"
+  working "apt-get is installing $unmet"
   quietly apt-get update -q || true
   DEBIAN_FRONTEND=noninteractive quietly apt-get satisfy -q -y --no-install-recommends --no-remove "$unmet" ||
     fail "Understudy's packages need $unmet, which could not be installed, see above; check the network and /etc/apt, or build the packages on this host's release"
 }
 install_own() { # DEB...
   provide_dependencies "$@"
-  echo "working: dpkg is installing Understudy and making its start-up caches, which can take a minute"
+  working "dpkg is installing Understudy and making its start-up caches, which can take a minute"
   UNDERSTUDY_UNITS=$BUNDLE/files$UNITS quietly dpkg -i "$@"
 }
 install_packages() {
@@ -523,7 +523,7 @@ tell_unusable_positions() {
     /opt/understudy/node/bin/understudyd config "$config" >/dev/null || true
 }
 report() {
-  local unit
+  local unit changes=changes
   missing_programs
   tell_obstacles
   tell_unusable_positions
@@ -543,7 +543,8 @@ report() {
     say ByHand "$((DIFFERENCES + ${#DUE[@]})) differences; install.sh without --check fixes them"
     exit 3
   fi
-  if ((DIFFERENCES == 0)); then echo "Nothing to change."; else echo "$DIFFERENCES changes; this host matches its bundle."; fi
+  ((DIFFERENCES != 1)) || changes=change
+  if ((DIFFERENCES == 0)); then echo "Nothing to change."; else echo "$DIFFERENCES $changes; this host matches its bundle."; fi
   $CHECK || [ -e "${BUNDLE%/*}/.understudy" ] || say ByHand "note: $BUNDLE contains private keys of this host. Keep the folder that render wrote; if this is a copy, remove it with rm -r $BUNDLE"
 }
 

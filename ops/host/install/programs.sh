@@ -64,7 +64,7 @@ unpack_program() { # INDEX DIRECTORY FILE
 run_installer() { # INDEX DIRECTORY FILE
   local new=true
   [ ! -e "$2" ] || new=false
-  echo "working: IBKR's installer is running, which can take a minute"
+  working "IBKR's installer is running, which can take a minute"
   if ! quietly sh "$3" -q -dir "$2" || [ -n "$(lacking_part "$1" "$2")" ]; then
     # The next run would take a part of the program for the whole.
     if $new; then rm -rf "$2"; fi

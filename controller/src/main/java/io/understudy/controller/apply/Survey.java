@@ -91,6 +91,7 @@ public record Survey(boolean fresh, ImmutableList<Fact> facts) {
                 .filter(line -> line.startsWith("Changes\t"))
                 .map(line -> line.split("\t", -1)[1]),
             findings(finding -> !isObstacle(finding)).stream())
+        .distinct()
         .toList();
   }
 

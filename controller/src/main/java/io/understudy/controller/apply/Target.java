@@ -201,7 +201,7 @@ public final class Target {
               // Advice about restarts and the bundle's copy is for an installation by hand.
               if (!line.matches(
                   "@(?!FirstLogin|NoProgram|Ahead).*|understudy-node: .*: systemctl restart .*")) {
-                progress.accept(Survey.Fact.of(line));
+                progress.accept(Survey.Fact.of(line.replaceFirst("^working: ", "")));
               }
             });
     require(reply);

@@ -74,7 +74,7 @@ final class RolloutTest implements Control {
         --restart) echo "$HOST daemon" >>"$TOP/steps"; rm due/understudyd ;;
         *)
           [ ! -e full ] || { echo '@Failed Other\tinstall.sh: the disk is full'; exit 4; }
-          echo "$HOST install" >>"$TOP/steps"; echo "$*" >options
+          echo "$HOST install" >>"$TOP/steps"; echo "$*" >options; echo 'working: dpkg is installing'
           [ ! -e old ] || { rm old; touch due/understudyd; echo '@Due understudyd.service\trestart due: understudyd.service'; exit; }
           [[ $* != *--secrets* ]] || cp "${*: -1}/live-password" "$secret"
           [ ! -e etc/understudy/host.json ] || touch due/understudy-zookeeper due/understudyd
@@ -138,7 +138,9 @@ final class RolloutTest implements Control {
     assertThat(steps()).containsExactly("b install");
 
     Files.delete(full);
-    Files.writeString(top.resolve("a/engine"), "@Agent live\tChanges\tIt will run two files.\t-\n");
+    Files.writeString(
+        top.resolve("a/engine"),
+        "@Agent live\tChanges\tIt will run two files.\t-\n@Agent live.gateway\tChanges\tIt will run two files.\t-\n");
     List<String> plan = apply();
     assertThat(plan).hasSize(3).endsWith("a: It will run two files.");
     assertThat(plan.get(1)).contains("switch live over");
@@ -146,7 +148,9 @@ final class RolloutTest implements Control {
 
     assertThat(steps())
         .containsExactly("b install", "c install", "a install", "a server", "a daemon");
-    assertThat(told).containsSubsequence("a: switching live over to b", "a: restarting the daemon");
+    assertThat(told)
+        .containsSubsequence(
+            "a: dpkg is installing", "a: switching live over to b", "a: restarting the daemon");
     assertThat(top.resolve("b/etc/understudy/credentials/live-password")).hasContent(SECRET);
     assertThat(top.resolve("c/etc/understudy/credentials")).isEmptyDirectory();
     assertThat(told + Files.readString(top.resolve("arguments"))).doesNotContain(SECRET, PASSWORD);

@@ -48,8 +48,15 @@ record SetupMachine(
         Path.of("/"),
         System.getProperty("os.arch"),
         "root".equals(System.getProperty("user.name")),
-        command -> new ProcessBuilder(command).inheritIO().start().waitFor(),
+        SetupMachine::onTerminal,
         SetupMachine::ownAddresses);
+  }
+
+  private static int onTerminal(List<String> command) throws IOException, InterruptedException {
+    ProcessBuilder program = new ProcessBuilder(command).inheritIO();
+    // install.sh then leaves out its line for each file.
+    program.environment().put("UNDERSTUDY_CALLER", "setup");
+    return program.start().waitFor();
   }
 
   private static List<InetAddress> ownAddresses() throws IOException {

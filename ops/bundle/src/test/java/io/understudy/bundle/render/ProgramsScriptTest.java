@@ -100,6 +100,16 @@ final class ProgramsScriptTest {
   }
 
   @Test
+  void aCallerShowsTheLongStepsAsItsOwnAndNotEachChange() {
+    String steps = "working waiting; change file echo written";
+
+    assertThat(run(steps))
+        .isEqualTo(new Tool.Ended(0, "working: waiting\nwritten\nchanged: file\n"));
+    assertThat(run("UNDERSTUDY_CALLER=setup; " + steps))
+        .isEqualTo(new Tool.Ended(0, "setup: waiting\nwritten\n"));
+  }
+
+  @Test
   void anInstallerThatFailsLeavesNothing() throws IOException {
     Path program = folder.resolve("ib");
     describe("%s, ib-gateway: {program: %s}".formatted(Clusters.IB_GATEWAY, program));
