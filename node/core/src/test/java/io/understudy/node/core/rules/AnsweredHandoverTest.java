@@ -7,12 +7,16 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.login.LoginBudget;
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.peers.PeerAnswer;
 import io.understudy.node.core.peers.PeerReport;
+import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.ports.Observation;
@@ -22,6 +26,7 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeEnsemble;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,11 +39,15 @@ final class AnsweredHandoverTest {
   private static final Optional<PeerAnswer> BROKEN =
       answer(ImmutableMap.of(OneNode.LIVE, StandbyObstacle.TRIAL_FAILED.because("no browser")));
 
-  private final OneNode node;
+  private OneNode node;
 
   AnsweredHandoverTest() throws DriverException {
+    serves(cell -> cell);
+  }
+
+  private void serves(UnaryOperator<CellSettings> settings) throws DriverException {
     FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
-    node = OneNode.begunWith(ensemble, cell -> cell.withAsksSuccessor(true));
+    node = OneNode.begunWith(ensemble, cell -> settings.apply(cell.withAsksSuccessor(true)));
     node.serves();
     ensemble
         .driver()
@@ -82,6 +91,22 @@ final class AnsweredHandoverTest {
     assertThat(node.phase()).isEqualTo(Phase.SERVING);
     node.probeEnds(READY);
     assertThat(node.phase()).isEqualTo(Phase.CEDING);
+  }
+
+  @Test
+  void itWaitsForTheEndOfTheTimeStepInWhichTheUsersToolLoggedIn() throws DriverException {
+    LoginBudget byTool = new LoginBudget(3, Duration.ofMinutes(1), Duration.ofSeconds(5), true);
+    serves(cell -> cell.withSecondFactor(SecondFactorKind.TOTP).withLoginBudget(byTool));
+    TotpStep used = TotpStep.at(node.records().ledger().value().lastSuccess().orElseThrow());
+    assertThat(used.remaining(node.now().wall())).isGreaterThan(Duration.ofSeconds(20));
+
+    failover(false);
+    for (int i = 0; i < 40 && node.phase() == Phase.SERVING; i++) {
+      hears(READY, 1);
+    }
+
+    assertThat(node.phase()).isEqualTo(Phase.CEDING);
+    assertThat(TotpStep.at(node.now().wall())).isEqualTo(used.next());
   }
 
   @Test

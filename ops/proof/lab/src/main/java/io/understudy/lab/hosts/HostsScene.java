@@ -8,13 +8,9 @@ import io.understudy.lab.process.CommandLine;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.LabProcesses;
 import io.understudy.lab.process.Narrator;
-import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.trading.TradingEngine.Reach;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -31,8 +27,6 @@ final class HostsScene implements AutoCloseable {
 
   /** A cold node starts a JVM, a gateway program, and may wait for a time step. */
   static final Duration SERVICE_LIMIT = Duration.ofMinutes(4);
-
-  private static final String EXCUSED = "repeated-codes";
 
   private final HostsWorld world;
   private final Narrator narrator;
@@ -138,33 +132,10 @@ final class HostsScene implements AutoCloseable {
   /** Fails when the broker saw a promise broken. */
   void judge() {
     JsonNode report = world.broker().report();
-    if (report.path("violations").asInt(-1) != excused()) {
+    if (report.path("violations").asInt(-1) != 0) {
       throw new LabException(
           "The broker counted %s violations: %s"
               .formatted(report.path("violations"), report.path("violationList")));
-    }
-  }
-
-  /**
-   * A user's own tool may repeat a one-time code if two logins are less than 30 s apart, as
-   * docs/install/own-gateway.md says. Excuses those so far, and no later ones; returns their
-   * number.
-   */
-  int excuseRepeatedCodes() {
-    int repeated =
-        Collections.frequency(
-            world.broker().report().path("violationList").findValuesAsText("promise"),
-            "OneCodePerStep");
-    var _ = PrivateFiles.write(world.folder().resolve(EXCUSED), Integer.toString(repeated));
-    return repeated;
-  }
-
-  private int excused() {
-    Path file = world.folder().resolve(EXCUSED);
-    try {
-      return Files.exists(file) ? Integer.parseInt(Files.readString(file)) : 0;
-    } catch (IOException e) {
-      throw new LabException("Cannot read " + file, e);
     }
   }
 

@@ -167,7 +167,6 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   String switchover() {
     DebianHost second = world().other(day.first());
     if (!leader().equals(second)) {
-      awaitNextCode();
       var _ = day.types("understudy failover --reason story");
     }
     awaitOrders(second, Instant.now());

@@ -56,14 +56,12 @@ record Safeguards(KeptGateway stack) {
     DebianHost origin = stack.leader();
     Instant begun = Instant.now();
     EngineSights.expect(reader().types("drill run"), "Drill passed");
-    int repeated = stack.day().scene().excuseRepeatedCodes();
     stack.awaitOrders(origin, Instant.now());
     require(
         !stack.orders("engine-" + world().other(origin).id(), begun).isEmpty(),
         "The engine has not traded on the other node");
     var _ = stack.day().types("ls drills/*switchover.md");
-    return "the engine traded on both nodes; the tool repeated %d one-time codes"
-        .formatted(repeated);
+    return "the engine traded on both nodes";
   }
 
   private void awaitCall(String call) {

@@ -218,7 +218,20 @@ public final class CedingRules {
     }
     Instant wall = cell.now.wall();
     Instant usable = cell.ledger().codeUsableAt(wall, TotpStep.REMAINING_MIN.plus(HAND_OVER));
+    if (toolMayHaveUsedStep(cell)) {
+      usable = TotpStep.at(wall).next().begin();
+    }
     return cell.reached(usable) ? Optional.empty() : Optional.of(usable);
+  }
+
+  /** The user's tool records no step. Journals of earlier versions replay without this wait. */
+  private static boolean toolMayHaveUsedStep(CellPass cell) {
+    return cell.settings.loginBudget().byTool()
+        && cell.settings.asksSuccessor()
+        && cell.ledger()
+            .lastSuccess()
+            .map(TotpStep::at)
+            .equals(Optional.of(TotpStep.at(cell.now.wall())));
   }
 
   /** First the engine stops and its state is copied, then the relay delivers what it has taken. */
