@@ -3,6 +3,7 @@ package io.understudy.node.api;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.model.GatewayId;
@@ -37,7 +38,7 @@ public final class HistoryFeed {
   /** The values that change when a line may have been written. */
   @Immutable
   private record Fingerprint(
-      int claim, int custody, int ledger, int directives, String phases, String peers) {}
+      int claim, int custody, int ledger, int directives, String states, String peers) {}
 
   private static final class Feed {
     Fingerprint seen = new Fingerprint(-1, -1, -1, -1, "", "");
@@ -171,8 +172,17 @@ public final class HistoryFeed {
         records.ledger().version(),
         records.directives().version(),
         view.located()
-            .map(located -> located.node() + "=" + located.cell().phase())
+            .map(located -> located.node() + "=" + state(located.cell()))
             .collect(Collectors.joining(" ")),
         peers);
+  }
+
+  /** Orders are refused and allowed within one phase, and so an engine starts and fails. */
+  private static String state(NodeRecord.CellRecord cell) {
+    return cell.phase()
+        + "/"
+        + cell.reason().code()
+        + "/"
+        + cell.engine().map(EngineRecord::condition);
   }
 }

@@ -2,12 +2,22 @@ package io.understudy.node.api;
 
 import static io.understudy.node.testing.ClusterScript.A;
 import static io.understudy.node.testing.ClusterScript.B;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.leadership.HistoryEntry;
+import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.testing.ClusterScript;
+import io.understudy.node.testing.FakeNodeControl;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +26,26 @@ class HistoryFeedTest {
     ClusterScript cluster = new ClusterScript();
     NodeStatus before = cluster.status();
     return HistoryFeed.mayHaveGrown(before, change.apply(cluster).status());
+  }
+
+  @Test
+  void theHistoryIsReadWhenOrdersPassAgainWithinOnePhase() throws InterruptedException {
+    ClusterScript cluster = new ClusterScript();
+    BlockingQueue<Runnable> lane = new LinkedBlockingQueue<>();
+    FakeNodeControl control = new FakeNodeControl(cluster.status());
+    HistoryFeed feed = new HistoryFeed(control, lane::add, (_, _) -> {});
+
+    for (String kind : List.of("OrdersRefused", "Serving")) {
+      control.history(
+          ImmutableList.of(new HistoryEntry(Instant.EPOCH, A, new Epoch(7), kind, "", "why")));
+      feed.observe(cluster.reason(A, kind, "why").status());
+      // Both reads of a change hand over their lines, and then their end.
+      for (int task = 0; task < 4; task++) {
+        feed.tick();
+        requireNonNull(lane.poll(1, TimeUnit.MINUTES), "the history was not read").run();
+      }
+      assertThat(feed.transitions().values()).map(line -> line.getKind()).containsExactly(kind);
+    }
   }
 
   @Test
