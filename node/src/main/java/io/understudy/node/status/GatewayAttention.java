@@ -69,7 +69,7 @@ final class GatewayAttention {
                 .map(cell -> undeclared(gateway, cell)),
             standby(gateway, cluster, view, OrderFlow.madeForOneNode(view, status)),
             gateway.getCellsList().stream()
-                .filter(Cell::getUntried)
+                .filter(cell -> cell.getUntried() && !OrderFlow.madeForOneNode(view, status))
                 .map(cell -> untried(gateway, cell, commands)),
             view.records().flatMap(records -> records.drill().value().underWay()).stream()
                 .map(drill -> drill(gateway, drill, commands)))

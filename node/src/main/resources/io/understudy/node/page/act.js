@@ -44,7 +44,7 @@ function offers(gateway, shown) {
   const differences = shown.cells.find((cell) => cell.leader)?.positions?.discrepancies ?? [];
   const offer = (plan) => ({label: plan.button ?? plan.label, tone: plan.tone, run: () => ask(gateway, plan)});
   const anywhere = [
-    {path: "halt", label: "Halt", tone: "stop", stops: true, reason: "halted on the status page", says: `The trading gate of ${id} will be shut: its trading clients are cut off. The login and open orders stay. To cancel these, run \`understudy halt --cancel-orders\` on a node.`},
+    {path: "halt", label: "Halt", tone: "stop", stops: true, reason: "halted on the status page", says: `The trading gate of ${id} will be shut: no order passes. The login and open orders stay. To cancel these, run \`understudy halt --cancel-orders\` on a node.`},
     {path: "logout", label: "Log out", stops: true, name: live && ["the gateway", id], says: `${id} will be logged out: its trading clients are cut off, and no node logs in. If you choose a time, the login at its end ends any other session of the username, such as yours in TWS.`},
   ].map(offer);
   if (leader && leader !== status.node && hostOf(leader)) {

@@ -55,7 +55,6 @@ public final class RelayedOrders {
     for (JsonNode row : rows) {
       long parent = row.path("orderId").asLong(row.path("order_id").asLong());
       String name = row.path("order_ref").asText("");
-
       for (int place = 1; parent > 0 && known.contains(placeholder(name, place)); place++) {
         children.add(parent + place);
       }
