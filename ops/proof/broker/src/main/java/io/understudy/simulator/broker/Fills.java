@@ -60,8 +60,7 @@ final class Fills {
     String account = order.path("account").asText();
     ObjectNode trade = Json.object();
     trade.put(
-        "execution_id",
-        "%08x.%08x.01.01".formatted(at.getEpochSecond(), holdings.trades().size() + 1));
+        "execution_id", "%08x.%08x.01.01".formatted(at.getEpochSecond(), holdings.nextExecution()));
     trade.put("symbol", order.path("ticker").asText());
     trade.put("contract_description_1", order.path("ticker").asText());
     // As in IBKR's description of the Web API; the one recorded answer says BOT.

@@ -37,6 +37,7 @@ final class Holdings {
   private final Contracts contracts = new Contracts();
   private ObjectNode snapshot = Json.object();
   private int revision;
+  private int executions;
   private final LaggingLists<ObjectNode> past = new LaggingLists<>();
   private Instant lastCall = Instant.EPOCH;
 
@@ -209,6 +210,12 @@ final class Holdings {
 
   ArrayNode trades() {
     return trades;
+  }
+
+  /** No number repeats, even after the list was shortened. */
+  int nextExecution() {
+    executions = Math.max(executions, trades.size()) + 1;
+    return executions;
   }
 
   /** How many lists of orders are empty in a new session, while IBKR loads them. */

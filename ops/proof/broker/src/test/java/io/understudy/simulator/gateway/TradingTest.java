@@ -17,6 +17,7 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -138,6 +139,17 @@ final class TradingTest {
     assertThat(world.control("GET", "book/" + USER, "").findValuesAsText("reference"))
         .contains("executed", "working", "newest")
         .doesNotContain("old");
+  }
+
+  @Test
+  void noExecutionIdRepeatsAfterAnArchive() {
+    List<String> ids = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      world.control("POST", "manual-trades/" + USER, "{\"conid\": 265598, \"quantity\": 1}");
+      ids.addAll(world.control("POST", "archive/" + USER, "{\"keep\": 0}").findValuesAsText("id"));
+    }
+
+    assertThat(ids).hasSize(3).doesNotHaveDuplicates();
   }
 
   @Test

@@ -7,7 +7,7 @@ enum Resource {
   /** Those that work are also in the last comparison. */
   ORDERS("remembered orders", Bound.TOTAL, 10_100),
   THREADS("threads", Bound.LEVEL, 3),
-  FILES("open files", Bound.LEVEL, 3),
+  FILES("open files", Bound.LEVEL, 4),
   CHILDREN("child processes", Bound.LEVEL, 0),
   MEMORY("resident memory, MB", Bound.TOTAL, 320),
   STATE("state directory without the journal, KB", Bound.LEVEL, 1_024),

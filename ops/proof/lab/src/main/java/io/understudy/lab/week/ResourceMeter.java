@@ -1,5 +1,8 @@
 package io.understudy.lab.week;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.math.Quantiles;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.LabWorld;
@@ -23,7 +26,7 @@ import java.util.Map;
 record ResourceMeter(LabCluster cluster, Trading trading, Path details) {
   private static final int KILO = 1024;
 
-  /** Connections come and go, so the least of these counts. They span a visitor's stay. */
+  /** Connections come and go, so their median counts. They span a visitor's stay. */
   private static final int READINGS = 40;
 
   private static final Duration READING_PAUSE = Duration.ofMillis(200);
@@ -34,7 +37,6 @@ record ResourceMeter(LabCluster cluster, Trading trading, Path details) {
     long journal = size(state.resolve("journal"));
     used.put(Resource.JOURNAL, journal / KILO);
     used.put(Resource.STATE, (size(state) - journal) / KILO);
-    used.put(Resource.CHILDREN, (long) node.daemon().children().size());
     return used;
   }
 
@@ -52,11 +54,15 @@ record ResourceMeter(LabCluster cluster, Trading trading, Path details) {
   private Map<Resource, Long> ofProcess(LabProcess process, int readings) {
     Path proc = Path.of("/proc", Long.toString(process.pid()));
     Map<Resource, Long> used = new EnumMap<>(Resource.class);
+    ListMultimap<Resource, Integer> read = ArrayListMultimap.create();
     for (int i = 0; i < readings; i++) {
-      used.merge(Resource.THREADS, (long) entries(proc.resolve("task")).size(), Math::min);
-      used.merge(Resource.FILES, (long) entries(proc.resolve("fd")).size(), Math::min);
+      read.put(Resource.THREADS, entries(proc.resolve("task")).size());
+      read.put(Resource.FILES, entries(proc.resolve("fd")).size());
+      read.put(Resource.CHILDREN, process.children().size());
       trading.goOnFor(READING_PAUSE);
     }
+    read.asMap()
+        .forEach((resource, all) -> used.put(resource, (long) Quantiles.median().compute(all)));
     used.put(Resource.MEMORY, process.residentKilobytes() / KILO);
     used.put(Resource.LOG, size(process.log()) / KILO);
     HeapHistogram heap = heapOf(process);

@@ -52,7 +52,7 @@ final class Trading implements AutoCloseable {
     static Load heavy(LabCluster cluster) {
       return new Load(
           Optional.of(Duration.ofMillis(50)),
-          OptionalInt.of(cluster.settings().speaksTws() ? 30 : 200));
+          OptionalInt.of(cluster.settings().speaksTws() ? 40 : 200));
     }
   }
 
