@@ -1,5 +1,7 @@
 package io.understudy.node.sim;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -359,6 +361,7 @@ final class Cluster {
 
   /** A new run on that machine. */
   void start(Machine machine) {
+    checkState(machine.daemon().isEmpty(), "%s has a daemon", machine.id());
     lives++;
     NodeSettings settings =
         new NodeSettings(

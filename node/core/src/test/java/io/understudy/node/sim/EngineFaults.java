@@ -114,7 +114,7 @@ final class EngineFaults {
       // All lose their power, and the leader is back first.
       case 8 ->
           cluster
-              .hosts()
+              .machines()
               .forEach(machine ->
                   nemesis.host(
                       machine, chance, machine.equals(leader) ? 0 : chance.millis(15_000, 40_000)));
