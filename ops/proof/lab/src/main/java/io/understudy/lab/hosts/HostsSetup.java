@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Stories of how a cluster comes to be, and how it goes. */
@@ -23,7 +24,7 @@ final class HostsSetup {
   private static final Duration UNITS_LIMIT = Duration.ofMinutes(5);
   static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
 
-  /** What the command line takes for a cluster file on a machine that keeps up. */
+  /** What the command line takes for a short verb on a machine that keeps up. */
   private static final Duration VERB = Duration.ofSeconds(1);
 
   private static final String POSITIONS = "/var/lib/understudy/positions/live.json";
@@ -213,8 +214,14 @@ final class HostsSetup {
   /** Writes a first cluster file, and tells by that how slow this machine is. */
   static Pace init(HostsWorld world, String... hosts) {
     Stream<String> verb = Stream.of("cluster", "init", "--operator=" + HostsScene.OPERATOR);
+    return paceOf(
+        () -> world.administrates(Stream.concat(verb, Stream.of(hosts)).toArray(String[]::new)));
+  }
+
+  /** Runs a short verb, and measures by it how slow this machine is. */
+  static Pace paceOf(Supplier<?> verb) {
     long begun = System.nanoTime();
-    var _ = world.administrates(Stream.concat(verb, Stream.of(hosts)).toArray(String[]::new));
+    var _ = verb.get();
     return Pace.of(VERB, Duration.ofNanos(System.nanoTime() - begun));
   }
 

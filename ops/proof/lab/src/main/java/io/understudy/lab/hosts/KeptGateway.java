@@ -110,16 +110,16 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
           return Instant.now();
         });
     var _ = reader().types("login");
-    var _ = reader().types("status");
+    Duration allowed = HostsSetup.paceOf(() -> reader().types("status")).stretch(ADOPTION_MAX);
     awaitOrders(first, Instant.now());
     Instant recreated = Instant.parse(startOf(first, GATEWAY));
     Duration gap =
         Duration.between(times().headSet(recreated).last(), times().tailSet(recreated).first());
     Duration tool = Duration.between(recreated, loggedIn.join());
     String note =
-        "no order for %s, of which the tool's start takes %s"
-            .formatted(Narrator.seconds(gap), Narrator.seconds(tool));
-    require(gap.compareTo(tool.plus(ADOPTION_MAX)) <= 0, note);
+        "no order for %s, of which the tool's start takes %s; the rest may take %s at this machine's pace"
+            .formatted(Narrator.seconds(gap), Narrator.seconds(tool), Narrator.seconds(allowed));
+    require(gap.compareTo(tool.plus(allowed)) <= 0, note);
     require(
         day.scene().logins() == 2 && day.scene().logouts() == 1,
         "The adoption must cost one logout and one login");
