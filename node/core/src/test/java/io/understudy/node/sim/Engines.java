@@ -395,7 +395,7 @@ final class Engines {
     // An operator's choice may be carried out under a later epoch.
     Epoch last = newest.map(instance -> instance.epoch).orElse(Epoch.NONE);
     boolean overruled = overruledUnder.isAfter(last);
-    boolean filesElsewhere = hosts.values().stream().anyMatch(host -> host.live.write() > 0);
+    boolean filesElsewhere = hosts.values().stream().anyMatch(this::hasFiles);
     if (live.write() == 0
         && filesElsewhere
         && !forcedUnder.isAfter(last)
@@ -424,6 +424,13 @@ final class Engines {
           Promise.NO_WORSE_THAN_REBOOT,
           daemon.id() + " starts the engine on " + live + ", but it has placed " + orders);
     }
+  }
+
+  /** A node that is configured alone may never have heard of the one with the copy. */
+  private boolean hasFiles(Host host) {
+    return host.live.write() > 0
+        || (!cluster.beganAlone()
+            && host.copy.filter(copy -> copy.content().write() > 0).isPresent());
   }
 
   /** A switchover that is not forced leaves nothing behind. */

@@ -435,15 +435,53 @@ final class EngineRulesTest {
 
   @Test
   void theHolderMayHaveTheStateAlthoughTheSettingsDoNotNameIt() throws Exception {
-    OneNode a = withState(AfterCrash.IF_CURRENT);
+    refusesEmptyFoldersBecauseOfB(
+        withState(), EngineHolder.running(B, Epoch.NONE, true, ImmutableSet.of()));
+  }
+
+  @Test
+  void aStandbyInStepMayHaveTheStateAlthoughTheSettingsDoNotNameIt() throws Exception {
+    refusesEmptyFoldersBecauseOfB(
+        withState(), EngineHolder.running(OneNode.A, Epoch.NONE, true, ImmutableSet.of(B)));
+  }
+
+  @Test
+  void aLeaderWithANewDiskDoesNotOverwriteTheCopyOfAStandbyThatNeverLed() throws Exception {
+    OneNode a = withState(B);
+    StateStamp copy = new StateStamp(Epoch.NONE, 7, a.now().wall(), false);
+    EngineRecord.State state =
+        new EngineRecord.State(
+            Optional.of(new StateStatus(Optional.empty(), true, Optional.of(copy))),
+            false,
+            Optional.empty(),
+            "",
+            Optional.empty(),
+            ImmutableSet.of(),
+            Optional.empty());
+    EngineRecord idle =
+        new EngineRecord(
+            Condition.IDLE,
+            "",
+            EngineStatus.UNSEEN,
+            Optional.empty(),
+            0,
+            Optional.of(state),
+            Optional.empty(),
+            false);
+    NodeRecord b = a.standbyRecord(B, false, Optional.empty());
+    ensemble.driver().start(OneNode.with(b, b.cells().getFirst().withEngine(idle)), a, MOMENT);
+
+    refusesEmptyFoldersBecauseOfB(
+        a, EngineHolder.running(OneNode.A, Epoch.NONE, true, ImmutableSet.of(B)));
+  }
+
+  private void refusesEmptyFoldersBecauseOfB(OneNode a, EngineHolder holder) throws Exception {
     a.reconciles();
-    a.finds(records ->
-        new GuardedWrite.EngineUpdate(
-            EngineHolder.running(B, Epoch.NONE, true, ImmutableSet.of()),
-            records.engine().version()));
+    a.finds(records -> new GuardedWrite.EngineUpdate(holder, records.engine().version()));
     a.foldersAre(new StateStatus(Optional.empty(), true, Optional.empty()));
     a.compares();
 
+    assertThat(engine(a).sentence()).doesNotContain("engine start");
     assertThat(asks(a, Command.StartEngine::new).toString())
         .contains("ENGINE_STATE_EMPTY", "node b");
     assertThat(a.asks(Effect.StartEngine.class)).isFalse();

@@ -50,6 +50,20 @@ final class EngineMutantsTest {
             "!command.force()",
             "false"),
         new Mutant(
+            "a start on empty folders ignores the standby's copy",
+            Promise.NEWEST_STATE,
+            5_625,
+            CHOICE,
+            "there.liveEmpty() && there.copy().isEmpty()",
+            "there.liveEmpty()"),
+        new Mutant(
+            "a start on empty folders ignores a standby that only the record names",
+            Promise.NEWEST_STATE,
+            180_590,
+            CHOICE,
+            "holder.inStep().stream()",
+            "holder.inStep().stream().limit(0)"),
+        new Mutant(
             "a standby that was not in step starts it",
             Promise.NO_WORSE_THAN_REBOOT,
             80,

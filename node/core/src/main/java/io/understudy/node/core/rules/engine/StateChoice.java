@@ -13,6 +13,7 @@ import io.understudy.node.core.model.NodeId;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Which state a leader's engine starts with, and what must happen first. */
 sealed interface StateChoice {
@@ -131,7 +132,7 @@ sealed interface StateChoice {
 
   /** The engine has never run under this cluster, and any node may have the user's folders. */
   private static StateChoice first(EnginePass engine, StateStatus own) {
-    Optional<NodeId> other = mayHaveFiles(engine);
+    Optional<NodeId> other = mayHaveFiles(StateStatus::liveEmpty, engine);
     if (other.isEmpty() || engine.startRequest().isPresent()) {
       return new Start(other.isEmpty());
     }
@@ -145,14 +146,17 @@ sealed interface StateChoice {
             : "node %s has state too: empty the folders of one node".formatted(peer));
   }
 
-  /** If this node's folders are empty: another node that has files, or may have them. */
+  /** If this node's folders are empty: another node that has files or a copy, or may have them. */
   static Optional<NodeId> emptyBeside(EnginePass engine) {
-    return engine.folders().filter(StateStatus::liveEmpty).flatMap(_ -> mayHaveFiles(engine));
+    return engine
+        .folders()
+        .filter(StateStatus::liveEmpty)
+        .flatMap(_ -> mayHaveFiles(there -> there.liveEmpty() && there.copy().isEmpty(), engine));
   }
 
-  private static Optional<NodeId> mayHaveFiles(EnginePass engine) {
+  private static Optional<NodeId> mayHaveFiles(Predicate<StateStatus> empty, EnginePass engine) {
     return peers(engine).stream()
-        .filter(peer -> foldersAt(engine, peer).filter(StateStatus::liveEmpty).isEmpty())
+        .filter(peer -> foldersAt(engine, peer).filter(empty).isEmpty())
         .findFirst();
   }
 
@@ -160,12 +164,13 @@ sealed interface StateChoice {
     return engine.stateAt(node).flatMap(EngineRecord.State::held);
   }
 
-  /** While the cluster grows, the holder may be a node that the settings here do not name yet. */
+  /** While the cluster grows, the record may name a node that the settings here do not name yet. */
   private static ImmutableList<NodeId> peers(EnginePass engine) {
     return Streams.concat(
             engine.settings.state().orElseThrow().peers().stream(),
             engine.cell.elsewhere(_ -> true),
-            engine.holder().map(EngineHolder::node).stream())
+            engine.holder().map(EngineHolder::node).stream(),
+            engine.holder().stream().flatMap(holder -> holder.inStep().stream()))
         .filter(node -> !node.equals(engine.cell.node.self()))
         .distinct()
         .collect(ImmutableList.toImmutableList());
