@@ -306,6 +306,10 @@ final class OneNode implements CoordinationDriver.Listener {
     return NodeDecider.decide(settings, seen, state, now()).self().cell(LIVE).orElseThrow();
   }
 
+  boolean passesClientsOn() {
+    return NodeDecider.decide(settings, seen, state, now()).routes().containsKey(LIVE);
+  }
+
   /** What another node would publish now as a standby. */
   NodeRecord standbyRecord(NodeId other, boolean ready, Optional<Instant> shutOutUntil) {
     return standbyRecord(other, ready, shutOutUntil, Optional.empty());

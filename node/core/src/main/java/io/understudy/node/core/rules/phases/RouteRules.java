@@ -17,13 +17,16 @@ public final class RouteRules {
    * Empty unless this cell stands by and knows a leader whose relay is open. Without a lease of its
    * own, what the node knows of the others may be of any age. SingleEngine: an instance that still
    * runs here must not reach the leader.
+   *
+   * <p>The route lasts until the very end of the lease. A standby renews less often than the
+   * leader, and must not reset its clients in an outage of ZooKeeper that the leader survives.
    */
   public static Optional<Route> route(CellPass cell) {
     boolean standsBy =
         cell.phase() == Phase.STANDBY
             && cell.settings.engine().isEmpty()
             && cell.gateShut()
-            && cell.leaseHeld()
+            && cell.leaseEnd().filter(cell.now.monotonic()::isBefore).isPresent()
             && !cell.seen.stopRequested();
     return standsBy
         ? cell.records()
