@@ -240,8 +240,10 @@ find_secrets() {
 }
 
 # leftovers HOST: prints what is there now and was not before anything was installed, without what Debian itself keeps of any installation, and
-# without IBKR's program, which no bundle brings.
+# without IBKR's program, which no bundle brings. A file of the root that a played update has replaced by its copy was there before.
 leftovers() {
+  local file
   (cd "$WORLD/$1/changes" && find . ! -type c ! -type d) | sort | comm -13 "$WORLD/$1/before" - |
+    while IFS= read -r file; do diff -q --no-dereference "$WORLD"/{root,"$1/changes"}/"$file" &>/dev/null || echo "$file"; done |
     grep -Ev '^\./(opt/clientportal\.gw|root|tmp|run|var/(log|tmp)|var/cache/(apt|debconf|ldconfig)|var/lib/(dpkg|apt|systemd)|etc/(passwd|group|shadow|gshadow|subuid|subgid)-?$|etc/ld\.so\.cache)' || true
 }
