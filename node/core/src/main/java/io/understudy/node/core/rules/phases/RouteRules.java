@@ -26,13 +26,13 @@ public final class RouteRules {
         cell.phase() == Phase.STANDBY
             && cell.settings.engine().isEmpty()
             && cell.gateShut()
-            && cell.leaseEnd().filter(cell.now.monotonic()::isBefore).isPresent()
             && !cell.seen.stopRequested();
     return standsBy
         ? cell.records()
             .flatMap(records -> records.election().elected())
             .filter(leader -> !leader.equals(cell.node.self()))
             .flatMap(leader -> to(cell, leader))
+            .filter(_ -> cell.leaseHeld() || !cell.leaseEnd().map(cell::due).orElse(true))
         : Optional.empty();
   }
 
