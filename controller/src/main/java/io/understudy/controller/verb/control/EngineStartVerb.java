@@ -43,8 +43,8 @@ final class EngineStartVerb extends ChangeVerb {
     return outOfDate
         ? new Plan(
             starts
-                + " That state may lack its last orders, so it could repeat them. Any newer state"
-                + " on another node will be set aside.",
+                + " That state may lack its last orders, so it could repeat them. A former leader's"
+                + " newer state will be set aside, but a standby's copy may be overwritten.",
             new Plan.TypeName("the gateway", gateway.getId()),
             true)
         : new Plan(starts, new Plan.YesNo(), true);

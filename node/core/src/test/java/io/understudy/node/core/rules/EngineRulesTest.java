@@ -447,6 +447,21 @@ final class EngineRulesTest {
 
   @Test
   void aLeaderWithANewDiskDoesNotOverwriteTheCopyOfAStandbyThatNeverLed() throws Exception {
+    refusesEmptyFoldersBecauseOfB(
+        besideCopyOnB(), EngineHolder.running(OneNode.A, Epoch.NONE, true, ImmutableSet.of(B)));
+  }
+
+  @Test
+  void aCopyAlsoCountsAfterCoordinationHasLostItsData() throws Exception {
+    OneNode a = besideCopyOnB();
+
+    a.serves();
+
+    assertThat(a.asks(Effect.StartEngine.class)).isFalse();
+    assertThat(engine(a).sentence()).contains("its state is on node b");
+  }
+
+  private OneNode besideCopyOnB() throws Exception {
     OneNode a = withState(B);
     StateStamp copy = new StateStamp(Epoch.NONE, 7, a.now().wall(), false);
     EngineRecord.State state =
@@ -470,9 +485,7 @@ final class EngineRulesTest {
             false);
     NodeRecord b = a.standbyRecord(B, false, Optional.empty());
     ensemble.driver().start(OneNode.with(b, b.cells().getFirst().withEngine(idle)), a, MOMENT);
-
-    refusesEmptyFoldersBecauseOfB(
-        a, EngineHolder.running(OneNode.A, Epoch.NONE, true, ImmutableSet.of(B)));
+    return a;
   }
 
   private void refusesEmptyFoldersBecauseOfB(OneNode a, EngineHolder holder) throws Exception {

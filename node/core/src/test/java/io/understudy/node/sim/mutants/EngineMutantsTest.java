@@ -54,8 +54,8 @@ final class EngineMutantsTest {
             Promise.NEWEST_STATE,
             5_625,
             CHOICE,
-            "there.liveEmpty() && there.copy().isEmpty()",
-            "there.liveEmpty()"),
+            "|| !own.liveEmpty()",
+            "|| true"),
         new Mutant(
             "a start on empty folders ignores a standby that only the record names",
             Promise.NEWEST_STATE,

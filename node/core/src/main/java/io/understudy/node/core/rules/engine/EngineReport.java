@@ -109,9 +109,9 @@ public final class EngineReport {
     if (engine.copier().emptied().isPresent()) {
       return "; mount or restore it, or use the standby's copy with `understudy failover --force`";
     }
-    return StateChoice.emptyBeside(engine).isPresent()
-        ? "; the folders on this node are empty"
-        : "; `understudy engine start` starts it with the state on this node";
+    return StateChoice.emptyBeside(engine)
+        .map(node -> "; the folders on this node are empty, so let node " + node + " lead")
+        .orElse("; `understudy engine start` starts it with the state on this node");
   }
 
   private static Standing beforeRestart(EnginePass engine) {

@@ -132,7 +132,7 @@ sealed interface StateChoice {
 
   /** The engine has never run under this cluster, and any node may have the user's folders. */
   private static StateChoice first(EnginePass engine, StateStatus own) {
-    Optional<NodeId> other = mayHaveFiles(StateStatus::liveEmpty, engine);
+    Optional<NodeId> other = mayHaveFiles(engine, own);
     if (other.isEmpty() || engine.startRequest().isPresent()) {
       return new Start(other.isEmpty());
     }
@@ -142,7 +142,7 @@ sealed interface StateChoice {
     }
     return new Refuse(
         own.liveEmpty()
-            ? "its state is on node %s: switch over to that node".formatted(peer)
+            ? "its state is on node %s".formatted(peer)
             : "node %s has state too: empty the folders of one node".formatted(peer));
   }
 
@@ -151,10 +151,13 @@ sealed interface StateChoice {
     return engine
         .folders()
         .filter(StateStatus::liveEmpty)
-        .flatMap(_ -> mayHaveFiles(there -> there.liveEmpty() && there.copy().isEmpty(), engine));
+        .flatMap(own -> mayHaveFiles(engine, own));
   }
 
-  private static Optional<NodeId> mayHaveFiles(Predicate<StateStatus> empty, EnginePass engine) {
+  /** Beside empty folders, a copy may be all that is left of the state. */
+  private static Optional<NodeId> mayHaveFiles(EnginePass engine, StateStatus own) {
+    Predicate<StateStatus> empty =
+        there -> there.liveEmpty() && (there.copy().isEmpty() || !own.liveEmpty());
     return peers(engine).stream()
         .filter(peer -> foldersAt(engine, peer).filter(empty).isEmpty())
         .findFirst();
