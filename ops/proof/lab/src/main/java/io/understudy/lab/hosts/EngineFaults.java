@@ -59,7 +59,9 @@ final class EngineFaults {
     scene.engine().set("trade", "");
     for (DebianHost host : List.of(scene.world().other(leader), scene.world().host("witness"))) {
       var _ = scene.world().plumbing("power_off", host.id());
-      var _ = scene.engine().await(leader, Instant.now(), "placed");
+      // An earlier order would pass under the lease from before the cut.
+      var _ =
+          scene.engine().await(leader, Instant.now().plus(HostsSetup.SESSION_TIMEOUT), "placed");
       EngineCluster.powerOn(scene.world(), host);
     }
     scene.engine().expectNoStart(scene.world().other(leader), begun);
