@@ -20,6 +20,9 @@ final class EngineCluster {
 
   private static final String IB_GATEWAY = "ib-gateway";
 
+  /** Its load comes and goes, so one measurement may miss it. */
+  private static final Pace BESIDE_ANOTHER_LAB = new Pace(5 / 3.0);
+
   private EngineCluster() {}
 
   static String bundles(HostsScene scene, String driver) {
@@ -31,6 +34,9 @@ final class EngineCluster {
             "--primary=alpha=198.51.100.1",
             "--standby=beta=198.51.100.2",
             "--witness=gamma=198.51.100.3");
+    if (System.getenv("LAB_SLOT") != null && pace.factor() < BESIDE_ANOTHER_LAB.factor()) {
+      pace = BESIDE_ANOTHER_LAB;
+    }
     // The hour at which a story runs must not change its result.
     String text = read(world, "cluster.yaml").replaceAll(" *maintenance-region:.*\n", "");
     text =
@@ -47,7 +53,8 @@ final class EngineCluster {
     render(world, "");
     world.writeTable();
     HostsSecrets.draw(world);
-    return world.hosts().size() + " bundles";
+    return "%d bundles, with a session timeout of %d s"
+        .formatted(world.hosts().size(), world.sessionTimeout().toSeconds());
   }
 
   static String install(HostsScene scene) {

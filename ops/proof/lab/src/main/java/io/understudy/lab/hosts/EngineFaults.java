@@ -61,7 +61,9 @@ final class EngineFaults {
       var _ = scene.world().plumbing("power_off", host.id());
       // An earlier order would pass under the lease from before the cut.
       var _ =
-          scene.engine().await(leader, Instant.now().plus(HostsSetup.SESSION_TIMEOUT), "placed");
+          scene
+              .engine()
+              .await(leader, Instant.now().plus(scene.world().sessionTimeout()), "placed");
       EngineCluster.powerOn(scene.world(), host);
     }
     scene.engine().expectNoStart(scene.world().other(leader), begun);
