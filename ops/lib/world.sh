@@ -244,6 +244,6 @@ find_secrets() {
 leftovers() {
   local file
   (cd "$WORLD/$1/changes" && find . ! -type c ! -type d) | sort | comm -13 "$WORLD/$1/before" - |
-    while IFS= read -r file; do diff -q --no-dereference "$WORLD"/{root,"$1/changes"}/"$file" &>/dev/null || echo "$file"; done |
-    grep -Ev '^\./(opt/clientportal\.gw|root|tmp|run|var/(log|tmp)|var/cache/(apt|debconf|ldconfig)|var/lib/(dpkg|apt|systemd)|etc/(passwd|group|shadow|gshadow|subuid|subgid)-?$|etc/ld\.so\.cache)' || true
+    grep -Ev '^\./(opt/clientportal\.gw|root|tmp|run|var/(log|tmp)|var/cache/(apt|debconf|ldconfig)|var/lib/(dpkg|apt|systemd)|etc/(passwd|group|shadow|gshadow|subuid|subgid)-?$|etc/ld\.so\.cache)' |
+    while IFS= read -r file; do diff -q --no-dereference "$WORLD"/{root,"$1/changes"}/"$file" &>/dev/null || echo "$file"; done || true
 }
