@@ -152,6 +152,20 @@ final class Portfolio {
     return differs() && unexplained;
   }
 
+  /**
+   * Whether one side may lack a fill that no API order made, as far as a node can tell. Books that
+   * do not name their last execution may lag by 30 s, and IBKR's positions by 10 s.
+   */
+  boolean mayLackForeignFill() {
+    if (!differs()) {
+      return false;
+    }
+    Instant since =
+        namesLastExecution ? world.wall().minusSeconds(10) : books.at().minusSeconds(30);
+    return executions.stream()
+        .anyMatch(fill -> fill.origin() != Execution.Origin.API && !fill.time().isBefore(since));
+  }
+
   /** Grows whenever either side changes. */
   int changes() {
     catchUp();

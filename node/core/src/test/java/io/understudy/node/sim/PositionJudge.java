@@ -106,7 +106,11 @@ final class PositionJudge {
   /** One beside an open gate. After a return of IBKR, what it finds may stop orders. */
   void comparedWhileServing(Edges.Cell cell, Effect.ComparePositions compare) {
     Username username = cell.program.username();
-    if (cell.notes.returned && (username.positionsDiffer || username.portfolio.unexplained())) {
+    Portfolio portfolio = username.portfolio;
+    if (cell.notes.returned
+        && (username.positionsDiffer
+            || portfolio.unexplained()
+            || portfolio.mayLackForeignFill())) {
       cell.notes.differed = Optional.of(compare.epoch());
     }
   }
