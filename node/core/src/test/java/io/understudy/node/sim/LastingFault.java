@@ -24,7 +24,7 @@ final class LastingFault {
   private static final int CUT_OFF_SECONDS_MAX = 60;
   private static final int LOGIN_SECONDS_MAX = 75;
 
-  /** A standby whose program does not run cannot probe IBKR. Its last result holds for so long. */
+  /** A standby whose program is stopped does not probe IBKR. Its last result holds for so long. */
   private static final int LAST_PROBE_SECONDS = 180;
 
   /** Two minutes, a login, and the minute between two readings of the account. */
@@ -114,8 +114,7 @@ final class LastingFault {
 
   private void neverMended(Machine sick, Defect defect) {
     afflict(sick.program(gateway), defect);
-    if (defect == Defect.CUT_FROM_IBKR
-        && !runUntil(cutOffSecondsMax(), () -> !sick.program(gateway).ours())) {
+    if (defect == Defect.CUT_FROM_IBKR && !leavesInTime(sick)) {
       throw broken("the leader alone cannot reach IBKR, and keeps its place");
     }
     for (int day = 1; tradesWithin(MAKING_WAY_SECONDS_MAX, defect) && day < DAYS; day++) {
@@ -127,14 +126,17 @@ final class LastingFault {
     }
   }
 
-  private int cutOffSecondsMax() {
-    boolean standbysSeemCutOff =
-        cells()
-            .filter(NodeRecord.CellRecord::ready)
-            .allMatch(cell ->
-                cell.process() == ProcessState.STOPPED
-                    && !cell.access().reachesIbkr().orElse(true));
-    return CUT_OFF_SECONDS_MAX + (standbysSeemCutOff ? LAST_PROBE_SECONDS : 0);
+  private boolean leavesInTime(Machine cutOff) {
+    BooleanSupplier left = () -> !cutOff.program(gateway).ours();
+    var _ = runUntil(LAST_PROBE_SECONDS, () -> left.getAsBoolean() || !standbysSeemCutOff());
+    return runUntil(CUT_OFF_SECONDS_MAX, left);
+  }
+
+  private boolean standbysSeemCutOff() {
+    return cells()
+        .filter(NodeRecord.CellRecord::ready)
+        .allMatch(cell ->
+            cell.process() == ProcessState.STOPPED && !cell.access().reachesIbkr().orElse(true));
   }
 
   private void personStays() {

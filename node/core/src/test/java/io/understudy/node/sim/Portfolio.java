@@ -153,15 +153,14 @@ final class Portfolio {
   }
 
   /**
-   * Whether one side may lack a fill that no API order made, as far as a node can tell. Books that
-   * do not name their last execution may lag by 30 s, and IBKR's positions by 10 s.
+   * Whether the books may lack a fill that no API order made, judging by their time. Books that do
+   * not name their last execution may lag by 30 s.
    */
   boolean mayLackForeignFill() {
-    if (!differs()) {
+    if (!differs() || namesLastExecution) {
       return false;
     }
-    Instant since =
-        namesLastExecution ? world.wall().minusSeconds(10) : books.at().minusSeconds(30);
+    Instant since = books.at().minusSeconds(30);
     return executions.stream()
         .anyMatch(fill -> fill.origin() != Execution.Origin.API && !fill.time().isBefore(since));
   }

@@ -6,6 +6,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.ports.ComparisonSettings;
 import io.understudy.node.core.ports.ComparisonSettings.OnDifference;
 import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.positions.Leniency;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +111,7 @@ final class PositionJudge {
     if (cell.notes.returned
         && (username.positionsDiffer
             || portfolio.unexplained()
-            || portfolio.mayLackForeignFill())) {
+            || (compare.leniency() == Leniency.EXPLAINED && portfolio.mayLackForeignFill()))) {
       cell.notes.differed = Optional.of(compare.epoch());
     }
   }

@@ -202,6 +202,16 @@ final class AssessmentTest {
     assertThat(compared(100, 105).clean()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"-30, , false", "-31, , true", "-30, e0, true"})
+  void aManualTradeIsAnObstacleWhileTheBooksMayLackIt(int second, String last, boolean passes) {
+    fill("U1", second, 20, Origin.OTHER);
+    fill(100, 30);
+    lastExecution = Optional.ofNullable(last);
+
+    assertThat(compared(110, 140).clean()).isEqualTo(passes);
+  }
+
   @Test
   void aFillInAnotherAccountExplainsNothing() {
     fill("U2", 100, 5, Origin.API);
