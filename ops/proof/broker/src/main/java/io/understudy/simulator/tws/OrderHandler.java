@@ -200,7 +200,11 @@ final class OrderHandler {
     server.read("").order(working.permId()).filter(working::equals).ifPresent(this::tellOrder);
   }
 
-  private static void rejected(ApiClient client, OrderRequest order, IOException reason) {
+  /** A new order also gets its status, as in the log of erdewit/ib_insync#554. */
+  private void rejected(ApiClient client, OrderRequest order, IOException reason) {
+    if (!known.containsKey(new Key(order.clientId(), order.orderId()))) {
+      client.orderStatus(order.shown("Inactive", Book.EMPTY));
+    }
     client.error(order.orderId(), 201, "Order rejected - reason:" + reason.getMessage());
   }
 

@@ -245,7 +245,11 @@ final class ApiTradingTest {
   void anOrderDuringAnOutageGoesOutAfterItOnlyIfTheProgramQueues() throws IOException {
     try (ApiTalk client = connect(server, 7)) {
       var _ = world.control("faults", "{\"kind\": \"maintenance\"}");
-      assertThat(ask(client, buy(1, 10, "refused")).getLast()).startsWith("4|2|1|201|");
+      assertThat(ask(client, buy(1, 10, "refused")))
+          .filteredOn(it -> !it.startsWith("4|2|-1|"))
+          .satisfiesExactly(
+              status -> assertThat(status).startsWith("3|1|Inactive|0|10|"),
+              error -> assertThat(error).startsWith("4|2|1|201|"));
       server.setPolicy(new OrderPolicy(false, false, Optional.empty(), true));
       assertThat(ask(client, buy(2, 10, "queued"))).noneMatch(it -> it.startsWith("4|2|2|"));
 
