@@ -85,6 +85,15 @@ final class Dialect {
     return fields.number("the id of a new order");
   }
 
+  /** The quantity in the same request. */
+  String placedQuantity(byte[] request) throws DriverException {
+    Fields fields = new Fields(request);
+    fields.skip(serverVersion < PLACED_ORDER_WITHOUT_VERSION ? 2 : 1, "a new order");
+    // Its id, 14 fields of the contract, and the action.
+    fields.skip(16, "a new order");
+    return fields.text("the quantity of a new order");
+  }
+
   /** The order id in a client's request to cancel an order. */
   long cancelledOrder(byte[] request) throws DriverException {
     Fields fields = new Fields(request);
@@ -98,6 +107,18 @@ final class Dialect {
     return serverVersion < NOTICES_WITHOUT_VERSION
         ? "2\0" + fields + (serverVersion < NOTICES_WITH_DETAILS ? "" : "\0")
         : fields + "\0" + at.toEpochMilli() + "\0";
+  }
+
+  /** The fields that follow the kind in the status of an order that IBKR has never had. */
+  String unfilled(long order, String status, String remaining, int client) {
+    // Between remaining and client: average price, permanent id, parent, last price.
+    String fields =
+        String.join("\0", "" + order, status, "0", remaining, "0", "0", "0", "0", "" + client, "");
+    // The version went when the capped price came.
+    return (serverVersion < ORDER_STATUS_WITHOUT_VERSION
+            ? String.join("\0", "6", fields)
+            : String.join("\0", fields, "0"))
+        + "\0";
   }
 
   /** The order id in the status of an order; 0 if another client has placed it. */

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.understudy.node.spi.RelayTap.Passage;
 import java.io.ByteArrayOutputStream;
@@ -81,7 +82,7 @@ final class Frames {
   /** Whether anything in the passage that is being made may trade. */
   private boolean mayTrade;
 
-  private final Deque<Message> insertions = new ArrayDeque<>();
+  private final Deque<ImmutableList<Message>> insertions = new ArrayDeque<>();
 
   /**
    * @param preamble how many bytes come before the first frame
@@ -91,9 +92,9 @@ final class Frames {
     this.reader = reader;
   }
 
-  /** Adds a message to the next passage that reaches the end of a frame. */
-  void insert(Message message) {
-    insertions.add(message);
+  /** Adds messages to the next passage that reaches the end of a frame. */
+  void insert(ImmutableList<Message> messages) {
+    insertions.add(messages);
   }
 
   int insertionsWaiting() {
@@ -130,9 +131,10 @@ final class Frames {
   /** A frame that is kept back has not begun for the receiver. */
   private void addInsertion(ByteArrayOutputStream out) {
     while (!insertions.isEmpty() && passing == 0 && part != Part.NO_FRAME) {
-      byte[] due = insertions.remove().bytes();
-      out.writeBytes(Ints.toByteArray(due.length));
-      out.writeBytes(due);
+      for (Message due : insertions.remove()) {
+        out.writeBytes(Ints.toByteArray(due.bytes().length));
+        out.writeBytes(due.bytes());
+      }
     }
   }
 

@@ -13,6 +13,7 @@ public record Notice(long request, int code, String text) {
 
   static final int ORDER_REJECTED = 201;
   static final int REQUEST_REFUSED = 321;
+  static final int ORDER_WARNING = 2109;
 
   /** What a code means for a driver. */
   public enum Kind {

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import io.understudy.node.spi.DriverException;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -31,15 +32,25 @@ final class OrderMessages {
 
   // Fields in protobuf. Each of these messages has its id in the first.
   private static final int ID = 1;
+  private static final int ORDER = 3;
+  private static final int QUANTITY = 6;
   private static final int ATTACHED_ORDERS = 4;
   private static final int STOP_LOSS_ID = 1;
   private static final int PROFIT_TAKER_ID = 3;
   private static final int STATUS = 2;
+  private static final int STATUS_FILLED = 3;
+  private static final int STATUS_REMAINING = 4;
+  private static final int STATUS_AVERAGE_PRICE = 5;
   private static final int STATUS_PERMANENT_ID = 6;
+  private static final int STATUS_PARENT = 7;
+  private static final int STATUS_LAST_PRICE = 8;
   private static final int STATUS_CLIENT = 9;
+  private static final int STATUS_CAPPED_PRICE = 11;
   private static final int NOTICE_TIME = 2;
   private static final int NOTICE_CODE = 3;
   private static final int NOTICE_TEXT = 4;
+
+  private static final String INACTIVE = "Inactive";
 
   private OrderMessages() {}
 
@@ -151,6 +162,47 @@ final class OrderMessages {
             .mergeLengthDelimitedField(NOTICE_TEXT, text)
             .build()
             .toByteArray());
+  }
+
+  /** The status of a rejected order, in the form of the request that was to place it. */
+  static Message inactive(Message request, Dialect dialect, int client) {
+    long id = subject(request, dialect);
+    String remaining = quantity(request, dialect).toPlainString();
+    if (!request.isProtobuf()) {
+      return request.inSameForm(
+          ORDER_STATUS, dialect.unfilled(id, INACTIVE, remaining, client).getBytes(US_ASCII));
+    }
+    // IBKR's library reads a field that is left out as the highest number, not as 0.
+    UnknownFieldSet.Field noPrice = UnknownFieldSet.Field.newBuilder().addFixed64(0).build();
+    return request.inSameForm(
+        ORDER_STATUS,
+        UnknownFieldSet.newBuilder()
+            .mergeVarintField(ID, (int) id)
+            .mergeLengthDelimitedField(STATUS, ByteString.copyFromUtf8(INACTIVE))
+            .mergeLengthDelimitedField(STATUS_FILLED, ByteString.copyFromUtf8("0"))
+            .mergeLengthDelimitedField(STATUS_REMAINING, ByteString.copyFromUtf8(remaining))
+            .addField(STATUS_AVERAGE_PRICE, noPrice)
+            .mergeVarintField(STATUS_PERMANENT_ID, 0)
+            .mergeVarintField(STATUS_PARENT, 0)
+            .addField(STATUS_LAST_PRICE, noPrice)
+            .mergeVarintField(STATUS_CLIENT, client)
+            .addField(STATUS_CAPPED_PRICE, noPrice)
+            .build()
+            .toByteArray());
+  }
+
+  /** The quantity in {@link #PLACE_ORDER}; 0 if it has none. */
+  private static BigDecimal quantity(Message request, Dialect dialect) {
+    try {
+      String text =
+          request.isProtobuf()
+              ? bytes(parsed(bytes(parsed(request.body()), ORDER).toByteArray()), QUANTITY)
+                  .toStringUtf8()
+              : dialect.placedQuantity(request.text());
+      return Fields.toDecimal(text).orElse(BigDecimal.ZERO);
+    } catch (DriverException _) {
+      return BigDecimal.ZERO;
+    }
   }
 
   private static UnknownFieldSet parsed(byte[] bytes) throws DriverException {

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.Range;
 import io.understudy.node.spi.OrderIntake.Undelivered;
@@ -38,18 +39,32 @@ final class ReadOnlyApi {
   }
 
   /**
-   * Libraries end an order at a rejection. Some take a refusal for a warning, which is right only
-   * if the order goes on working.
+   * A new order ends as when IBKR rejects it. Its status comes first, because ib_insync would take
+   * a later one for the order's return. An order that may be working gets a warning, because
+   * libraries drop an order at any error that names it.
    *
    * @param isNew whether the gateway certainly has no order with an id
    */
-  static Message refusal(
-      Message request, Dialect dialect, Undelivered reason, LongPredicate isNew, Instant at) {
+  static ImmutableList<Message> refusal(
+      Message request,
+      Dialect dialect,
+      int client,
+      Undelivered reason,
+      LongPredicate isNew,
+      Instant at) {
     long subject = OrderMessages.subject(request, dialect);
-    Notice notice =
-        request.kind() == OrderMessages.PLACE_ORDER && isNew.test(subject)
-            ? new Notice(subject, Notice.ORDER_REJECTED, REJECTED + reason.refusal())
-            : new Notice(subject, Notice.REQUEST_REFUSED, REFUSED + reason.refusal());
-    return OrderMessages.notice(request, dialect, notice, at);
+    boolean places = request.kind() == OrderMessages.PLACE_ORDER;
+    if (places && isNew.test(subject)) {
+      Notice rejection = new Notice(subject, Notice.ORDER_REJECTED, REJECTED + reason.refusal());
+      return ImmutableList.of(
+          OrderMessages.inactive(request, dialect, client),
+          OrderMessages.notice(request, dialect, rejection, at));
+    }
+    int code =
+        places || request.kind() == OrderMessages.CANCEL_ORDER
+            ? Notice.ORDER_WARNING
+            : Notice.REQUEST_REFUSED;
+    Notice notice = new Notice(subject, code, REFUSED + reason.refusal());
+    return ImmutableList.of(OrderMessages.notice(request, dialect, notice, at));
   }
 }

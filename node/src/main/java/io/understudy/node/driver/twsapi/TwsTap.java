@@ -205,7 +205,9 @@ public final class TwsTap implements RelayTap {
     private Verdict refuse(Message request, Dialect spoken, Undelivered reason) {
       orderWaits = false;
       backlog.refuseNext(reason);
-      answers.insert(ReadOnlyApi.refusal(request, spoken, reason, this::isNew, Instant.now()));
+      answers.insert(
+          ReadOnlyApi.refusal(
+              request, spoken, client.orElse(0), reason, this::isNew, Instant.now()));
       return new Frames.Drop();
     }
 

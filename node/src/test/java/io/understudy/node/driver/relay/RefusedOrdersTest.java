@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,15 +40,15 @@ final class RefusedOrdersTest extends TappedRelay {
 
   @ParameterizedTest
   @CsvSource({
-    "144, 3|45|41|265598|, 4\\|2\\|41\\|321\\|[^|]+\\|",
-    "165, 3|41|265598|, 4\\|2\\|41\\|321\\|[^|]+\\|",
-    "187, 4|1|41||, 4\\|2\\|41\\|321\\|[^|]+\\|\\|",
-    "193, 4|41||||, 4\\|2\\|41\\|321\\|[^|]+\\|\\|",
+    "144, 3|45|41|265598|, 4\\|2\\|41\\|2109\\|[^|]+\\|",
+    "165, 3|41|265598|, 4\\|2\\|41\\|2109\\|[^|]+\\|",
+    "187, 4|1|41||, 4\\|2\\|41\\|2109\\|[^|]+\\|\\|",
+    "193, 4|41||||, 4\\|2\\|41\\|2109\\|[^|]+\\|\\|",
     "187, 21|2|41|265598|, 4\\|2\\|41\\|321\\|[^|]+\\|\\|",
     "200, 58|||, 4\\|-1\\|321\\|[^|]+\\|\\|\\d{13}\\|",
     "200, 19|1|1|<xml/>|, 4\\|-1\\|321\\|[^|]+\\|\\|\\d{13}\\|",
     "200, 110|1|, 4\\|-1\\|321\\|[^|]+\\|\\|\\d{13}\\|",
-    "200, 3|x|, 4\\|-1\\|321\\|[^|]+\\|\\|\\d{13}\\|"
+    "200, 3|x|, 4\\|-1\\|2109\\|[^|]+\\|\\|\\d{13}\\|"
   })
   void whatMayTradeIsAnsweredAndReadsPass(int version, String request, String answer)
       throws Exception {
@@ -66,8 +67,8 @@ final class RefusedOrdersTest extends TappedRelay {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 41", "4, 41", "21, 41", "58, -1", "109, -1"})
-  void aRequestInProtobufIsAnsweredInProtobuf(int kind, long id) throws Exception {
+  @CsvSource({"3, 41, 2109", "4, 41, 2109", "21, 41, 321", "58, -1, 321", "109, -1, 321"})
+  void aRequestInProtobufIsAnsweredInProtobuf(int kind, long id, long code) throws Exception {
     Ends ends = connect(225);
     byte[] positions = binary(261);
 
@@ -78,13 +79,13 @@ final class RefusedOrdersTest extends TappedRelay {
     UnknownFieldSet fields =
         UnknownFieldSet.parseFrom(Arrays.copyOfRange(answer, 4, answer.length));
     assertThat(fields.getField(1).getVarintList()).containsExactly(id);
-    assertThat(fields.getField(3).getVarintList()).containsExactly(321L);
+    assertThat(fields.getField(3).getVarintList()).containsExactly(code);
     assertThat(fields.getField(4).getLengthDelimitedList().getFirst().toStringUtf8())
         .contains(READ_ONLY);
     assertThat(ends.server().getInputStream().readNBytes(8)).isEqualTo(positions);
 
     send(ends.client(), binary(3, bytes("42|265598|")));
-    assertThat(next(ends.client())).startsWith("|||\u000442|321|");
+    assertThat(next(ends.client())).startsWith("|||\u000442|2109|");
   }
 
   @ParameterizedTest
@@ -99,7 +100,7 @@ final class RefusedOrdersTest extends TappedRelay {
     refuses = true;
     send(ends.client(), Arrays.copyOfRange(whole, 10, whole.length), frame("49|1|"));
 
-    assertThat(next(ends.client())).startsWith("4|2|41|321|");
+    assertThat(next(ends.client())).startsWith("4|2|41|2109|");
     assertThat(next(ends.server())).isEqualTo("49|1|");
   }
 
@@ -115,7 +116,7 @@ final class RefusedOrdersTest extends TappedRelay {
     refuses = true;
     reserved.complete(null);
 
-    assertThat(next(ends.client())).startsWith("4|2|41|321|");
+    assertThat(next(ends.client())).startsWith("4|2|41|2109|");
     assertThat(next(ends.server())).isEqualTo(POSITIONS);
   }
 
@@ -132,7 +133,7 @@ final class RefusedOrdersTest extends TappedRelay {
 
     assertThat(ends.client().getInputStream().readNBytes(tick.length - 12))
         .isEqualTo(Arrays.copyOfRange(tick, 12, tick.length));
-    assertThat(next(ends.client())).startsWith("4|2|41|321|");
+    assertThat(next(ends.client())).startsWith("4|2|41|2109|");
   }
 
   @Test
@@ -140,7 +141,7 @@ final class RefusedOrdersTest extends TappedRelay {
     Ends ends = connect(187);
     byte[] huge = frame(ORDER + "x".repeat(100_000));
     send(ends.client(), huge, frame(POSITIONS));
-    assertThat(next(ends.client())).startsWith("4|2|41|321|");
+    assertThat(next(ends.client())).startsWith("4|2|41|2109|");
     assertThat(next(ends.server())).isEqualTo(POSITIONS);
 
     refuses = false;
@@ -187,6 +188,7 @@ final class RefusedOrdersTest extends TappedRelay {
         const { IBApi } = require('@stoqey/ib');
         const ib = new IBApi({ host: '127.0.0.1', port: %d, clientId: 7 });
         ib.on('error', (e, code, id) => console.log('error', id, code, e.message));
+        ib.on('orderStatus', (id, status, filled, remaining) => console.log(id, status, filled, remaining));
         ib.on('positionEnd', () => { console.log('positions'); ib.disconnect(); });
         ib.once('nextValidId', () => {
           const stock = { symbol: 'AAPL', secType: 'STK', exchange: 'SMART', currency: 'USD' };
@@ -210,10 +212,11 @@ final class RefusedOrdersTest extends TappedRelay {
       send(server, frame("9|1|1|"));
       assertThat(next(server)).isEqualTo(POSITIONS);
       send(server, frame("62|1|"));
-      assertThat(node.inputReader().lines().limit(3))
+      assertThat(node.inputReader().lines().limit(4))
           .satisfiesExactly(
+              line -> assertThat(line).isEqualTo("41 Inactive 0 10"),
               line -> assertThat(line).startsWith("error 41 201 ").contains("positions"),
-              line -> assertThat(line).startsWith("error 40 321 "),
+              line -> assertThat(line).startsWith("error 40 2109 "),
               line -> assertThat(line).isEqualTo("positions"));
     } finally {
       node.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
@@ -223,32 +226,78 @@ final class RefusedOrdersTest extends TappedRelay {
   /** The client was given the id 30, and has used 41. */
   @ParameterizedTest
   @CsvSource({
-    "3|42|265598|, 42|201",
-    "3|41|265598|, 41|321",
-    "3|35|265598|, 35|321",
-    "3|-4|265598|, -4|321",
-    "4|1|42||, 42|321"
+    "3|42|265598|, 3|42|Inactive|0|0|",
+    "3|41|265598|, 4|2|41|2109|",
+    "3|35|265598|, 4|2|35|2109|",
+    "3|-4|265598|, 4|2|-4|2109|",
+    "4|1|42||, 4|2|42|2109|"
   })
   void onlyAnOrderThatIsCertainlyNewIsRejected(String request, String answer) throws Exception {
     refuses = false;
-    Ends ends = connect(187);
-    send(ends.server(), frame("9|1|30|"));
-    assertThat(next(ends.client())).isEqualTo("9|1|30|");
+    Ends ends = connect(187, 30);
     send(ends.client(), frame(ORDER));
     assertThat(next(ends.server())).isEqualTo(ORDER);
     refuses = true;
     send(ends.client(), frame(request));
-    assertThat(next(ends.client())).startsWith("4|2|" + answer + "|");
+    assertThat(next(ends.client())).startsWith(answer);
     assertThat(relay.undelivered(Undelivered.DIFFERENCE)).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "130, 3|45|, 3|6|31|Inactive|0|2.5|0|0|0|0|7||",
+    "131, 3|45|, 3|31|Inactive|0|2.5|0|0|0|0|7||0|",
+    "176, 3|, 3|31|Inactive|0|2.5|0|0|0|0|7||0|"
+  })
+  void aHaltEndsANewOrderAndLeavesAWorkingOneInTheProgramsBooks(
+      int version, String place, String status) throws Exception {
+    String terms = "|756733|SPY|STK||0.0|||SMART||USD|||||SELL|2.5|STP|";
+    refuses = false;
+    Ends before = connect(version, 30);
+    send(before.client(), frame(place + 30 + terms));
+    assertThat(next(before.server())).isEqualTo(place + 30 + terms);
+    relay.openForReads(new Epoch(1));
+    Ends ends = connect(version, 31);
+
+    send(ends.client(), frame(place + 31 + terms), frame(place + 30 + terms), frame("4|1|30||"));
+
+    assertThat(next(ends.client())).isEqualTo(status);
+    assertThat(next(ends.client())).startsWith("4|2|31|201|");
+    assertThat(next(ends.client())).startsWith("4|2|30|2109|");
+    assertThat(next(ends.client())).startsWith("4|2|30|2109|");
+    assertThat(relay.undelivered(Undelivered.HALT)).isEqualTo(3);
+  }
+
+  /** The status has the fields of the recorded one in {@code tws-225-protobuf.txt}. */
+  @Test
+  void aNewOrderInProtobufEndsInProtobuf() throws Exception {
+    Ends ends = connect(225, 30);
+
+    send(ends.client(), binary(203, HexFormat.of().parseHex("081e" + "1a04" + "32023130")));
+
+    byte[] status = nextBytes(ends.client());
+    assertThat(Ints.fromByteArray(status)).isEqualTo(203);
+    assertThat(UnknownFieldSet.parseFrom(Arrays.copyOfRange(status, 4, status.length)).toString())
+        .isEqualToIgnoringWhitespace(
+            """
+            1: 30  2: "Inactive"  3: "0"  4: "10"  5: 0x0000000000000000  6: 0  7: 0
+            8: 0x0000000000000000  9: 7  11: 0x0000000000000000
+            """);
+    assertThat(Ints.fromByteArray(nextBytes(ends.client()))).isEqualTo(204);
+  }
+
+  private Ends connect(int version, int nextId) throws Exception {
+    Ends ends = connect(version);
+    send(ends.server(), frame("9|1|" + nextId + "|"));
+    assertThat(next(ends.client())).isEqualTo("9|1|" + nextId + "|");
+    return ends;
   }
 
   @Test
   void anOrderFromBeforeAnyRelayCountsAsAChange() throws Exception {
-    Ends ends = connect(187);
-    send(ends.server(), frame("9|1|50|"));
-    assertThat(next(ends.client())).isEqualTo("9|1|50|");
+    Ends ends = connect(187, 50);
     send(ends.client(), frame(ORDER));
-    assertThat(next(ends.client())).startsWith("4|2|41|321|");
+    assertThat(next(ends.client())).startsWith("4|2|41|2109|");
   }
 
   @Test

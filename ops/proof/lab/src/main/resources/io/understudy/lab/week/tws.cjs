@@ -9,9 +9,9 @@ const IBKR_LOST = 1100;
 /** It may only mean that the gateway has lost IBKR, so the request is repeated on the next connection. */
 const REJECTED = 201;
 const CANCELLED = 202;
-/** In a halt, or while positions differ. The order stays as it was, so this request is repeated too. */
+/** The gateway's own refusal. The order stays as it was, so this request is repeated too. */
 const READ_ONLY = 321;
-/** A new order gets REJECTED with these words instead. */
+/** In a halt, or while positions differ, a new order gets REJECTED with these words, and a change or cancellation a warning. */
 const RELAY_REFUSES = 'Understudy refuses orders while';
 /** Above all order ids, so that an error about market data is not taken for one about an order. */
 const REQUEST = 2000000000;
@@ -35,7 +35,7 @@ module.exports = class {
     this.ib.on(EventName.error, (error, code, id) => {
       if (code >= 500 && code < 600) this.lose(`${code} ${error.message}`);
       else if (id === this.awaited?.id && code !== CANCELLED) {
-        const readOnly = code === READ_ONLY || (code === REJECTED && error.message.includes(RELAY_REFUSES));
+        const readOnly = code === READ_ONLY || error.message.includes(RELAY_REFUSES);
         this.awaited?.end(Object.assign(new Error(`${code} ${error.message}`), { refused: code !== REJECTED && !readOnly, readOnly }));
       }
     });
