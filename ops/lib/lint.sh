@@ -24,7 +24,7 @@ scripts_with() { sources -exec grep -lIE -m1 "$1" {} +; }
 check_shell() {
   local files
   mapfile -t files < <(scripts_with '^(#!.*[/ ](ba)?sh( |$)|# shellcheck shell=)')
-  shellcheck -x "${files[@]}" && echo "${#files[@]} shell scripts checked"
+  shellcheck -x "${files[@]}" && ops/lib/columns.sh "${files[@]}" && echo "${#files[@]} shell scripts checked"
 }
 
 check_perl() {
