@@ -221,7 +221,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   /** Reports to the service manager after each pass. Call before the loop's thread starts. */
   public void reportTo(Supervisor manager) {
-    ServiceReports reporter = new ServiceReports(manager, clocks::monotonic);
+    ServiceReports reporter = new ServiceReports(manager, clocks::monotonic, settings.lease());
     reports = Optional.of(reporter);
     listeners.add(reporter);
   }

@@ -1,5 +1,7 @@
 package io.understudy.node.loop;
 
+import com.google.common.collect.Comparators;
+import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
@@ -15,12 +17,15 @@ import java.util.stream.Collectors;
  * Reports the node's state to the service manager after each pass, on the loop's own thread, so
  * that a stuck loop or a frozen process sends nothing.
  *
- * <p>A sign of life is given only while the lease is valid, or not needed because no cell is
- * entitled to anything and every gateway is known to be logged out, or because the node is alone;
- * and never while a gateway could not be stopped. A node that should have fenced itself and has not
- * is therefore killed from outside, gateway included.
+ * <p>A sign of life is given only while the lease outlasts the watchdog's time, or is not needed
+ * because no cell is entitled to anything and every gateway is known to be logged out, or because
+ * the node is alone; and never while a gateway could not be stopped. A node that should have fenced
+ * itself and has not is therefore killed from outside, gateway included.
  */
 final class ServiceReports implements Consumer<NodeStatus> {
+  /** The watchdog's time counts from the last sign, so a rarer one shortens the pause it allows. */
+  private static final Duration ALIVE_EVERY_MAX = Duration.ofSeconds(1);
+
   private static final Duration STATUS_EVERY = Duration.ofMillis(500);
 
   /**
@@ -42,6 +47,10 @@ final class ServiceReports implements Consumer<NodeStatus> {
   private final Supervisor manager;
   private final Supplier<MonotonicTime> clock;
   private final Optional<Duration> aliveEvery;
+
+  /** What the lease must have left for a sign of life. */
+  private final Duration leaseNeeded;
+
   private int readyTold;
   private Optional<MonotonicTime> firstPassAt = Optional.empty();
   private Optional<MonotonicTime> startingAt = Optional.empty();
@@ -50,10 +59,16 @@ final class ServiceReports implements Consumer<NodeStatus> {
   private Optional<MonotonicTime> statusAt = Optional.empty();
   private String told = "";
 
-  ServiceReports(Supervisor manager, Supplier<MonotonicTime> clock) {
+  ServiceReports(Supervisor manager, Supplier<MonotonicTime> clock, LeaseTimings lease) {
     this.manager = manager;
     this.clock = clock;
-    this.aliveEvery = manager.watchdogTimeout().map(timeout -> timeout.dividedBy(3));
+    this.aliveEvery =
+        manager
+            .watchdogTimeout()
+            .map(timeout -> Comparators.min(timeout.dividedBy(3), ALIVE_EVERY_MAX));
+    // A unit that was written by hand may allow more time than a healthy lease has left.
+    this.leaseNeeded =
+        Comparators.min(manager.watchdogTimeout().orElse(Duration.ZERO), lease.leftMin());
   }
 
   @Override
@@ -72,7 +87,7 @@ final class ServiceReports implements Consumer<NodeStatus> {
       startingAt = Optional.of(now);
       manager.starting(STARTING_TIMEOUT);
     }
-    if (aliveEvery.filter(every -> passed(aliveAt, every, now)).isPresent() && trusted(status)) {
+    if (aliveDue(status, now) && trusted(status)) {
       aliveAt = Optional.of(now);
       manager.alive();
     }
@@ -93,6 +108,23 @@ final class ServiceReports implements Consumer<NodeStatus> {
             .orElse(Duration.ZERO));
   }
 
+  /**
+   * The last sign before the lease gets too short is not left to the interval. Otherwise the
+   * watchdog would kill a daemon that fences itself in time.
+   */
+  private boolean aliveDue(NodeStatus status, MonotonicTime now) {
+    return aliveEvery
+        .filter(every ->
+            passed(aliveAt, every, now)
+                || (leaseOutlasts(status, leaseNeeded)
+                    && !leaseOutlasts(status, leaseNeeded.plus(every))))
+        .isPresent();
+  }
+
+  private static boolean leaseOutlasts(NodeStatus status, Duration time) {
+    return status.self().leaseRemaining().filter(left -> left.compareTo(time) > 0).isPresent();
+  }
+
   /** The gateways of the previous run are fenced, and this node is registered. */
   private static boolean useful(NodeStatus status) {
     return status.connected()
@@ -100,11 +132,11 @@ final class ServiceReports implements Consumer<NodeStatus> {
         && status.self().cells().stream().noneMatch(cell -> cell.phase() == Phase.SELF_FENCING);
   }
 
-  private static boolean trusted(NodeStatus status) {
+  private boolean trusted(NodeStatus status) {
     if (status.self().cells().stream().anyMatch(ServiceReports::cannotStopItsGateway)) {
       return false;
     }
-    return status.self().leaseRemaining().filter(Duration::isPositive).isPresent()
+    return leaseOutlasts(status, leaseNeeded)
         || status.self().cells().stream()
             .noneMatch(cell -> needsLease(cell) && !status.alone(cell));
   }

@@ -2,6 +2,7 @@ package io.understudy.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.understudy.node.core.leadership.LeaseTimings;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.spi.Supervisor;
@@ -11,14 +12,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServiceReportsTest {
   private static final Duration WATCHDOG = Duration.ofSeconds(3);
+  private static final LeaseTimings LEASE = LeaseTimings.of(Duration.ofSeconds(6));
 
   private final ClusterScript cluster = new ClusterScript();
-  private final Listener manager = new Listener(Optional.of(WATCHDOG));
+  private Listener manager = new Listener(Optional.of(WATCHDOG));
   private MonotonicTime now = new MonotonicTime(0);
-  private final ServiceReports reports = new ServiceReports(manager, () -> now);
+  private ServiceReports reports = new ServiceReports(manager, () -> now, LEASE);
+
+  private void watched(int watchdogSeconds, int sessionTimeoutSeconds) {
+    manager = new Listener(Optional.of(Duration.ofSeconds(watchdogSeconds)));
+    reports =
+        new ServiceReports(
+            manager, () -> now, LeaseTimings.of(Duration.ofSeconds(sessionTimeoutSeconds)));
+    cluster.cell(ClusterScript.A, Phase.SERVING, 1);
+  }
 
   private List<String> passAfter(long millis) {
     now = now.plus(Duration.ofMillis(millis));
@@ -75,10 +87,39 @@ class ServiceReportsTest {
   }
 
   @Test
-  void aSignOfLifeComesEveryThirdOfTheWatchdogsTime() {
+  void aSignOfLifeComesEachSecondOrEveryThirdOfAShortWatchdogsTime() {
+    watched(15, 30);
+    cluster.leaseLeft(Duration.ofSeconds(22));
     assertThat(passAfter(0)).contains("alive");
     assertThat(passAfter(999)).doesNotContain("alive");
     assertThat(passAfter(1)).contains("alive");
+
+    watched(1, 2);
+    assertThat(passAfter(0)).contains("alive");
+    assertThat(passAfter(333)).doesNotContain("alive");
+    assertThat(passAfter(1)).contains("alive");
+  }
+
+  /** Not later, because the daemon may freeze. Not much earlier, because it may fence itself. */
+  @ParameterizedTest
+  @ValueSource(ints = {6, 30, 60})
+  void theWatchdogOfALeaderThatIsCutOffExpiresJustBeforeItsLease(int sessionTimeout) {
+    watched(sessionTimeout / 2, sessionTimeout);
+    long killedWithLeft = Long.MAX_VALUE;
+    for (long left = sessionTimeout * 800L + 1; left > 0; left -= 250) {
+      cluster.leaseLeft(Duration.ofMillis(left));
+      if (passAfter(250).contains("alive")) {
+        killedWithLeft = left - sessionTimeout * 500L;
+      }
+    }
+    assertThat(killedWithLeft).isBetween(0L, 250L);
+  }
+
+  @Test
+  void aWatchdogThatIsLongerThanAHealthyLeaseIsFedAllTheSame() {
+    watched(60, 30);
+    cluster.leaseLeft(Duration.ofSeconds(23));
+    assertThat(passAfter(0)).contains("alive");
   }
 
   @Test
@@ -91,7 +132,8 @@ class ServiceReportsTest {
     cluster.cell(ClusterScript.A, Phase.SERVING, 1).withoutLease();
     assertThat(passAfter(2_000)).doesNotContain("alive");
     assertThat(reports.aliveIn()).contains(Duration.ZERO);
-    assertThat(new ServiceReports(new Listener(Optional.empty()), () -> now).aliveIn()).isEmpty();
+    assertThat(new ServiceReports(new Listener(Optional.empty()), () -> now, LEASE).aliveIn())
+        .isEmpty();
   }
 
   @Test
@@ -123,7 +165,7 @@ class ServiceReportsTest {
   @Test
   void withoutAWatchdogThereIsNoSignOfLife() {
     Listener unwatched = new Listener(Optional.empty());
-    new ServiceReports(unwatched, () -> now).accept(cluster.status());
+    new ServiceReports(unwatched, () -> now, LEASE).accept(cluster.status());
     assertThat(unwatched.heard).contains("ready").doesNotContain("alive");
   }
 

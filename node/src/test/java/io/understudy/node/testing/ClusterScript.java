@@ -92,6 +92,7 @@ public final class ClusterScript {
   private Instant now = Instant.parse("2026-11-20T12:00:00Z");
   private String release = "0.1.0";
   private boolean connected = true;
+  private Duration lastContact = Duration.ofMillis(400);
   private boolean snapshot = true;
   private Optional<Duration> lease = Optional.of(Duration.ofSeconds(5));
   private ImmutableList<NodeId> candidates = ImmutableList.of(A, B);
@@ -326,6 +327,17 @@ public final class ClusterScript {
     return this;
   }
 
+  public ClusterScript leaseLeft(Duration left) {
+    lease = Optional.of(left);
+    return this;
+  }
+
+  /** The time since node {@code b} has last shown that it renews its lease. */
+  public ClusterScript lastContact(Duration age) {
+    lastContact = age;
+    return this;
+  }
+
   /** No node has a lease any more. */
   public ClusterScript withoutLease() {
     lease = Optional.empty();
@@ -410,7 +422,7 @@ public final class ClusterScript {
         connected,
         snapshot ? Optional.of(snapshot()) : Optional.empty(),
         Duration.ofMillis(100),
-        alone ? ImmutableMap.of() : ImmutableMap.of(B, Duration.ofMillis(400)),
+        alone ? ImmutableMap.of() : ImmutableMap.of(B, lastContact),
         ImmutableMap.of(LIVE, Duration.ofMillis(3_200)),
         codeRequested,
         loginProgress,
