@@ -21,6 +21,15 @@ public record ClusterSnapshot(Cluster cluster, Endpoint endpoint) {
         .orElse(endpoint);
   }
 
+  /** Whether the gateway's leader does not answer the probes of the answering node. */
+  boolean lostTouchWithLeader(String gateway) {
+    return cluster.getGatewaysList().stream()
+        .filter(candidate -> candidate.getId().equals(gateway))
+        .flatMap(led ->
+            cluster.getNodesList().stream().filter(node -> node.getId().equals(led.getLeader())))
+        .anyMatch(leader -> leader.hasLink() && !leader.getLink().getReachable());
+  }
+
   /** Where that node answers; empty if the cluster has none of that name. */
   Optional<Endpoint> endpointOf(String node) {
     return node.equals(cluster.getAnsweredBy()) ? Optional.of(endpoint) : addressOf(node);

@@ -24,6 +24,11 @@ final class MutationRun {
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
+  /** Waiting would not help: the request names an epoch that ends with the takeover. */
+  private static final String LEADER_LOST =
+      " Another node does not reach the leader either. If its host is lost, a ready standby takes"
+          + " over after the session timeout: see `understudy status --watch`.";
+
   private final Context context;
   private final Connections connections;
   private final NodeFinder finder;
@@ -38,6 +43,7 @@ final class MutationRun {
   private Duration nextPause = PAUSE_FIRST;
   private boolean maybeHeard;
   private boolean accepted;
+  private boolean leaderSilent;
 
   MutationRun(
       Context context,
@@ -216,13 +222,19 @@ final class MutationRun {
     Duration limit = accepted ? timeouts.end() : timeouts.answer();
     Duration left = limit.minus(elapsed());
     if (left.compareTo(nextPause) <= 0) {
-      throw given(error.toFailure(context, target));
+      Failure failure = error.toFailure(context, target);
+      throw given(
+          error.transport() && leaderSilent
+              ? new Failure(failure.exitCode(), failure.reason(), failure.sentence() + LEADER_LOST)
+              : failure);
     }
     notes.accept("Trying again: " + error.unreached(context, target));
     pause.take(nextPause);
     nextPause = shorter(nextPause.multipliedBy(2), PAUSE_MAX);
     try {
-      return finder.find(shorter(left, timeouts.answer())).leaderOf(mutation.gateway());
+      ClusterSnapshot snapshot = finder.find(shorter(left, timeouts.answer()));
+      leaderSilent = snapshot.lostTouchWithLeader(mutation.gateway());
+      return snapshot.leaderOf(mutation.gateway());
     } catch (Failure unreachable) {
       throw given(unreachable);
     }

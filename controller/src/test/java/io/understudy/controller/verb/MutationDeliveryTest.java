@@ -109,6 +109,18 @@ final class MutationDeliveryTest {
   }
 
   @Test
+  void aLeaderThatNoNodeReachesIsSaidToBeReplacedAfterTheSessionTimeout() {
+    Cluster.Builder seenByB = Clusters.serving().toBuilder().setAnsweredBy("b");
+    seenByB.getNodesBuilder(0).getLinkBuilder().setReachable(false);
+    harness.node(OTHER, seenByB.build());
+    harness.node(LEADER, Clusters.serving());
+    harness.kill(LEADER);
+    Harness.Run run = harness.run("resume", "-m", "r", "--timeout", "3s");
+    assertThat(run.exitCode()).isEqualTo(5);
+    assertThat(run.err()).containsIgnoringWhitespaces("takes over after the session timeout");
+  }
+
+  @Test
   void aConnectionLostAfterTheRequestIsRepeatedAndThenUnknown() {
     FakeControlPlane node = leader().refuse(Status.UNAVAILABLE.asRuntimeException());
     Harness.Run run = harness.run("resume", "-m", "r", "--timeout", "1500ms");

@@ -166,7 +166,12 @@ final class Operation {
     if (doubtedSince.isPresent() && !followsRepetition(by, facts, status)) {
       return;
     }
-    show(describe(view, status).build());
+    Progress.Builder progress = describe(view, status);
+    prohibition
+        .flatMap(goal -> goal.delay(status))
+        .map(ShownMessages::reason)
+        .ifPresent(progress::setReason);
+    show(progress.build());
     switch (prohibition.map(goal -> goal.judge(status, now)).orElseGet(() -> Goals.judge(facts))) {
       case Verdict.Running _ -> settlingSince = Optional.empty();
       case Verdict.Reached(Ending ending) -> end(result(ending, by, status));

@@ -9,6 +9,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.MonotonicTime;
 import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.ports.Command;
@@ -72,6 +73,25 @@ final class ProhibitionGoal {
 
   private static Confirmations.Knowledge knowledge(NodeStatus status) {
     return new Confirmations.Knowledge(status.self(), status.cluster(), status.peers());
+  }
+
+  /** Why the answer may take as long as the session timeout, if it does. */
+  Optional<Reason> delay(NodeStatus status) {
+    Confirmations state = Confirmations.of(command, knowledge(status), members(status));
+    List<NodeId> away =
+        status.peers().values().stream()
+            .filter(peer -> !peer.reachable())
+            .map(PeerView::node)
+            .filter(state.awaited()::contains)
+            .toList();
+    if (!state.recorded() || away.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Reason(
+            "AwaitsSilentNode",
+            "the %s is recorded; %s does not answer, and may act until its session times out"
+                .formatted(kind.command(), names(away))));
   }
 
   /** Adds what the last judgement has counted. */

@@ -10,11 +10,13 @@ import io.understudy.node.core.login.NodeLogin;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.GatewayView.LocatedCell;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -38,6 +40,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
   private static final String UNTIL_OPERATOR = STOPPED + " until an operator acts";
   private static final String MAY_PASS = "Orders may still pass";
   private static final String NOT_KNOWN = "Not known whether orders pass";
+
+  /** Longer than the time between two renewals, whatever the session timeout. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(6);
 
   /** Finds the cause of most problems that do not end by themselves. */
   static final String DOCTOR = "`understudy cluster doctor` on its host finds the cause";
@@ -151,6 +156,13 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
 
   private static OrderFlow led(
       GatewayView view, LocatedCell leading, Directives directives, NodeStatus status) {
+    if (silent(leading.node(), status)) {
+      return new OrderFlow(
+          Level.WARNING,
+          NOT_KNOWN,
+          "the leader " + leading.node() + " gives no sign of life",
+          "nothing to do yet, a ready standby takes over after the session timeout");
+    }
     GatewayCommands commands = GatewayCommands.of(view.gateway(), status);
     if (leading.cell().refusesOrders() && leading.cell().gateOpen()) {
       Need need = Need.books(leading.node(), commands);
@@ -180,6 +192,14 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
                   .orElse("%s logs out"));
       case SELF_FENCING -> automatic(leading, "%s stops its gateway program");
     };
+  }
+
+  /** The record of a lost host stays for the session timeout, and says that it serves. */
+  private static boolean silent(NodeId node, NodeStatus status) {
+    PeerView link = status.peers().get(node);
+    return link != null
+        && !link.reachable()
+        && status.lastContact().getOrDefault(node, Duration.ZERO).compareTo(SILENCE_MAX) > 0;
   }
 
   /** A step on the way to service, which needs no operator. */

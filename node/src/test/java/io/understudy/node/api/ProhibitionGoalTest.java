@@ -58,17 +58,23 @@ final class ProhibitionGoalTest {
 
   private void bAnswers(Optional<Compliance> said) {
     cluster.peer(
-        new PeerView(
-            B,
+        link(
             true,
-            cluster.now(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            ImmutableList.of(),
             ImmutableList.of(
                 new GatewaySight(LIVE, Optional.empty(), Epoch.NONE, Epoch.NONE, said))));
+  }
+
+  private PeerView link(boolean reachable, ImmutableList<GatewaySight> sights) {
+    return new PeerView(
+        B,
+        reachable,
+        cluster.now(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        ImmutableList.of(),
+        sights);
   }
 
   private Verdict after(Duration time) {
@@ -105,6 +111,19 @@ final class ProhibitionGoalTest {
 
     assertThat(ends(Duration.ofSeconds(31), Outcome.OUTCOME_DONE))
         .endsWith("node b could not be reached, but will find the halt in ZooKeeper before acting");
+  }
+
+  @Test
+  void theOperatorLearnsThatItWaitsForTheSessionOfALeaderThatDoesNotAnswer() {
+    cluster.cell(B, Phase.SERVING, 7).custody(B, 7);
+    recorded();
+    bAnswers(Optional.empty());
+    assertThat(goal.delay(cluster.status())).isEmpty();
+
+    cluster.peer(link(false, ImmutableList.of()));
+
+    assertThat(goal.delay(cluster.status()).orElseThrow().sentence())
+        .endsWith("node b does not answer, and may act until its session times out");
   }
 
   @Test

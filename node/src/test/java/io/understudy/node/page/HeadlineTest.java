@@ -17,6 +17,7 @@ import io.understudy.node.core.leadership.Directives.CompletedRequest;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.GatewayRecords;
@@ -25,6 +26,7 @@ import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.status.ClusterView;
 import io.understudy.node.testing.ClusterScript;
 import io.understudy.node.testing.SampleDrill;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -54,6 +56,25 @@ class HeadlineTest {
   private static Directives given(Directives directives, String command) {
     return directives.withCompleted(
         new CompletedRequest(command, command, "alice", "why", new Epoch(7), NIGHT));
+  }
+
+  private static ClusterScript unreachableLeader(ClusterScript cluster) {
+    return cluster
+        .cell(A, Phase.STANDBY, 0)
+        .cell(B, Phase.SERVING, 7)
+        .elected(B, A)
+        .custody(B, 7)
+        .peer(
+            new PeerView(
+                B,
+                false,
+                NIGHT,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                ImmutableList.of(),
+                ImmutableList.of()));
   }
 
   private static Arguments row(String expected, Consumer<ClusterScript> change) {
@@ -94,6 +115,12 @@ class HeadlineTest {
         row(
             "CRITICAL Orders pass through a and b at once: only one node may serve",
             cluster -> cluster.cell(B, Phase.SERVING, 8)),
+        row(
+            "WARNING Not known whether orders pass: the leader b gives no sign of life",
+            cluster -> unreachableLeader(cluster).lastContact(Duration.ofSeconds(7))),
+        row(
+            "WELL Orders pass through b to IBKR",
+            cluster -> unreachableLeader(cluster).lastContact(Duration.ofSeconds(5))),
         // Directives.
         wish(
             "WARNING No orders pass: halted" + AT_NIGHT,
