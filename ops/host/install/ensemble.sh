@@ -1,33 +1,53 @@
 # shellcheck shell=bash
-# For install.sh beside it: it restarts a ZooKeeper server only while all others serve, and changes the session timeout on no single host. Sourced,
-# not run; needs host.sh, and of install.sh FORCE and RESTART_ZOOKEEPER.
+# For install.sh beside it: it restarts a ZooKeeper server only while all others serve, and gives a node another session timeout only
+# when all servers grant it. Sourced, not run; needs host.sh, and of install.sh FORCE, RESTART_ZOOKEEPER and SERVER_ONLY.
 
 ZOO_CFG=/etc/understudy-zookeeper/zoo.cfg
 # Seconds until a restarted server serves again: Java's start and an election.
 SERVING_MAX=60
 
 voters() { sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$ZOO_CFG"; }
-session_timeout() { sed -n "s/^$1SessionTimeout=//p" "$2"; } # min|max FILE
-# serving: the hosts whose servers answered and serve. The doctor of a node asks all of them, that of the witness its own.
-serving() {
-  { understudy cluster doctor -o json </dev/null 2>/dev/null || true; } | tr '\n' ' ' | { grep -o '{[^{}]*}' || true; } |
-    sed -n '/"finding" *: *"Healthy"/s/.*"subject" *: *"ZooKeeper on \([^"]*\)".*/\1/p' | uniq
+session_timeout() { sed -n 's/^ *"session-timeout-millis" : \([0-9]*\).*/\1/p' "$1"; } # HOST.JSON
+# server_findings [OPTION...]: the doctor's, as lines of a finding and a host. A node's doctor asks all servers, a witness's its own.
+server_findings() {
+  { understudy cluster doctor -o json "$@" </dev/null 2>/dev/null || true; } | tr '\n' ' ' | { grep -o '{[^{}]*}' || true; } |
+    sed -n 's/.*"finding" *: *"\([^"]*\)".*"subject" *: *"ZooKeeper on \([^"]*\)".*/\1 \2/p'
 }
+hosts_with() { sed -n "s/^$1 //p" | uniq; } # FINDING: of such lines
+# serving: the hosts whose servers answered and serve.
+serving() { server_findings | hosts_with Healthy; }
 
 # grows: this was the only server, and has not yet been restarted to meet the new ones. It then serves although none of them does.
 grows() { [[ $(voters | wc -l) -gt 1 && $(serving) == "$(installed_host)" && -e $BUNDLE/files$UNITS/understudyd.service ]]; }
 
-# A node refuses a timeout other than the one of its lease, and servers must not disagree about it.
+# ask_for_timeout MILLISECONDS: server_findings for that session timeout.
+ask_for_timeout() {
+  local manifest
+  manifest=$(mktemp)
+  sed "s/\(\"session-timeout-millis\" : \)[0-9]*/\1$1/" "$INSTALLED" >"$manifest"
+  server_findings --host-file "$manifest"
+  rm -f "$manifest"
+}
+# A server shortens the session of a node that connects with more than it grants. That session could end before the node's lease does.
 check_session_timeout() {
-  local now next
-  if $FORCE || [ ! -e "$ZOO_CFG" ] || [ ! -e "$BUNDLE/files$ZOO_CFG" ]; then return 0; fi
-  now=$(session_timeout min "$ZOO_CFG") next=$(session_timeout min "$BUNDLE/files$ZOO_CFG")
-  # The node of a single server has the maximum, and keeps it after the cluster has grown, until it restarts.
-  if [ "$now" = "$next" ]; then
-    now=$(session_timeout max "$ZOO_CFG") next=$(session_timeout max "$BUNDLE/files$ZOO_CFG")
+  local now next findings refusing step keep
+  if $FORCE || [[ ! -e $INSTALLED || ! -e $ZOO_CFG || ! -e $BUNDLE/files$ZOO_CFG ]]; then return 0; fi
+  now=$(session_timeout "$INSTALLED") next=$(session_timeout "$BUNDLE/files$INSTALLED")
+  [ "$now" != "$next" ] || return 0
+  step="the session timeout changes from $now to $next ms" keep="keep it for now with timings.session-timeout: ${now}ms in cluster.yaml"
+  ! $CHECK || say Timeout "note: $step"
+  findings=$(ask_for_timeout "$next")
+  mapfile -t refusing < <(hosts_with SessionTimeoutOther <<<"$findings")
+  if among "$(installed_host)" "${refusing[@]}"; then
+    cmp -s <(grep '^server\.' "$ZOO_CFG") <(grep '^server\.' "$BUNDLE/files$ZOO_CFG") ||
+      fail "$step, which needs a run in which the list of voters stays; $keep"
+    ! $CHECK || say ServerFirst "note: this ZooKeeper server does not grant $next ms yet, so install.sh --server-only comes first"
   fi
-  [ "$now" = "$next" ] ||
-    fail "this bundle changes the session timeout from $now to $next ms, which all hosts must do together; while markets are closed, stop understudyd on all nodes (systemctl stop understudyd, which logs out), then run install.sh --force --restart-zookeeper on every host"
+  if $SERVER_ONLY || [ ! -e "$BUNDLE/files$UNITS/understudyd.service" ]; then return 0; fi
+  (($(hosts_with Healthy <<<"$findings" | wc -l) >= $(voters | wc -l))) ||
+    fail "$step, but not all ZooKeeper servers are known to serve; see sudo understudy cluster doctor, or $keep"
+  $CHECK || [ ${#refusing[@]} -eq 0 ] ||
+    fail "$step, which the ZooKeeper server does not grant yet on ${refusing[*]}; run install.sh --server-only there first, or $keep"
 }
 
 # may_restart_zookeeper: the others keep their quorum without this server, or an operator allows it.

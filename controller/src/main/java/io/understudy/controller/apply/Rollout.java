@@ -138,6 +138,7 @@ public final class Rollout {
     surveys.forEach((host, survey) -> refuseObstacles(host, survey, status));
     replaced.ifPresent(this::refuseWithoutQuorum);
     ImmutableList.Builder<String> plan = ImmutableList.builder();
+    planTimeout(status).ifPresent(plan::add);
     for (String host : order(surveys, status)) {
       Survey survey = survey(host);
       String work =
@@ -159,6 +160,24 @@ public final class Rollout {
       gateway(engine).filter(this::startsEngine).flatMap(this::planEngine).ifPresent(plan::add);
     }
     return plan.build();
+  }
+
+  private Optional<String> planTimeout(Cluster status) {
+    List<String> first = serversFirst(status);
+    String restarts =
+        first.isEmpty()
+            ? ""
+            : ". First restart the ZooKeeper server of %s, one at a time, so that all grant it"
+                .formatted(String.join(", ", first));
+    return surveys.values().stream()
+        .flatMap(survey -> survey.sentences("Timeout").stream())
+        .findFirst()
+        .map(change -> "all nodes: " + change + restarts);
+  }
+
+  /** No node may get a session timeout that one of these servers would shorten. */
+  private List<String> serversFirst(Cluster status) {
+    return order(surveys, status).stream().filter(host -> survey(host).serverFirst()).toList();
   }
 
   /** The engine's gateway as it is now; empty if no node answers. */
@@ -251,6 +270,11 @@ public final class Rollout {
    */
   public void carryOut(UnaryOperator<String> asking) throws InterruptedException {
     Map<String, Secret> secrets = gather(asking);
+    if (surveys.values().stream().anyMatch(Survey::serverFirst)) {
+      for (String host : serversFirst(statusIfAny())) {
+        var _ = restartServer(target(host), "--server-only --restart-zookeeper");
+      }
+    }
     Map<String, Survey> left = new LinkedHashMap<>(surveys);
     // The leaders may change meanwhile, so each host is chosen only when its turn comes.
     while (!left.values().stream().allMatch(Survey::done)) {
@@ -360,15 +384,19 @@ public final class Rollout {
       }
     }
     if (due.serverDue()) {
-      var _ = await(target.id(), () -> Rules.serverRestart(target.id(), servers()));
-      tell.accept("restarting the ZooKeeper server");
-      due = target.install("--restart-zookeeper", _ -> {});
+      due = restartServer(target, "--restart-zookeeper");
     }
     if (due.daemonDue()) {
       release(target);
       tell.accept("restarting the daemon");
       var _ = target.install("--restart", _ -> {});
     }
+  }
+
+  private Survey restartServer(Target target, String options) throws InterruptedException {
+    var _ = await(target.id(), () -> Rules.serverRestart(target.id(), servers()));
+    about(target).accept("restarting the ZooKeeper server");
+    return target.install(options, _ -> {});
   }
 
   /** Whether the running daemon knows fewer servers than the cluster has. */

@@ -59,11 +59,11 @@ class EnsembleScriptTest {
         "-c",
         """
         set -Eeuo pipefail
-        FORCE=false RESTART_ZOOKEEPER=false
+        FORCE=false RESTART_ZOOKEEPER=false SERVER_ONLY=false
         . %1$s/host.sh
         . %1$s/ensemble.sh
-        ZOO_CFG=%1$s/zoo.cfg
-        understudy() { cat %1$s/findings; return 3; }
+        ZOO_CFG=%1$s/zoo.cfg INSTALLED=%1$s/host.json CODES=true
+        understudy() { [ -z "${6:-}" ] || cp "$6" %1$s/asked; cat %1$s/findings; return 3; }
         %2$s
         %3$s
         """
@@ -101,18 +101,66 @@ class EnsembleScriptTest {
     assertThat(mayRestart("")).isEqualTo("no\n");
   }
 
-  @Test
-  void noHostChangesTheSessionTimeoutByItself() throws IOException {
-    Path next = folder.resolve("files" + folder + "/zoo.cfg");
-    Files.createDirectories(next.getParent());
-    Files.writeString(next, SERVERS);
-    assertThat(bash("", "check_session_timeout")).isEqualTo(new Tool.Ended(0, ""));
+  /** The node alpha has 6 s, and its bundle has that many milliseconds. */
+  private void bundleWithTimeout(int millis, String servers) throws IOException {
+    String manifest = "{\n  \"host\" : \"alpha\",\n    \"session-timeout-millis\" : %d,\n}\n";
+    Files.writeString(folder.resolve("host.json"), manifest.replace("%d", "6000"));
+    Path next = Files.createDirectories(folder.resolve("files" + folder));
+    Files.writeString(next.resolve("host.json"), manifest.replace("%d", "" + millis));
+    Files.writeString(next.resolve("zoo.cfg"), servers);
+    Path units = Files.createDirectories(folder.resolve("files/etc/systemd/system"));
+    Files.writeString(units.resolve("understudyd.service"), "");
+  }
 
-    Files.writeString(next, SERVERS.replace("6000", "8000"));
-    Tool.Ended refused = bash("", "check_session_timeout");
+  private void allServeAndOneRefuses(String host) throws IOException {
+    doctorFinds(
+        finding("alpha", "Healthy"),
+        finding("beta", "Healthy"),
+        finding("gamma", "Healthy"),
+        finding(host, "SessionTimeoutOther"));
+  }
+
+  private Tool.Ended checkTimeout(String options) {
+    return bash(options, "check_session_timeout");
+  }
+
+  @Test
+  void anUnchangedSessionTimeoutNeedsNoServer() throws IOException {
+    bundleWithTimeout(6_000, SERVERS);
+    doctorFinds();
+    assertThat(checkTimeout("")).isEqualTo(new Tool.Ended(0, ""));
+  }
+
+  @Test
+  void aNodeGetsASessionTimeoutOnlyWhenAllServersGrantIt() throws IOException {
+    bundleWithTimeout(30_000, SERVERS);
+    allServeAndOneRefuses("gamma");
+    Tool.Ended refused = checkTimeout("");
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.output())
-        .contains("the session timeout from 6000 to 8000 ms", "systemctl stop understudyd");
-    assertThat(bash("FORCE=true", "check_session_timeout").status()).isZero();
+        .contains("from 6000 to 30000 ms", "yet on gamma", "session-timeout: 6000ms");
+    assertThat(folder.resolve("asked")).content().contains("-millis\" : 30000,");
+    assertThat(checkTimeout("FORCE=true").status()).isZero();
+
+    doctorFinds(finding("alpha", "Healthy"), finding("beta", "Healthy"));
+    assertThat(checkTimeout("").output()).contains("not all ZooKeeper servers are known to serve");
+    assertThat(checkTimeout("CHECK=true").status()).isEqualTo(1);
+
+    doctorFinds(
+        finding("alpha", "Healthy"), finding("beta", "Healthy"), finding("gamma", "Healthy"));
+    assertThat(checkTimeout("")).isEqualTo(new Tool.Ended(0, ""));
+  }
+
+  @Test
+  void aServerThatWouldNotGrantItComesFirstUnlessTheVotersChange() throws IOException {
+    bundleWithTimeout(30_000, SERVERS);
+    allServeAndOneRefuses("alpha");
+    Tool.Ended checked = checkTimeout("CHECK=true");
+    assertThat(checked.status()).isZero();
+    assertThat(checked.output()).contains("@Timeout\t", "@ServerFirst\t");
+    assertThat(checkTimeout("SERVER_ONLY=true").status()).isZero();
+
+    bundleWithTimeout(30_000, SERVERS + "server.4=10.77.0.4:2888:3888\n");
+    assertThat(checkTimeout("SERVER_ONLY=true").output()).contains("the list of voters stays");
   }
 }
