@@ -171,10 +171,19 @@ final class FirstDayStory {
             FirstDayUpgrade::byHand),
         step(
             name + "apply",
-            "apply upgrades all hosts while a client trades",
-            FirstDayUpgrade::apply),
+            "apply upgrades all hosts while a client trades, and keeps the file's session timeout",
+            FirstDayUpgrade::withTimeoutInFile),
         step(name + "state", "the engine has lost nothing", UpgradedEngine::expectWhole),
-        step(name + "crash", "it survives a power cut of the leader", UpgradedEngine::crash));
+        step(name + "crash", "it survives a power cut of the leader", UpgradedEngine::crash),
+        step(name + "back", "the manual's rollback, while it trades", FirstDayUpgrade::back),
+        step(
+            name + "default",
+            "without a timeout in the file, the upgrade moves the default",
+            FirstDayUpgrade::withDefaultTimeout),
+        step(
+            name + "timeout",
+            "one apply restores the former timeout, for one switchover",
+            FirstDayUpgrade::formerTimeout));
   }
 
   /** These do not depend on where the packages came from, so one variant has them. */

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 /** The user of the first day has installed the last release, and gets this version. */
 final class FirstDayUpgrade {
   private static final String JAVA = "/opt/understudy/runtime/release";
+  private static final String ADVICE = "costs a login and every connection";
 
   private FirstDayUpgrade() {}
 
@@ -42,7 +43,109 @@ final class FirstDayUpgrade {
         .formatted(node.says("cat", JAVA).equals(java) ? "the same" : "another");
   }
 
-  static String apply(FirstDay day) {
+  static String withTimeoutInFile(FirstDay day) {
+    keepFormerFolder(day);
+    writeFormerTimeout(day);
+    String done = apply(day, ADVICE);
+    expectTimeout(day, "6s");
+    return done;
+  }
+
+  static String withDefaultTimeout(FirstDay day) {
+    String done = apply(day, "from 6000 to 30000 ms. First restart the ZooKeeper server");
+    expectTimeout(day, "30s");
+    return done;
+  }
+
+  /** That is also the first step of a rollback. */
+  static String formerTimeout(FirstDay day) {
+    var _ = day.settled();
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+    writeFormerTimeout(day);
+    expectShown(day.types(FirstDayUse.APPLY), ADVICE);
+    expectTimeout(day, "6s");
+    expectOneSwitchover(day, logins, logouts);
+    return UpgradedEngine.expectWhole(day);
+  }
+
+  static String back(FirstDay day) {
+    HostsWorld world = day.scene().world();
+    DebianHost leader = day.settled();
+    int logins = day.scene().logins();
+    int logouts = day.scene().logouts();
+    var _ = day.types("mv %s ~/newer && mv ~/former %1$s".formatted(FirstDay.FOLDER));
+    downgrade(day, world.other(leader), "--restart");
+    downgrade(day, world.host("witness"), "--restart-zookeeper");
+    var _ = day.settled();
+    var _ = day.types("understudy failover --reason rollback");
+    downgrade(day, leader, "--restart");
+    expectTimeout(day, "6s");
+    expectOneSwitchover(day, logins, logouts);
+    return UpgradedEngine.expectWhole(day);
+  }
+
+  private static void downgrade(FirstDay day, DebianHost host, String restart) {
+    HostsWorld world = day.scene().world();
+    var _ = world.plumbing("offer_packages", host.id(), "old", world.formerPackages().toString());
+    String command = "apt-get install -y --allow-downgrades /home/" + FirstDay.USER + "/old/*.deb";
+    Finished downgraded = host.run(FirstDay.LIMIT, "sh", "-c", command);
+    if (downgraded.exitCode() != 0) {
+      throw new LabException("The packages did not go back: " + downgraded.output());
+    }
+    var _ = day.byHand(day.first(), host, "--force", restart);
+  }
+
+  /**
+   * The copy for the rollback. It loses the timings of a single machine, so that its servers grant
+   * nothing but 6 s, like those of a cluster that began with three hosts.
+   */
+  private static void keepFormerFolder(FirstDay day) {
+    var _ =
+        day.types(
+            ("(cp -a %s ~/former && cd ~/former && sed -i '/^timings:/d; /session-timeout/d'"
+                    + " cluster.yaml && understudy cluster render --out bundles)")
+                .formatted(FirstDay.FOLDER));
+  }
+
+  private static void writeFormerTimeout(FirstDay day) {
+    var _ =
+        day.types(
+            ("(cd %s && { grep -q '^timings:' cluster.yaml || echo timings: >>cluster.yaml; }"
+                    + " && sed -i '/^timings:/a\\  session-timeout: 6s' cluster.yaml)")
+                .formatted(FirstDay.FOLDER));
+  }
+
+  /** By the last start in each daemon's log, and by each doctor's own session. */
+  private static void expectTimeout(FirstDay day, String timeout) {
+    HostsWorld world = day.scene().world();
+    var _ = day.settled();
+    for (DebianHost node : world.nodes()) {
+      String logged =
+          node.shell("journalctl -u understudyd | grep -o 'session-timeout=[0-9]*s' | tail -n 1");
+      expectShown(logged, "=" + timeout);
+    }
+    day.expectHealth(world.hosts());
+  }
+
+  private static void expectOneSwitchover(FirstDay day, int loginsBefore, int logoutsBefore) {
+    int logins = day.scene().logins() - loginsBefore;
+    int logouts = day.scene().logouts() - logoutsBefore;
+    if (logins != 1 || logouts != 1) {
+      throw new LabException(
+          "Expected one planned switchover; the broker saw %d logouts and %d logins"
+              .formatted(logouts, logins));
+    }
+  }
+
+  private static void expectShown(String shown, String words) {
+    if (!shown.replaceAll("\\s+", " ").contains(words)) {
+      throw new LabException("Expected the words \"%s\" in: %s".formatted(words, shown));
+    }
+  }
+
+  /** The second run is that of the new command line, and has to show those words. */
+  private static String apply(FirstDay day, String words) {
     HostsWorld world = day.scene().world();
     var _ = world.plumbing("offer_packages", day.first().id(), "new");
     String java = day.first().says("cat", JAVA);
@@ -60,6 +163,7 @@ final class FirstDayUpgrade {
         throw new LabException("The upgrade failed: " + first.output());
       }
       String second = day.types(FirstDayUse.APPLY);
+      expectShown(second, words);
       if (!copied && !second.contains("the authority with all its keys")) {
         throw new LabException("The plan does not say what is copied: " + second);
       }
