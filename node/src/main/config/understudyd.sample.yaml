@@ -33,7 +33,9 @@ supervision: systemd
 # ZooKeeper.
 coordination:
   connect: "10.77.0.1:2281,10.77.0.2:2281,10.77.0.3:2281"  # required
-  session-timeout: 6s               # T, 2s to 60s; must be what the servers grant
+  # T, 2s to 60s. Write 30s once all servers grant it, and leave out the values that follow from
+  # it: a stall of T/2 costs a login.
+  session-timeout: 6s
   start-timeout: 15s                # by default T + 9s, within 15s to 50s
   # true: the cluster has this node and one server, and nothing else. The node then keeps an
   # established session while ZooKeeper does not answer.
@@ -351,7 +353,7 @@ gateways:
       # the self-fence lead (a quarter of the session timeout) less 100ms.
       fence-timeout: 1400ms
       # From SIGTERM to SIGKILL. At most half of fence-timeout and of logout-timeout. Values: 50ms
-      # to 30s. Default: a third of the self-fence lead, at most 2500ms.
+      # to 30s. Default: a third of the self-fence lead, at most 2500ms and its maximum.
       kill-grace: 500ms
       # How often the gateway is checked. Values: 100ms to 1m.
       probe-interval: 1s

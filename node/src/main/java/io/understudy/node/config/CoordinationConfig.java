@@ -23,6 +23,10 @@ public record CoordinationConfig(
     boolean alone,
     ImmutableMap<String, String> hosts,
     Optional<TlsFiles> tls) {
+  /**
+   * Only for a file that was written by hand; a bundle always has the key. The servers and the
+   * lease's keys of such a file may allow no more: by default, ZooKeeper grants 20 ticks at most.
+   */
   public static final Duration SESSION_TIMEOUT_DEFAULT = Duration.ofSeconds(6);
 
   /**

@@ -19,7 +19,5 @@ final class ClusterFileLeaseTest {
           .as(sessionTimeout.toString())
           .isEqualTo(Timings.selfFenceLead(sessionTimeout));
     }
-    assertThat(CoordinationConfig.SESSION_TIMEOUT_DEFAULT)
-        .isEqualTo(Timings.DEFAULT.sessionTimeout());
   }
 }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verbs that make and check a cluster file. */
 final class ClusterVerbTest {
@@ -69,6 +71,37 @@ final class ClusterVerbTest {
     assertThat(cluster.operators()).containsOnlyKeys("anna");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "client-portal, totp, 30",
+    "external, totp, 30",
+    "ib-gateway, push, 60",
+    "external, push, 60",
+    "client-portal, operator, 60"
+  })
+  void aLoginThatNeedsAPersonGetsALongerSessionTimeout(String driver, String factor, int seconds)
+      throws Exception {
+    Harness.Run run =
+        init(
+            "--single=alpha", "--operator=anna", "--driver=" + driver, "--second-factor=" + factor);
+
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(ClusterFile.load(file).sessionTimeout()).hasSeconds(seconds);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, true", "20, false"})
+  void aShortSessionTimeoutIsKeptWithAdvice(int seconds, boolean advised) throws Exception {
+    assertThat(init("--single=alpha", "--operator=anna").exitCode()).isZero();
+    Files.writeString(
+        file, Files.readString(file) + "timings: {session-timeout: " + seconds + "s}\n");
+
+    ClusterFile cluster = ClusterFile.load(file);
+
+    assertThat(cluster.sessionTimeout()).hasSeconds(seconds);
+    assertThat(cluster.warnings().toString().contains("costs a login")).isEqualTo(advised);
+  }
+
   @Test
   void oneMachineGrowsToThree() throws Exception {
     Harness.Run run = init("--single=alpha", "--operator=anna");
@@ -90,7 +123,7 @@ final class ClusterVerbTest {
             tuple("beta", HostRole.STANDBY, "10.77.0.2"),
             tuple("gamma", HostRole.WITNESS, "10.77.0.3"));
 
-    assertThat(ClusterFile.load(file).sessionTimeout()).hasSeconds(6);
+    assertThat(ClusterFile.load(file).sessionTimeout()).hasSeconds(30);
 
     Harness.Run again = grow("--standby=delta=198.51.100.4", "--witness=eps=198.51.100.5");
     assertThat(again.exitCode()).isEqualTo(1);

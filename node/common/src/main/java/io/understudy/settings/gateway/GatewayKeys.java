@@ -559,8 +559,11 @@ public final class GatewayKeys {
               WITHIN_LEAD,
               "From SIGTERM to SIGKILL. At most half of fence-timeout and of logout-timeout.")
           .byDefault(
-              "a third of the self-fence lead, at most 2500ms",
-              values -> Comparators.min(values.selfFenceLead().dividedBy(3), ofMillis(2500)))
+              "a third of the self-fence lead, at most 2500ms and its maximum",
+              values ->
+                  Comparators.min(
+                      Comparators.min(values.selfFenceLead().dividedBy(3), ofMillis(2500)),
+                      GatewayRules.killGraceMax(values)))
           .shown("500ms");
   public static final Key<Duration> PROBE_INTERVAL =
       key(

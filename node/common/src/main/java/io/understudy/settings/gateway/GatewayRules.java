@@ -38,6 +38,10 @@ final class GatewayRules {
     return values.selfFenceLead().minus(RELAY_SHUT_MAX);
   }
 
+  static Duration killGraceMax(GatewayValues values) {
+    return Comparators.min(values.get(FENCE_TIMEOUT), values.get(LOGOUT_TIMEOUT)).dividedBy(2);
+  }
+
   /** How long a login may have to wait for its second factor. */
   static Duration secondFactorWait(GatewayValues values) {
     return switch (values.find(SECOND_FACTOR).orElse(SecondFactor.NONE)) {
@@ -64,7 +68,7 @@ final class GatewayRules {
       atMost(
           gateway,
           KILL_GRACE,
-          Comparators.min(values.get(FENCE_TIMEOUT), values.get(LOGOUT_TIMEOUT)).dividedBy(2),
+          killGraceMax(values),
           "at most half of fence-timeout and of logout-timeout");
     }
   }

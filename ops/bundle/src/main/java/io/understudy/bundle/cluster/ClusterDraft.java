@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.ConfigException;
 import io.understudy.settings.Document;
 import io.understudy.settings.Format;
-import io.understudy.settings.gateway.Driver;
 import java.util.Optional;
 
 /**
@@ -110,16 +109,14 @@ public record ClusterDraft(
 
             """
                 .formatted(name, subnet));
-    boolean single = standbys.isEmpty() && witnesses.isEmpty();
-    boolean external = gateways.stream().anyMatch(gateway -> gateway.driver() == Driver.EXTERNAL);
-    text.append(single || external ? "timings:\n" : "");
-    if (external) {
+    if (gateways.stream().anyMatch(GatewayDraft::attended)) {
       text.append(
-          "  session-timeout: 12s          # leaves your gateway 3 s to stop before the lease ends\n");
-    }
-    if (single) {
-      text.append(
-          "  session-timeout-alone: 30s    # keeps the login while ZooKeeper restarts, as when the cluster grows\n");
+          """
+          timings:
+            session-timeout: %ds  # each login needs a person, so the leader outlasts a longer silence
+
+          """
+              .formatted(Timings.SESSION_TIMEOUT_ATTENDED.toSeconds()));
     }
     text.append("hosts:\n");
     int next = 1;

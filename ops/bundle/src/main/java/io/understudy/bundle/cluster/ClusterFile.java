@@ -3,6 +3,7 @@ package io.understudy.bundle.cluster;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.settings.ConfigException;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A cluster as its file describes it, checked: names and addresses are unique and within the
@@ -44,7 +44,8 @@ public record ClusterFile(
 
   /** What is allowed but may not work on the nodes, one sentence each. */
   public ImmutableList<String> warnings() {
-    return Stream.concat(
+    return Streams.concat(
+            timings.warning(voters().size()).stream(),
             GatewayWarnings.ofCount(gateways.size()).stream(),
             gateways.values().stream()
                 .flatMap(gateway -> GatewayWarnings.of(gateway, nodes().size()).stream()))

@@ -62,6 +62,13 @@ public record GatewayDraft(
         Optional.empty());
   }
 
+  /** Whether each login needs a person. */
+  boolean attended() {
+    return driver != Driver.WEB_API
+        && secondFactor != SecondFactor.TOTP
+        && secondFactor != SecondFactor.NONE;
+  }
+
   /** Its section of the file. */
   String text() {
     StringBuilder text = new StringBuilder();
@@ -89,9 +96,7 @@ public record GatewayDraft(
     }
     restartTime.ifPresent(time -> keys.add("restart-time: \"%s\"".formatted(time)));
     programKeys.forEach((key, value) -> keys.add(key + ": " + value));
-    if (driver == Driver.EXTERNAL
-        && secondFactor != SecondFactor.TOTP
-        && secondFactor != SecondFactor.NONE) {
+    if (driver == Driver.EXTERNAL && attended()) {
       keys.add("unattended: false  # each login needs a tap or a typed code");
     }
     if (!keys.isEmpty()) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.bundle.authority.Identity;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Ports;
+import io.understudy.bundle.cluster.Timings;
 import java.time.Duration;
 import java.util.Comparator;
 
@@ -46,7 +47,7 @@ final class ZooKeeperConf {
         tickTime=%1$d
         initLimit=%2$d
         syncLimit=%3$d
-        # A client is granted a session timeout within these milliseconds, whatever it asks for.
+        # Every session timeout that a node may ask for, in milliseconds, so that nodes can differ.
         minSessionTimeout=%4$d
         maxSessionTimeout=%5$d
         """
@@ -54,8 +55,8 @@ final class ZooKeeperConf {
                 tick.toMillis(),
                 ticks(INIT_SPAN, tick),
                 ticks(syncSpan(session), tick),
-                session.toMillis(),
-                place.cluster().timings().sessionTimeoutAlone().toMillis())
+                Timings.SESSION_TIMEOUT_MIN.toMillis(),
+                Timings.SESSION_TIMEOUT_MAX.toMillis())
         + """
 
         # No clientPort: it would accept connections without TLS.

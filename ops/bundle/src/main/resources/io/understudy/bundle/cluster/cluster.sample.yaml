@@ -45,8 +45,8 @@ ports:
   election: 3888                    # ZooKeeper: other servers
 
 timings:
-  session-timeout: 6s               # 2s to 60s, in whole ticks: how soon a dead leader is replaced
-  # session-timeout-alone: 30s      # in place of a shorter one while the cluster has one voter
+  session-timeout: 30s              # 2s to 60s, in whole ticks: how soon a lost host is replaced
+  # session-timeout-alone: 60s      # in place of a shorter one while the cluster has one voter
   tick: 500ms                       # of ZooKeeper, 100ms to 500ms
 
 # How the daemons log.
@@ -315,7 +315,7 @@ gateways:
       # the self-fence lead (a quarter of the session timeout) less 100ms.
       # fence-timeout: 1400ms
       # From SIGTERM to SIGKILL. At most half of fence-timeout and of logout-timeout. Values: 50ms
-      # to 30s. Default: a third of the self-fence lead, at most 2500ms.
+      # to 30s. Default: a third of the self-fence lead, at most 2500ms and its maximum.
       # kill-grace: 500ms
       # How often the gateway is checked. Values: 100ms to 1m.
       probe-interval: 1s

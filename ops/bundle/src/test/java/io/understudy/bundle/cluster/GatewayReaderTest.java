@@ -29,6 +29,17 @@ final class GatewayReaderTest {
         .replace(" (line 1)", "");
   }
 
+  @Test
+  void aFenceTimeoutThatWasWrittenForAShortLeaseNeedsNoKillGrace() throws ConfigException {
+    Gateway gateway =
+        Gateways.cluster("live", TOTP + "timings: {fence-timeout: 1s}")
+            .gateways()
+            .values()
+            .asList()
+            .getFirst();
+    assertThat(gateway.values().get(GatewayKeys.KILL_GRACE)).hasMillis(500);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -37,8 +48,8 @@ final class GatewayReaderTest {
           relay: {listen: "10.77.0.1:4001"}    | relay.listen: is derived by render (set relay-port of the gateway instead)
           client-portal: {listen-port: 5001}   | client-portal.listen-port: is derived by render (set program-port of the gateway instead)
           password-file: /etc/hunter2          | password-file: does not belong in this file, which holds no secrets (remove it; apply asks for it on the nodes)
-          timings: {fence-timeout: 1500ms}     | timings.fence-timeout: 1500ms (expected: at most a quarter of the cluster's session timeout less 100ms to shut the relay, 1400ms)
-          timings: {logout-timeout: 600ms}     | timings.kill-grace: 500ms (expected: at most half of fence-timeout and of logout-timeout, 300ms)
+          timings: {fence-timeout: 7500ms}     | timings.fence-timeout: 7500ms (expected: at most a quarter of the cluster's session timeout less 100ms to shut the relay, 7400ms)
+          timings: {kill-grace: 3s}            | timings.kill-grace: 3s (expected: at most half of fence-timeout and of logout-timeout, 2500ms)
           client-portal: {page-timeout: 1m}    | timings.login-timeout: 90s (expected: at least client-portal.page-timeout + pre-submit-delay + the wait for the second factor, 95s)
           login-budget: {failures-max: 6}      | login-budget.failures-max: 6 (expected: 1 to 5)
           client-portal: {java: java}          | client-portal.java: java (expected: an absolute path on the nodes, without spaces or quotes)

@@ -38,12 +38,12 @@ class ComposeFileTest {
     assertThat(on(Clusters.ALPHA).get("node"))
         .containsEntry("mem_limit", "2048m")
         .containsEntry("pids_limit", 1280)
-        .containsEntry("stop_grace_period", "27s")
+        .containsEntry("stop_grace_period", "57s")
         .containsEntry("network_mode", "host");
     assertThat(
             Rendered.file(
                 Rendered.bundle(Clusters.ALPHA), "/etc/systemd/system/understudyd.service"))
-        .contains("MemoryMax=2048M\n", "TasksMax=1280\n", "TimeoutStopSec=16500ms\n");
+        .contains("MemoryMax=2048M\n", "TasksMax=1280\n", "TimeoutStopSec=22500ms\n");
   }
 
   @Test

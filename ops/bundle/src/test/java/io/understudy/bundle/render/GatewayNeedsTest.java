@@ -41,11 +41,11 @@ final class GatewayNeedsTest {
 
   @Test
   void systemdWaitsForALongLogout() {
-    assertThat(NodeUnit.stop(Clusters.MAIN)).isEqualTo(Duration.ofMillis(16_500));
+    assertThat(NodeUnit.stop(Clusters.MAIN)).isEqualTo(Duration.ofMillis(22_500));
     assertThat(
             NodeUnit.stop(
                 Clusters.withGateway("second-factor: totp, timings: {logout-timeout: 1m}")))
-        .isEqualTo(Duration.ofMillis(66_500));
+        .isEqualTo(Duration.ofMillis(72_500));
   }
 
   @Test

@@ -149,7 +149,7 @@ class SystemdUnitsTest {
 
   @Test
   void theWatchdogBitesWithinHalfOfTheSessionTimeout() {
-    assertThat(node(Timings.DEFAULT)).contains("WatchdogSec=3s\n");
+    assertThat(node(Timings.DEFAULT)).contains("WatchdogSec=15s\n");
     assertThat(node(new Timings(Duration.ofSeconds(15), Duration.ofMillis(500))))
         .contains("WatchdogSec=7500ms\n");
   }
@@ -157,7 +157,7 @@ class SystemdUnitsTest {
   /** No watchdog runs then. */
   @Test
   void aDaemonThatFreezesBeforeItIsReadyOrWhileItStopsIsKilledAllTheSame() {
-    assertThat(node(Timings.DEFAULT)).contains("TimeoutStartSec=60s\n", "TimeoutStopSec=16500ms\n");
+    assertThat(node(Timings.DEFAULT)).contains("TimeoutStartSec=60s\n", "TimeoutStopSec=22500ms\n");
   }
 
   @Test

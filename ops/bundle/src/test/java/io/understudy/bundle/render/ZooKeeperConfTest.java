@@ -68,20 +68,17 @@ class ZooKeeperConfTest {
         .contains(
             "\ntickTime=500\n",
             "\ninitLimit=10\n",
-            "\nsyncLimit=3\n",
-            "\nlearner.closeSocketAsync=true\n")
-        .contains("\nminSessionTimeout=6000\n", "\nmaxSessionTimeout=6000\n");
+            "\nsyncLimit=4\n",
+            "\nlearner.closeSocketAsync=true\n");
     assertThat(config(new Timings(Duration.ofSeconds(2), Duration.ofMillis(200))))
-        .contains("\ninitLimit=25\n", "\nsyncLimit=3\n", "\nmaxSessionTimeout=2000\n");
+        .contains("\ninitLimit=25\n", "\nsyncLimit=3\n");
   }
 
   @Test
-  void allServersGrantTheTimeoutThatTheFirstNodeHadAlone() {
-    Timings grown =
-        new Timings(Duration.ofSeconds(6), Duration.ofMillis(500), Duration.ofSeconds(20));
-    assertThat(config(grown))
-        .contains("\nsyncLimit=3\n", "\nminSessionTimeout=6000\n", "\nmaxSessionTimeout=20000\n");
-    assertThat(Clusters.with(grown).sessionTimeout()).isEqualTo(Duration.ofSeconds(6));
+  void theServersGrantEveryTimeoutAndNeedNoRestartForAnotherOne() {
+    assertThat(config(new Timings(Duration.ofSeconds(60), Duration.ofMillis(500))))
+        .contains("\nminSessionTimeout=2000\n", "\nmaxSessionTimeout=60000\n")
+        .isEqualTo(config(Timings.DEFAULT));
   }
 
   @Test
@@ -158,7 +155,7 @@ class ZooKeeperConfTest {
         .containsExactlyInAnyOrder("leader", "follower", "follower");
     Tls stranger = new Tls(Materials.STEADY.coordinationTrust(), Optional.empty());
     assertThat(stranger.ask(loopback(Clusters.ALPHA), port, "srvr")).isEmpty();
-    assertThat(negotiatedTimeout(port)).isEqualTo(6_000);
+    assertThat(negotiatedTimeout(port)).isEqualTo(30_000);
     int election = cluster.ports().election();
     assertThat(node.protocolAt(loopback(Clusters.ALPHA), port)).isEqualTo("TLSv1.3");
     assertThat(node.protocolAt(loopback(Clusters.ALPHA), election)).isEqualTo("TLSv1.3");

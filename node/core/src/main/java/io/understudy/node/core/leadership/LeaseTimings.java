@@ -87,8 +87,8 @@ public record LeaseTimings(
    * end. Below T = 6 s, h is 500 ms or T/6, whichever is shorter, because only renewals {@link
    * Lease#SPACING_MIN} apart count.
    *
-   * <p>With T = 6 s, a healthy lease always has between 4.4 s and 4.9 s left. Self-fencing begins
-   * 2.9 s to 3.4 s after the servers fall silent, and ends 0.6 s before the ensemble may give the
+   * <p>With T = 30 s, a healthy lease always has between 22 s and 24.5 s left. Self-fencing begins
+   * 14.5 s to 17 s after the servers fall silent, and ends 3 s before the ensemble may give the
    * leadership away.
    */
   public static LeaseTimings of(Duration sessionTimeout) {

@@ -233,7 +233,7 @@ final class FaultTest {
         new Fault(
             "the cluster grows, and its first server still runs alone",
             machine -> {
-              machine.servers.put("alpha", Answer.known(new ServerReport("standalone", 6000)));
+              machine.servers.put("alpha", Answer.known(new ServerReport("standalone", 30_000)));
               machine.servers.put("beta", Answer.known(new ServerReport("", 0)));
               machine.servers.put("gamma", Answer.known(new ServerReport("", 0)));
             },
@@ -243,7 +243,7 @@ final class FaultTest {
         new Fault(
             "a leader may have its quorum with a server that does not answer",
             machine -> {
-              machine.servers.put("alpha", Answer.known(new ServerReport("leader", 6000)));
+              machine.servers.put("alpha", Answer.known(new ServerReport("leader", 30_000)));
               machine.servers.put("beta", Answer.known(new ServerReport("", 0)));
               machine.servers.remove("gamma");
             },
@@ -253,7 +253,7 @@ final class FaultTest {
         new Fault(
             "two servers lead",
             machine ->
-                machine.servers.put("beta", Answer.known(new ServerReport("standalone", 6000))),
+                machine.servers.put("beta", Answer.known(new ServerReport("standalone", 30_000))),
             Symptom.COORDINATION_LEADERS),
         new Fault(
             "a server grants another timeout",

@@ -99,7 +99,7 @@ final class Healthy {
       machine.servers.put(
           server.host(),
           Answer.known(
-              new ServerReport(server.host().equals("gamma") ? "leader" : "follower", 6000)));
+              new ServerReport(server.host().equals("gamma") ? "leader" : "follower", 30_000)));
     }
     StringBuilder sockets = new StringBuilder();
     manifest
