@@ -35,7 +35,7 @@ import java.util.function.ToIntFunction;
  * <p>Guarded by the broker's lock.
  */
 final class LoginService {
-  private static final Duration PUSH_TIME = Duration.ofMinutes(2);
+  private static final Duration PUSH_TIME = Duration.ofMinutes(3);
   private static final Duration SLOW = Duration.ofSeconds(1);
   private static final int ATTEMPTS_MAX = 1_000;
 
@@ -354,7 +354,9 @@ final class LoginService {
         attempt.user().failed(clock.instant());
       }
       noteRefusal(attempt.user().name(), visitor.source(), "push-missed", counted);
-      return state("challenge", attempt);
+      return faults.takeVariant(PageVariant.PUSH_ENDS_IN_FAILURE, visitor.source()).isPresent()
+          ? error("Login failed")
+          : state("challenge", attempt);
     }
     return state("push", attempt);
   }

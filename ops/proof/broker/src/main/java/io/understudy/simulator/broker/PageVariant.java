@@ -63,6 +63,8 @@ enum PageVariant {
   PUSH(SecondFactor.Kind.PUSH),
   /** The challenge form shows beside a push that is still good. */
   PUSH_WITH_CHALLENGE(SecondFactor.Kind.PUSH),
+  /** A push that expires is followed by "Login failed", and not by the challenge form. */
+  PUSH_ENDS_IN_FAILURE(SecondFactor.Kind.PUSH),
   SMS(SecondFactor.Kind.SMS),
   DEVICE_CHOOSER(SecondFactor.Kind.DEVICE_CHOOSER),
   /** The list of devices stays visible after the choice. */

@@ -109,6 +109,11 @@ final class LoginSteps {
   private void tell(JsonNode answer) throws InterruptedException {
     switch (answer.path("outcome").asText(answer.path("state").asText())) {
       case "cancelled" -> {}
+      case "challenge" -> {
+        if (scenario.is(Setting.PUSH_EXPIRY, "dialog")) {
+          dialogs.tell("Login failed", "The login failed.");
+        }
+      }
       case "locked" -> dialogs.tooManyAttempts(answer.path("seconds").asLong());
       case "bad-credentials", "spurious" ->
           dialogs.gateway(

@@ -40,6 +40,8 @@ final class Scenario {
     SECOND_FACTOR_PAGE("dialog"),
     /** {@code yes}: the list of devices comes after a click on the link of the push page. */
     PUSH_PAGE_FIRST("no"),
+    /** {@code form} or {@code dialog}: what follows a push that has expired. */
+    PUSH_EXPIRY("form"),
     /** {@code refused}: a device other than the first one cannot be chosen. */
     DEVICE_CHANGE("allowed"),
     /** {@code dialog} or {@code text}: where a refused code is reported. */

@@ -314,6 +314,7 @@ final class LoginTest {
     world.control("POST", "users/" + USER, "{\"secondFactor\": {\"kind\": \"push\"}}");
     String loginId = gateway.submitCredentials(PASSWORD).path("loginId").asText();
     var poll = Map.of("ACTION", "POLL", "loginId", loginId);
+    world.pass(Duration.ofSeconds(170));
     assertThat(gateway.authenticator(poll).path("state").asText()).isEqualTo("push");
 
     world.control("POST", "push/" + USER + "/approve", "");
