@@ -134,6 +134,18 @@ class MakeWayRulesTest {
   }
 
   @Test
+  void duringMaintenanceALeaderThatFindsIbkrAwayStaysWhateverTheStandbyFinds()
+      throws DriverException {
+    ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
+    node = OneNode.begunInMaintenance(ensemble);
+    node.serves();
+    var _ = standby(true);
+    losesIbkr(Reach.AWAY);
+
+    assertThat(staysFor(300)).isEqualTo(300);
+  }
+
+  @Test
   void anOutageThatBothNodesSeeMovesNothingAlthoughTheStandbySeesItsEndFirst()
       throws DriverException {
     node.serves();

@@ -96,11 +96,12 @@ public final class ReachRules {
 
   /**
    * A standby that would do better, while this node's probe fails. One that reports nothing, as an
-   * older version does, is worth a try unless IBKR is known to be in trouble.
+   * older version does, is worth a try unless IBKR is known to be in trouble. In a maintenance
+   * window, IBKR's own refusal outweighs a standby's probe, which may ask another of its servers.
    */
   static Optional<NodeId> betterPlaced(CellPass cell) {
     Reach own = cell.ibkrRoute().reach();
-    if (!own.failed()) {
+    if (!own.failed() || (own == Reach.AWAY && cell.maintenance().isPresent())) {
       return Optional.empty();
     }
     boolean worthATry = own == Reach.UNREACHABLE && cell.maintenance().isEmpty();
