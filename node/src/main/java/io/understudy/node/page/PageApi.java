@@ -192,7 +192,8 @@ final class PageApi {
                     new Answer(
                         202, JSON.createObjectNode().put("message", "The code was received"))));
       }
-      return start(order(action, gateway, fields), caller);
+      boolean anyway = field(fields, "anyway", JsonNode::isBoolean, "true or false").asBoolean();
+      return start(order(action, gateway, fields), caller, anyway);
     } catch (WrongField e) {
       return now(error(400, "INVALID_FIELD", String.valueOf(e.getMessage())));
     }
@@ -207,11 +208,16 @@ final class PageApi {
     return commands.merge(caller.name() + " " + action, 1, Integer::sum) <= COMMANDS_A_MINUTE_MAX;
   }
 
-  private CompletableFuture<Answer> start(Order order, ApiCaller caller) {
+  /**
+   * @param anyway leaves a login to the core alone, as the command line does. Without it, a script
+   *     that repeats logins cannot end each pause of an outage, and so spend the day's logins.
+   */
+  private CompletableFuture<Answer> start(Order order, ApiCaller caller, boolean anyway) {
     MutationRequest request = order.mutation();
     boolean login = order.action() == Action.LOGIN && !request.getDryRun();
     Cluster cluster = desk.cluster();
     if (login
+        && !anyway
         && cluster.getGatewaysList().stream()
             .filter(each -> each.getId().equals(request.getGateway()))
             .anyMatch(each -> loggingIn(cluster, each))) {
@@ -309,7 +315,8 @@ final class PageApi {
           case HALT, LOGOUT -> names.addAll(COMMON).add("seconds").build();
           case FAILOVER -> names.addAll(COMMON).add("target").build();
           case ACCEPT -> names.addAll(COMMON).add("ids").build();
-          case UNHALT, LOGIN, UNLOCK -> COMMON;
+          case LOGIN -> names.addAll(COMMON).add("anyway").build();
+          case UNHALT, UNLOCK -> COMMON;
         };
     if (!fields.properties().stream().allMatch(field -> known.contains(field.getKey()))) {
       throw new WrongField("body: has an unknown field (expected: " + known + ")");

@@ -52,7 +52,7 @@ function offers(gateway, shown) {
   }
   const leading = [
     gateway.halted && {path: "unhalt", label: "Unhalt", tone: "go", says: `The trading gate of ${id} may open again.`},
-    !gateway.loginInProgress && {path: "authenticate", label: "Log in", tone: gateway.loggedOut && "go", says: live ? `${id} is logged in on ${live.node} already; logging in again may interrupt it.` : `${id} will be logged in.`},
+    {path: "authenticate", label: "Log in", anyway: true, tone: gateway.loggedOut && "go", says: live ? `${id} is logged in on ${live.node} already; logging in again may interrupt it.` : `${id} will be logged in${gateway.loginInProgress ? ", without the pause after a failed login. A login that is under way goes on" : ""}.`},
     (shown.budget.failures > 0 || "lockedUntil" in shown.budget) && {path: "unlock", label: "Unlock logins", says: `The failed logins of ${id} are forgotten, and logins are tried again, up to nine failures in a day. IBKR locks the username at ten.`},
     shown.cells.length > 1 && {path: "failover", label: "Fail over", name: live && ["the leading node", live.node], says: `The best other node will lead ${id}. Its trading clients are cut off until positions are compared there.`},
     ...differences.map((each) => ({path: "accept", label: "Accept", button: `Accept ${each.instrument}: ${each.actual}, not ${each.expected}`, tone: "wide", ids: [each.id], says: `Trading on ${id} will be allowed although ${each.instrument} in ${each.account} differs: expected ${each.expected}, at the broker ${each.actual}.`})),
@@ -115,7 +115,7 @@ function ask(gateway, plan) {
   const reason = make("input", {id: "reason", required: !plan.reason, placeholder: plan.reason ?? "", maxlength: 500});
   const time = make("select", {id: "seconds"}, ...TIMES.map(([words, value]) => make("option", {value}, words)));
   const name = make("input", {id: "name", required: true, autocapitalize: "none", autocorrect: "off", autocomplete: "off"});
-  const body = {gateway: gateway.id, requestId: crypto.randomUUID(), ids: plan.ids, ...(plan.stops ? {} : {epoch: gateway.epoch, seen: gateway.seen})};
+  const body = {gateway: gateway.id, requestId: crypto.randomUUID(), ids: plan.ids, anyway: plan.anyway, ...(plan.stops ? {} : {epoch: gateway.epoch, seen: gateway.seen})};
   const parts = [
     make("p", {class: "soft"}, "Now: ", ...prose(gateway.message)),
     make("p", {}, ...prose(plan.says)),

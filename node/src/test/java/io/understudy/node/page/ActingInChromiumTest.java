@@ -91,6 +91,7 @@ class ActingInChromiumTest {
 
     unhalts(halts());
     acceptsADifference();
+    logsInDuringAPause();
     typesACode();
     aFormOfAnotherSiteIsRefused();
     oneTapLeadsFromAStandbyToTheLeader(anna);
@@ -168,6 +169,15 @@ class ActingInChromiumTest {
     assertThat(browser.text("ask")).contains("U7654321", "expected 100, at the broker 90");
     browser.driver.findElement(By.id("reason")).sendKeys("sold by hand");
     assertThat(confirms(Command.Reconcile.class).accept()).containsExactly("265598-2c17a7");
+  }
+
+  private void logsInDuringAPause() throws Exception {
+    cluster.cell(A, Phase.LOGGING_IN, 1).reason(A, "IbkrAway", "next login in three hours");
+    loop.publish(cluster.status());
+    sees("the outage").until(() -> browser.text("verdict").contains("IBKR is not accepting"));
+    tap("Log in");
+    browser.driver.findElement(By.id("reason")).sendKeys("awake now");
+    var _ = confirms(Command.Login.class);
   }
 
   private void typesACode() throws Exception {

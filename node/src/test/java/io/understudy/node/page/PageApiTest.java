@@ -144,6 +144,17 @@ class PageApiTest {
   }
 
   @Test
+  void thePagesLoginIsLeftToTheRuleOfTheCommand() throws Exception {
+    String anyway = "{'reason':'awake','anyway':true}";
+    cluster.cell(A, Phase.LOGGING_IN, 1).reason(A, "IbkrAway", "next login in three hours");
+    control.publish(cluster.status());
+    assertThat(post("authenticate", REASON).status()).isEqualTo(409);
+
+    assertThat(post("authenticate", anyway).status()).isEqualTo(202);
+    assertThat(control.submitted()).singleElement().isInstanceOf(Command.Login.class);
+  }
+
+  @Test
   void aLoginThatWaitsForAnOperatorOrIsOldNewsIsNotInProgress() {
     for (ClusterScript each :
         ImmutableList.of(
