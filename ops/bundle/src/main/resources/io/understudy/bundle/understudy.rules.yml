@@ -297,7 +297,7 @@ groups:
           summary: >-
             Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} changed its leader {{ printf "%.0f" $value }} times within an hour
           description: >-
-            Each change costs a login and interrupts trading. The nodes continue to take over from each other; `understudy pause` stops that.
+            Each change costs a login and interrupts trading. If hosts or their lines stall now and then, raise `timings.session-timeout`.
           now: *now
           runbook_url: runbooks/alerts/LeadershipFlapping.md
 

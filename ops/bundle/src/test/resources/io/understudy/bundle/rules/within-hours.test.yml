@@ -87,7 +87,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "Gateway live of cluster main changed its leader 3 times within an hour"
-              description: "Each change costs a login and interrupts trading. The nodes continue to take over from each other; `understudy pause` stops that."
+              description: "Each change costs a login and interrupts trading. If hosts or their lines stall now and then, raise `timings.session-timeout`."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/LeadershipFlapping.md"
       - alertname: LeadershipFlapping
