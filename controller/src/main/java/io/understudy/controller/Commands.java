@@ -55,6 +55,9 @@ final class Commands {
   /** They describe every verb. */
   private static final Set<String> WANT_ALL = Set.of("help", "completion");
 
+  /** No verbs, but what an operator may type who wants orders to stop. */
+  private static final Set<String> MEAN_HALT = Set.of("stop", "kill");
+
   private static final String[] EXIT_CODES = {
     " 0:done; status: every gateway is served",
     " 1:the command, the configuration or a certificate file cannot be used",
@@ -201,7 +204,9 @@ final class Commands {
     CommandLine line = failure.getCommandLine();
     root.environment().tell(String.valueOf(failure.getMessage()));
     String verb = line.getParent() == null ? afterOptions(line.getCommandSpec(), arguments) : "";
-    if (!verb.isEmpty() && ClusterVerb.line(root).getSubcommands().containsKey(verb)) {
+    if (MEAN_HALT.contains(verb)) {
+      line.getErr().println("Nothing was stopped. To stop all orders, run: understudy halt");
+    } else if (!verb.isEmpty() && ClusterVerb.line(root).getSubcommands().containsKey(verb)) {
       line.getErr().println("Did you mean: understudy cluster " + verb + "?");
     } else if (!CommandLine.UnmatchedArgumentException.printSuggestions(failure, line.getErr())) {
       line.getErr().print(line.getHelp().commandList());

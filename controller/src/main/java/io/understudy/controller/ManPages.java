@@ -59,7 +59,7 @@ public final class ManPages {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    line.getSubcommands().values().forEach(this::write);
+    line.getSubcommands().values().stream().distinct().forEach(this::write);
   }
 
   private static String words() {
@@ -79,6 +79,7 @@ public final class ManPages {
     List<CommandLine> others =
         parent == null ? List.copyOf(line.getSubcommands().values()) : List.of(parent);
     return others.stream()
+        .distinct()
         .map(other -> other.getCommandSpec().qualifiedName("-") + "(1)")
         .collect(Collectors.joining(", "));
   }

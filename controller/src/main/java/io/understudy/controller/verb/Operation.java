@@ -93,16 +93,21 @@ public final class Operation {
                 .build());
   }
 
-  /** Shows the state and the plan to the user who confirms it. */
+  /**
+   * Shows the state and the plan to the user who confirms it, and the plan to one who is asked why.
+   */
   private void explain(Cluster cluster, Gateway gateway, Plan plan) {
-    boolean asks = !(plan.caution() instanceof Plan.None);
-    if (!asks || options.yes() || options.dryRun() || !questions.possible()) {
+    if (options.dryRun() || !questions.possible()) {
       return;
     }
-    Cluster shown = cluster.toBuilder().clearGateways().addGateways(gateway).build();
     Canvas notes = root.environment().notes();
-    new TablePrinter(notes, Remedies.in(cluster)).status(shown);
-    notes.text(plan.sentence());
+    if (!(plan.caution() instanceof Plan.None) && !options.yes()) {
+      Cluster shown = cluster.toBuilder().clearGateways().addGateways(gateway).build();
+      new TablePrinter(notes, Remedies.in(cluster)).status(shown);
+      notes.text(plan.sentence());
+    } else if (plan.reasonNeeded() && options.reason().isEmpty()) {
+      notes.text(plan.sentence());
+    }
   }
 
   private String reason(Plan plan) {

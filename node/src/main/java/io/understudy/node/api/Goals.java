@@ -285,8 +285,12 @@ final class Goals {
   }
 
   private static Verdict automation(Facts facts) {
+    String halt =
+        facts.now().directives().tradingHalted()
+            ? ", but trading is still halted: `understudy unhalt` ends that"
+            : "";
     return facts.visible() && !facts.now().directives().paused()
-        ? done(facts, "Automation of " + facts.gateway() + " works again")
+        ? done(facts, "Automation of " + facts.gateway() + " works again" + halt)
         : countermanded(facts);
   }
 

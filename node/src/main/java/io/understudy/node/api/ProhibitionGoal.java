@@ -17,6 +17,7 @@ import io.understudy.node.core.ports.Confirmations;
 import io.understudy.node.core.ports.Confirmations.State;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.NodeStatus;
+import io.understudy.node.status.GatewayCommands;
 import io.understudy.node.status.GatewayView;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.Result;
@@ -216,7 +217,14 @@ final class ProhibitionGoal {
             .anyMatch(there -> there.cell().reason().is(ReasonCode.LOGOUT_DOUBTED));
     return switch (kind) {
       case HALT -> "Trading on " + gateway + " is halted: the gate is shut for orders";
-      case PAUSE -> "Automation of " + gateway + " is paused: no automatic login or takeover";
+      case PAUSE ->
+          "Automation of %s is paused: no automatic login or takeover. %s"
+              .formatted(
+                  gateway,
+                  GatewayView.of(status, gateway).directives().tradingHalted()
+                      ? "Trading stays halted"
+                      : "Orders still pass; %s stops them"
+                          .formatted(GatewayCommands.of(gateway, status).command("halt")));
       case LOGOUT ->
           gateway
               + (doubted ? " is stopped" : " is logged out")

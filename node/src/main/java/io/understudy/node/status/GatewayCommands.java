@@ -10,13 +10,13 @@ import io.understudy.node.loop.NodeStatus;
  * @param named whether they have to name it, because there are others
  */
 @Immutable
-record GatewayCommands(GatewayId gateway, boolean named) {
-  static GatewayCommands of(GatewayId gateway, NodeStatus status) {
+public record GatewayCommands(GatewayId gateway, boolean named) {
+  public static GatewayCommands of(GatewayId gateway, NodeStatus status) {
     return new GatewayCommands(gateway, status.gateways().size() > 1);
   }
 
   /** The command in backticks, which the page shows as code. */
-  String command(String arguments) {
+  public String command(String arguments) {
     return "`understudy " + arguments + (named ? " -g " + gateway : "") + "`";
   }
 }

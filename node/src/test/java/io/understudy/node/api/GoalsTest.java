@@ -308,6 +308,14 @@ class GoalsTest {
     assertThat(settling(judge(resume, 0)).outcome()).isEqualTo(Outcome.OUTCOME_FAILED);
     cluster.directives(d -> d.withPaused(false));
     assertThat(reached(judge(resume, 0)).outcome()).isEqualTo(Outcome.OUTCOME_DONE);
+    assertThat(reached(judge(resume, 0)).sentence()).doesNotContain("halt");
+  }
+
+  @Test
+  void aResumeNamesAHaltThatIsInForce() {
+    cluster.directives(d -> d.withTradingHalted(true)).accepted("r1");
+    assertThat(reached(judge(new Command.SetAutomation(META, false), 0)).sentence())
+        .endsWith("works again, but trading is still halted: `understudy unhalt` ends that");
   }
 
   @Test

@@ -152,7 +152,20 @@ final class ProhibitionGoalTest {
     cluster.custodyAlone(B, 7).gone(B);
     recorded();
 
-    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE)).contains("is paused");
+    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE))
+        .contains("is paused", "Orders still pass; `understudy halt` stops them");
+  }
+
+  @Test
+  void aPauseDuringAHaltDoesNotSayThatOrdersPass() {
+    given = given(Kind.PAUSE);
+    goal = new ProhibitionGoal(Command.of(given), BEGIN);
+    cluster.custodyAlone(B, 7).gone(B).directives(all -> all.withTradingHalted(true));
+    recorded();
+
+    assertThat(ends(Duration.ZERO, Outcome.OUTCOME_DONE))
+        .contains("Trading stays halted")
+        .doesNotContain("still pass");
   }
 
   @Test

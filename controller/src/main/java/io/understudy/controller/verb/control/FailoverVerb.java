@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
 /** Lets another node lead. */
 @Command(
     name = "failover",
+    aliases = "switchover",
     description = {
       "Let another node lead the gateway. The leader logs out first, confirms it, and only then"
           + " hands over."

@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "pause",
     description =
-        "Suspend automatic logins and takeovers, for example during work on the machines.")
+        "Suspend automatic logins and takeovers, for example during work on the machines. Orders"
+            + " still pass; `halt` stops them.")
 public final class PauseVerb extends ProhibitionVerb {
 
   public PauseVerb(Understudy root) {
@@ -29,7 +30,10 @@ public final class PauseVerb extends ProhibitionVerb {
             + " gets no automatic login and no takeover until "
             + Remedies.in(cluster).command("resume", gateway)
             + (timed() ? " or until its time is up" : "")
-            + ".",
+            + (gateway.getDirectives().getTradingHalted()
+                ? ". Trading stays halted."
+                : ". Orders still pass; %s stops them."
+                    .formatted(Remedies.in(cluster).command("halt", gateway))),
         new Plan.None(),
         true);
   }

@@ -12,7 +12,10 @@ import io.understudy.v1.SetAutomationRequest;
 import picocli.CommandLine.Command;
 
 /** Ends a pause. */
-@Command(name = "resume", description = "Resume automatic logins and takeovers.")
+@Command(
+    name = "resume",
+    description =
+        "End a `pause`: resume automatic logins and takeovers. It ends no halt; `unhalt` does.")
 public final class ResumeVerb extends ChangeVerb {
   public ResumeVerb(Understudy root) {
     super(root);

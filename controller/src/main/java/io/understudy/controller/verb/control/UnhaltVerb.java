@@ -11,7 +11,7 @@ import io.understudy.v1.MutationRequest;
 import picocli.CommandLine.Command;
 
 /** Allows the trading gate to open again. */
-@Command(name = "unhalt", description = "Resume trading: let the trading gate open again.")
+@Command(name = "unhalt", description = "End a `halt`: let the trading gate open again.")
 public final class UnhaltVerb extends ChangeVerb {
   public UnhaltVerb(Understudy root) {
     super(root);

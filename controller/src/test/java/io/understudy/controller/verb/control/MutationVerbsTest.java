@@ -65,6 +65,36 @@ final class MutationVerbsTest {
   }
 
   @Test
+  void aPauseSaysThatOrdersStillPassBeforeItAsksForItsReason() {
+    var _ = leader().end(Outcome.OUTCOME_DONE, "paused");
+    harness.terminal.types("work on the network");
+    assertThat(harness.run("pause").err())
+        .containsIgnoringWhitespaces("Orders still pass; `understudy halt` stops them.");
+    assertThat(harness.run("pause", "--help").out())
+        .containsIgnoringWhitespaces("Orders still pass; `halt` stops them.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stop", "kill", "stop --reason now", "--timeout 5s kill live"})
+  void stopAndKillChangeNothingAndPointToHalt(String typed) {
+    FakeControlPlane node = leader();
+    Harness.Run run = harness.run(typed.split(" ", -1));
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains("Nothing was stopped. To stop all orders, run: understudy halt");
+    assertThat(node.mutations).isEmpty();
+  }
+
+  @Test
+  void switchoverIsAnotherNameForFailover() {
+    FakeControlPlane node = leader().end(Outcome.OUTCOME_DONE, "done");
+    for (String verb : List.of("failover", "switchover")) {
+      Harness.Run run = harness.run(verb, "--to", "b", "-y", "-m", "r", "--request-id", "same");
+      assertThat(run.exitCode()).isZero();
+    }
+    assertThat(node.requests).hasSize(2).containsOnly(node.requests.getFirst());
+  }
+
+  @Test
   void aWrongNameAbortsAndNothingIsSent() {
     FakeControlPlane node = leader();
     harness.terminal.types("reason", "papre");

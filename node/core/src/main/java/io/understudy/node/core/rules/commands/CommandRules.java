@@ -48,6 +48,8 @@ import java.util.Optional;
  */
 public final class CommandRules {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+  private static final String STAYS_HALTED =
+      "; trading would stay halted until 'understudy unhalt'";
 
   private CommandRules() {}
 
@@ -573,6 +575,12 @@ public final class CommandRules {
     };
   }
 
+  private static String ordersBesidePause(CellPass cell) {
+    return cell.directives().tradingHalted()
+        ? STAYS_HALTED
+        : "; orders would still pass, and 'understudy halt' stops them";
+  }
+
   private static String wouldDo(CellPass cell, Command command) {
     NodeId leader = cell.records().flatMap(r -> r.election().elected()).orElse(cell.node.self());
     String at = "gateway " + cell.gateway() + " on node " + leader;
@@ -589,8 +597,9 @@ public final class CommandRules {
           "would compare positions, accepting " + reconcile.accept().size() + " discrepancies";
       case Command.SetAutomation automation ->
           automation.paused()
-              ? "would pause automatic logins and takeovers"
-              : "would resume automatic logins and takeovers";
+              ? "would pause automatic logins and takeovers" + ordersBesidePause(cell)
+              : "would resume automatic logins and takeovers"
+                  + (cell.directives().tradingHalted() ? STAYS_HALTED : "");
       case Command.HaltTrading _ -> "would shut the trading gate of " + at;
       case Command.ResumeTrading _ -> "would let the trading gate of " + at + " open";
       case Command.UnlockLogins unlock ->
