@@ -107,8 +107,8 @@ gateways:
       kind: totp  # required
       # The shared secret of the codes. Only with kind totp.
       secret-file: /etc/understudy/secrets/live-totp  # required
-      # The wait for a tap or passkey. Values: 100ms to 10m.
-      push-timeout: 2m
+      # The wait for a tap or passkey. IBKR itself allows about 3m. Values: 100ms to 10m.
+      push-timeout: 4m
       # The wait for a typed code. Values: 100ms to 10m.
       code-timeout: 2m
 

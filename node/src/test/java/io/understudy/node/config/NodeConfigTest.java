@@ -399,7 +399,10 @@ final class NodeConfigTest {
 
     assertThat(
             fixture.load(push).gateways().values().iterator().next().get(GatewayKeys.LOGIN_TIMEOUT))
-        .isEqualTo(Duration.ofMinutes(3));
+        .isEqualTo(Duration.ofMinutes(5));
+    assertThat(fixture.load(push + "    timings: {login-timeout: 3m}\n").gateways())
+        .as("a file that leaves the wait for the tap to the default")
+        .hasSize(1);
     assertThat(fixture.problemsOf(push + "    timings: {login-timeout: 100s}\n"))
         .containsExactly(
             "gateways.live.timings.login-timeout (line 23): 100s (expected: at least"
@@ -549,7 +552,7 @@ final class NodeConfigTest {
             gateways.live.driver=client-portal
             gateways.live.mode=live
             gateways.live.second-factor.kind=totp
-            gateways.live.second-factor.push-timeout=2m
+            gateways.live.second-factor.push-timeout=4m
             gateways.live.second-factor.code-timeout=2m
             gateways.live.on-halt=shut
             gateways.live.competing-session=retake

@@ -142,8 +142,11 @@ public final class GatewayKeys {
               "live-totp")
           .with(SECOND_FACTOR, SecondFactor.TOTP);
   public static final Key<Duration> PUSH_TIMEOUT =
-      key("second-factor.push-timeout", STEP, "The wait for a tap or passkey.")
-          .byDefault(ofMinutes(2));
+      key(
+              "second-factor.push-timeout",
+              STEP,
+              "The wait for a tap or passkey. IBKR itself allows about 3m.")
+          .byDefault(ofMinutes(4));
   public static final Key<Duration> CODE_TIMEOUT =
       key("second-factor.code-timeout", STEP, "The wait for a typed code.").byDefault(ofMinutes(2));
   public static final Key<HaltPolicy> ON_HALT =

@@ -78,11 +78,13 @@ final class GatewayRules {
     if (!gateway.sound(LOGIN_TIMEOUT, PORTAL_PAGE_TIMEOUT, PORTAL_PRE_SUBMIT_DELAY)) {
       return;
     }
+    Duration wait = secondFactorWait(values);
+    if (values.chosen(PUSH_TIMEOUT).isEmpty() && values.secondFactor() != SecondFactor.OPERATOR) {
+      // A limit in the file may shorten a wait that is only a default, down to two minutes.
+      wait = Comparators.min(wait, Duration.ofMinutes(2));
+    }
     Duration needed =
-        values
-            .get(PORTAL_PAGE_TIMEOUT)
-            .plus(values.get(PORTAL_PRE_SUBMIT_DELAY))
-            .plus(secondFactorWait(values));
+        values.get(PORTAL_PAGE_TIMEOUT).plus(values.get(PORTAL_PRE_SUBMIT_DELAY)).plus(wait);
     if (values.get(LOGIN_TIMEOUT).compareTo(needed) < 0) {
       reject(
           gateway,

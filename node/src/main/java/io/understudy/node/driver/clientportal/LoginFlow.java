@@ -48,7 +48,13 @@ final class LoginFlow {
     this.onSubmit = onSubmit;
   }
 
+  /** A missed push is the same whether the page or this node gives up first. */
   LoginResult run() {
+    LoginResult result = logIn();
+    return notified && !run.isAborted() ? result.whileUnconfirmed() : result;
+  }
+
+  private LoginResult logIn() {
     try {
       Optional<LoginResult> failed = openForm();
       if (failed.isEmpty()) {
@@ -166,7 +172,7 @@ final class LoginFlow {
             Kind.SECOND_FACTOR_MISSED,
             "Nobody confirmed the notification within "
                 + run.settings().timings().push().toSeconds()
-                + " s")
+                + " s (second-factor.push-timeout)")
         : run.noAnswer();
   }
 

@@ -134,13 +134,21 @@ final class GatewayLogin {
           case Submitting _ -> state = submit();
           case AwaitingOutcome(int mark) -> state = new Ended(awaitOutcome(mark));
           case Ended(LoginResult result) -> {
-            return result;
+            return withSecondFactor(result);
           }
         }
       }
     } catch (LoginAbandoned e) {
-      return abandoned(state, String.valueOf(e.getMessage()));
+      LoginResult result = abandoned(state, String.valueOf(e.getMessage()));
+      return actions.loginTimedOut() ? withSecondFactor(result) : result;
     }
+  }
+
+  /** A missed push is the same whether the program or this node gives up first. */
+  private LoginResult withSecondFactor(LoginResult result) {
+    return prompts.awaitsConfirmation() && !apiCheck.sawLogin()
+        ? result.whileUnconfirmed()
+        : result;
   }
 
   /** Only a login of which IBKR has seen nothing counts as abandoned. */
@@ -192,10 +200,11 @@ final class GatewayLogin {
       }
       boolean refused =
           prompts.codeSubmitted()
+              || prompts.awaitsConfirmation()
               || agent.since(0).stream().map(ShownWindow::kind).anyMatch(TOKEN_REFUSALS::contains);
       if (formReturned.is(refused && isAtForm())) {
-        return prompts.codeSubmitted()
-            ? ended(Kind.FORM_RETURNED, "IB Gateway's login form came back after a one-time code")
+        return prompts.codeSubmitted() || prompts.awaitsConfirmation()
+            ? ended(Kind.FORM_RETURNED, "IB Gateway's login form came back after a second factor")
             : clockCheck.objection().<State>map(Ended::new).orElseGet(FillingIn::new);
       }
       actions.pause();
@@ -395,14 +404,14 @@ final class GatewayLogin {
           "IB Gateway has logged in, but its port could not be set to %d: %s"
               .formatted(settings.port(), apiCheck.portFailure().get()));
     }
-    if (prompts.awaitsConfirmation()) {
+    if (prompts.showsConfirmation()) {
       return LoginResult.of(
           Kind.SECOND_FACTOR_MISSED,
           (settings.secondFactor() == SecondFactorKind.PASSKEY
                   ? "No authenticator on this node confirmed the passkey within "
                   : "Nobody confirmed the notification within ")
               + settings.timings().push().toSeconds()
-              + " s");
+              + " s (second-factor.push-timeout)");
     }
     return LoginResult.of(
         Kind.NO_ANSWER,

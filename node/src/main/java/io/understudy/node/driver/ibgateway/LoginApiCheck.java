@@ -27,6 +27,7 @@ final class LoginApiCheck {
   private final SettingsKeeper keeper;
   private final Debouncer portMissing;
   private boolean configured;
+  private boolean sawLogin;
   private Optional<String> portFailure = Optional.empty();
 
   /**
@@ -46,6 +47,11 @@ final class LoginApiCheck {
     this.keeper = keeper;
     // A program that was never told the port has another one: there is nothing to wait for.
     this.portMissing = new Debouncer(hasPort ? settings.timings().port() : PROGRESS_SETTLE);
+  }
+
+  /** Whether the program has shown that it is logged in, although its API may not answer. */
+  boolean sawLogin() {
+    return sawLogin;
   }
 
   /** Why the port could not be set. */
@@ -96,6 +102,7 @@ final class LoginApiCheck {
                 .filter(window -> !window.title().startsWith("Loading"))
                 .isPresent();
     if (portMissing.is(isLoggedIn && !configured)) {
+      sawLogin = true;
       actions.progress("Setting the port of IB Gateway's API to " + settings.port());
       portFailure = actions.applySettings(keeper).portFailure();
       portMissing.reset();

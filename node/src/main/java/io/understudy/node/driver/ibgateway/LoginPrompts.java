@@ -24,6 +24,9 @@ final class LoginPrompts {
 
   private static final Duration PAGE_SETTLE = Duration.ofSeconds(1);
 
+  /** A user of ibctl has measured up to 132 s from the end of the push page to the session. */
+  private static final Duration AFTER_PUSH_MAX = Duration.ofSeconds(140);
+
   /** IBKR may hold a dead session for some minutes and ask again and again. */
   private static final int SESSIONS_MAX = 5;
 
@@ -64,8 +67,10 @@ final class LoginPrompts {
   /** The code page has no field at first, and so resembles the page of a push. */
   private final Debouncer pushPage = new Debouncer(PAGE_SETTLE);
 
+  private final Debouncer pushPageMissing = new Debouncer(PAGE_SETTLE);
   private boolean deviceChosen;
   private boolean notified;
+  private boolean pushPageGone;
   private boolean passkeyAsked;
 
   LoginPrompts(
@@ -85,9 +90,14 @@ final class LoginPrompts {
     return codes > 0;
   }
 
-  /** Whether the login has begun to wait for a phone or an authenticator. */
+  /** Whether the login has waited for a phone or an authenticator, and no prompt has followed. */
   boolean awaitsConfirmation() {
     return notified;
+  }
+
+  /** Whether the page of that wait is still open. */
+  boolean showsConfirmation() {
+    return notified && !pushPageGone;
   }
 
   Optional<String> retaken() {
@@ -130,6 +140,10 @@ final class LoginPrompts {
     if (pushPage.is(awaitsPush)) {
       return awaitPush();
     }
+    if (pushPageMissing.is(showsConfirmation() && !awaitsPush)) {
+      pushPageGone = true;
+      actions.allowAtLeast(AFTER_PUSH_MAX);
+    }
     if (agent.find(ShownWindow.Kind.RELOGIN).isPresent()) {
       return Optional.of(
           deviceChosen
@@ -145,6 +159,7 @@ final class LoginPrompts {
    * session from this node is another matter.
    */
   private Optional<LoginResult> takeSession(ShownWindow window) throws LoginAbandoned {
+    notified = false;
     OtherSession other = OtherSession.of(window.text());
     switch (competitors.claim(other)) {
       case LEAVE -> {
@@ -252,6 +267,7 @@ final class LoginPrompts {
   private Optional<LoginResult> awaitPush() throws LoginAbandoned {
     boolean passkey = settings.secondFactor() == SecondFactorKind.PASSKEY;
     if (passkey || settings.secondFactor() == SecondFactorKind.PUSH) {
+      pushPageGone = false;
       if (!notified) {
         actions.progress(
             passkey

@@ -170,6 +170,27 @@ final class LoginPageTest {
   }
 
   @IndependentTest
+  void notificationThatIbkrEndsFirstIsMissedAndSaysNothingOfThePassword() throws Exception {
+    world.variant("push-ends-in-failure");
+    PlayedConversation conversation = new PlayedConversation();
+    CompletableFuture<LoginResult> login =
+        CompletableFuture.supplyAsync(() ->
+            world.login(
+                change ->
+                    change.secondFactor(SecondFactorKind.PUSH).timings(LoginPageWorld.longPush()),
+                conversation));
+    await()
+        .until(() ->
+            conversation.sentences().stream().anyMatch(line -> line.contains("notification")));
+
+    ibkr.control("POST", "clock", "{\"offset\": \"181s\"}");
+
+    LoginResult result = login.get(20, TimeUnit.SECONDS);
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SECOND_FACTOR_MISSED);
+    assertThat(result.detail()).startsWith("The login ended before its second factor");
+  }
+
+  @IndependentTest
   void notificationThatNobodyConfirmsIsMissed() throws Exception {
     world.variant("push");
 

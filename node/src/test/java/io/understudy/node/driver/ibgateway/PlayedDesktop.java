@@ -51,6 +51,7 @@ final class PlayedDesktop implements AutoCloseable {
   private final Broker broker;
   private final HttpClient client = HttpClient.newHttpClient();
   private final int port;
+  private Duration pushTimeout = Duration.ofSeconds(30);
   private Duration clockOffset = Duration.ZERO;
   private boolean retakes = true;
   private Optional<ZoneId> zone = Optional.empty();
@@ -175,7 +176,7 @@ final class PlayedDesktop implements AutoCloseable {
             // Longer than any test: a program that was never told the port must be told at once.
             Duration.ofHours(1),
             Duration.ofSeconds(30),
-            Duration.ofSeconds(30),
+            pushTimeout,
             Duration.ofSeconds(90)),
         Dialect.DAEMON);
   }
@@ -251,6 +252,10 @@ final class PlayedDesktop implements AutoCloseable {
   void secondFactor(SecondFactorKind configured, String json) {
     factor = configured;
     control("users/" + USER, "{\"secondFactor\": " + json + "}");
+  }
+
+  void pushTimeout(Duration timeout) {
+    pushTimeout = timeout;
   }
 
   JsonNode report() {

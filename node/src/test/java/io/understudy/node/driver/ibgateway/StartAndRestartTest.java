@@ -19,6 +19,7 @@ import io.understudy.node.driver.twsapi.OrderWatch;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
+import io.understudy.node.spi.PlayedConversation;
 import io.understudy.node.spi.ProgramRestart;
 import io.understudy.node.spi.Secret;
 import io.understudy.testing.LongTier;
@@ -235,6 +236,43 @@ class StartAndRestartTest {
     driver().logout(Duration.ofSeconds(30));
 
     assertThat(ibkr().report().path("logouts").asInt()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"form", "dialog"})
+  void aPushThatIbkrEndsFirstIsMissed(String expiry) throws Exception {
+    install("set push-expiry " + expiry);
+    ibkr().secondFactor(SecondFactorKind.PUSH, "{\"kind\": \"push\"}");
+    start();
+
+    LoginResult result = atThePush(() -> ibkr().passes(Duration.ofSeconds(181)));
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SECOND_FACTOR_MISSED);
+    assertThat(result.detail()).startsWith("The login ended before its second factor");
+  }
+
+  @Test
+  void aLoginGoesOnAfterATapInTheLastSeconds() throws Exception {
+    install("set api-after 9s");
+    ibkr().pushTimeout(Duration.ofSeconds(8));
+    ibkr().secondFactor(SecondFactorKind.PUSH, "{\"kind\": \"push\"}");
+    start();
+
+    LoginResult result =
+        atThePush(() -> ibkr().control("push/" + PlayedDesktop.USER + "/approve", ""));
+
+    assertThat(result.kind()).as(result.detail()).isEqualTo(Kind.SUBMITTED);
+  }
+
+  /** Logs in, and acts when the driver has begun to wait for the phone. */
+  private LoginResult atThePush(Runnable act) {
+    PlayedConversation conversation = new PlayedConversation();
+    CompletableFuture<LoginResult> login =
+        CompletableFuture.supplyAsync(() -> driver().login(PERMIT, conversation));
+    await("the push")
+        .until(() -> conversation.sentences().stream().anyMatch(line -> line.contains("phone")));
+    act.run();
+    return login.join();
   }
 
   @Test

@@ -89,8 +89,8 @@ gateways:
       # A computed code, a tap on the phone, a typed code, none, or a passkey (experimental).
       # Values: totp, push, operator, none, passkey.
       kind: totp  # required
-      # The wait for a tap or passkey. Values: 100ms to 10m.
-      push-timeout: 2m
+      # The wait for a tap or passkey. IBKR itself allows about 3m. Values: 100ms to 10m.
+      push-timeout: 4m
       # The wait for a typed code. Values: 100ms to 10m.
       code-timeout: 2m
 

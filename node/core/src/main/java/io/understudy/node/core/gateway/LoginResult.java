@@ -27,6 +27,24 @@ public record LoginResult(Kind kind, String detail, Optional<Instant> lockedUnti
     return kind == Kind.SUBMITTED || kind == Kind.SESSION_RETAKEN;
   }
 
+  /**
+   * This result for a login whose push or passkey was still unconfirmed. IBKR has accepted the
+   * password by then, and what it shows when the push expires is not known. As an outage, the login
+   * would be repeated all night, and IBKR counts each missed push towards its lock.
+   */
+  public LoginResult whileUnconfirmed() {
+    boolean vague =
+        kind == Kind.NO_ANSWER
+            || kind == Kind.FORM_RETURNED
+            || kind == Kind.SERVER_FAULT
+            || kind == Kind.SESSION_NOT_OPENED;
+    String missed = "The login ended before its second factor was seen to be confirmed";
+    if (kind == Kind.CREDENTIALS_REFUSED) {
+      return of(Kind.SECOND_FACTOR_MISSED, missed);
+    }
+    return vague ? of(Kind.SECOND_FACTOR_MISSED, missed + ". " + detail) : this;
+  }
+
   /** The kinds, each with its verdict for the ledger. */
   public enum Kind {
     /** The page reported success; the gateway's status must confirm it. */
