@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The cases of ops/image/test-init: what docs/development/packages.md and docs/reference/undertaker.md promise. Sourced, not run.
-# The bundle has the default session timeout of 6 s, so the watchdog's time is 3 s.
+# The bundle has a session timeout of 6 s, so the watchdog's time is 3 s.
 
 # ---- The watchdog
 

@@ -55,11 +55,16 @@ public record Differences(ImmutableSet<Difference> all) {
   /** Compares the files that the cluster's programs were started with to those of the bundles. */
   static Differences of(LabWorld world, ImmutableList<LabNode> nodes) {
     Set<Difference> all = new LinkedHashSet<>();
+    world
+        .settings()
+        .sessionTimeout()
+        .ifPresent(
+            time -> all.add(new Difference("session timeout", time.toSeconds() + "s", "the default")));
     Pace pace = world.pace();
     if (pace.isSlow()) {
       all.add(
           new Difference(
-              "time limits",
+              "time limits but the session timeout",
               String.format(
                   Locale.ROOT, "%.2f times as long, because the machine is busy", pace.factor()),
               "not stretched"));

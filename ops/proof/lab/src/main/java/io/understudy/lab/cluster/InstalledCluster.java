@@ -9,7 +9,10 @@ import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -23,7 +26,7 @@ import java.util.regex.Pattern;
  * bundles. The hosts' addresses are examples, to which nothing connects.
  */
 final class InstalledCluster {
-  static final String SESSION_TIMEOUT = "coordination.session-timeout";
+  private static final String SESSION_TIMEOUT = "coordination.session-timeout";
 
   private static final Pattern SECONDS = Pattern.compile("([0-9]{1,2})s");
   private static final int FIRST_RELAY_PORT = 4001;
@@ -83,10 +86,32 @@ final class InstalledCluster {
     return Duration.ofSeconds(Long.parseLong(seconds.group(1)));
   }
 
+  ZooKeeperEnsemble.Timing serverTiming() {
+    Path file = serverConfig(node(0));
+    return new ZooKeeperEnsemble.Timing(
+        Integer.parseInt(setting(file, "tickTime")), Integer.parseInt(setting(file, "syncLimit")));
+  }
+
+  /** The value in a line {@code key=value}. */
+  private static String setting(Path file, String key) {
+    try {
+      return Files.readAllLines(file).stream()
+          .filter(line -> line.startsWith(key + "="))
+          .map(line -> line.substring(key.length() + 1))
+          .findFirst()
+          .orElseThrow(() -> new LabException(file + " has no " + key));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + file, e);
+    }
+  }
+
   private YamlTree clusterFile(URI broker, Path positions) {
     ImmutableMap<Driver, YamlTree> drafts =
         Maps.toMap(ImmutableSet.copyOf(settings.drivers()), this::init);
     YamlTree file = YamlTree.parse(drafts.values().asList().getFirst().text());
+    settings
+        .sessionTimeout()
+        .ifPresent(time -> file.set("timings.session-timeout", time.toSeconds() + "s"));
     for (int i = 0; i < settings.gateways(); i++) {
       Driver driver = settings.drivers().get(i);
       file.set(

@@ -119,7 +119,7 @@ public final class LabCluster implements AutoCloseable {
     return world.pace();
   }
 
-  /** T, which a slow machine gets more of. */
+  /** T, as the bundles have it, however slow the machine is. */
   public Duration sessionTimeout() {
     return world.sessionTimeout();
   }

@@ -15,6 +15,7 @@ import java.util.Optional;
  *
  * @param nodes the machines of the two nodes; a node has its machine's name
  * @param sessionTimeout T; when empty, that of an installed cluster
+ * @param timing of the ZooKeeper servers; when empty, that of the bundles
  * @param ensembleLeader the machine whose ZooKeeper server has to lead the ensemble at the
  *     beginning; when empty, chance decides, and the witness has the best one
  * @param reach which ZooKeeper servers a daemon knows
@@ -29,12 +30,13 @@ public record LabSettings(
     Host broker,
     SecondFactor secondFactor,
     Optional<Duration> sessionTimeout,
-    ZooKeeperEnsemble.Timing timing,
+    Optional<ZooKeeperEnsemble.Timing> timing,
     Optional<String> ensembleLeader,
     Reach reach,
     Start start,
     ImmutableList<Driver> drivers,
     DrillMeans drillMeans,
+    Watchdog watchdog,
     Shortcuts shortcuts,
     Books books,
     Windows windows,
@@ -77,6 +79,13 @@ public record LabSettings(
     SUPERVISOR,
     /** Also a socket each, behind which its tunnel is cut, and a supervisor that restarts it. */
     ALL
+  }
+
+  /** Whether a daemon that gives no sign of life is killed. */
+  public enum Watchdog {
+    NONE,
+    /** After the {@code WatchdogSec} of its bundle. */
+    AS_INSTALLED
   }
 
   /** Whether the gateways save time and memory with the settings in {@link Overrides}. */
@@ -137,20 +146,25 @@ public record LabSettings(
     FIRST_LEADS
   }
 
-  /** For programs that send an unanswered order again. */
-  public LabSettings withOrdersOnce() {
+  /**
+   * For programs that send an unanswered order again.
+   *
+   * @param timeout T; when empty, that of an installed cluster
+   */
+  public LabSettings withOrdersOnce(Optional<Duration> timeout) {
     return new LabSettings(
         nodes,
         witness,
         broker,
         secondFactor,
-        sessionTimeout,
+        timeout,
         timing,
         ensembleLeader,
         reach,
         start,
         drivers,
         drillMeans,
+        watchdog,
         shortcuts,
         books,
         windows,
@@ -199,6 +213,7 @@ public record LabSettings(
         usual.start,
         usual.drivers,
         DrillMeans.SUPERVISOR,
+        usual.watchdog,
         usual.shortcuts,
         usual.books,
         usual.windows,
@@ -239,7 +254,7 @@ public record LabSettings(
 
   /**
    * The same with so many gateways, all of which node {@code a} leads at first, and with the memory
-   * that their daemons need. So many programs start at once that a lease needs patience.
+   * that their daemons need.
    */
   public static LabSettings loopback(int gateways) {
     return loopback(
@@ -247,7 +262,7 @@ public record LabSettings(
         Start.FIRST_LEADS,
         ImmutableList.copyOf(Collections.nCopies(gateways, Driver.CLIENT_PORTAL)),
         ImmutableList.of("-Xmx" + (64 + 8 * gateways) + "m"),
-        PATIENT,
+        Optional.empty(),
         Shortcuts.ALL);
   }
 
@@ -258,7 +273,7 @@ public record LabSettings(
         Start.FIRST_LEADS,
         drivers,
         ImmutableList.of("-Xmx128m"),
-        PATIENT,
+        Optional.empty(),
         Shortcuts.ALL);
   }
 
@@ -275,12 +290,13 @@ public record LabSettings(
         Host.loopback("broker"),
         secondFactor,
         sessionTimeout,
-        ZooKeeperEnsemble.Timing.QUICK,
+        Optional.empty(),
         Optional.empty(),
         Reach.ALL_SERVERS,
         start,
         drivers,
         DrillMeans.OWN,
+        Watchdog.NONE,
         shortcuts,
         Books.SHARED,
         Windows.NONE,

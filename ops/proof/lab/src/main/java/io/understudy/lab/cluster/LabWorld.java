@@ -31,9 +31,6 @@ public final class LabWorld {
   private static final Pki.Validity VALIDITY = Pki.Validity.lasting(Duration.ofDays(365));
   private static final Duration INSTALL_LIMIT = Duration.ofMinutes(2);
 
-  /** With more, the version that `ops/lab upgrade` begins with refuses its own defaults. */
-  private static final Duration SESSION_TIMEOUT_MAX = Duration.ofSeconds(30);
-
   /** A machine on which the three servers need more than this for their start is slow. */
   private static final Duration ENSEMBLE_START = Duration.ofSeconds(8);
 
@@ -98,8 +95,8 @@ public final class LabWorld {
         issue(host ->
             pki.issue(home(host.name()), "coordination", Pki.Role.COORDINATION, VALIDITY, host));
     long begun = System.nanoTime();
-    zookeeper =
-        ZooKeeperEnsemble.start(processes, daemons, directory, settings.timing(), machines());
+    ZooKeeperEnsemble.Timing timing = settings.timing().orElseGet(installed::serverTiming);
+    zookeeper = ZooKeeperEnsemble.start(processes, daemons, directory, timing, machines());
     pace = Pace.of(ENSEMBLE_START, Duration.ofNanos(System.nanoTime() - begun));
     settings.ensembleLeader().ifPresent(zookeeper::placeLeader);
     installers.forEach(LabWorld::checkInstalled);
@@ -169,11 +166,9 @@ public final class LabWorld {
     return pace;
   }
 
-  /** T, which a slow machine gets more of. */
+  /** T, as the bundles have it, however slow the machine is. */
   public Duration sessionTimeout() {
-    Duration stretched =
-        pace.stretchToSeconds(settings.sessionTimeout().orElseGet(installed::sessionTimeout));
-    return stretched.compareTo(SESSION_TIMEOUT_MAX) < 0 ? stretched : SESSION_TIMEOUT_MAX;
+    return installed.sessionTimeout();
   }
 
   /** For a node's configuration. */

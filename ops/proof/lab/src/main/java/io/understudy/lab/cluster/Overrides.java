@@ -11,10 +11,9 @@ import java.util.stream.Stream;
  * Every setting that a lab changes in the daemon's configuration, apart from addresses and paths.
  * {@link Differences} finds each of them in the file.
  *
- * @param sessionTimeout T, already stretched by the pace
  * @param hasChromium whether the machine has the browser of an installed cluster
  */
-record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boolean hasChromium) {
+record Overrides(LabSettings settings, Pace pace, boolean hasChromium) {
   // The daemon's defaults, which a busy machine stretches.
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration IB_GATEWAY_START_TIMEOUT = Duration.ofSeconds(90);
@@ -26,14 +25,12 @@ record Overrides(LabSettings settings, Pace pace, Duration sessionTimeout, boole
     return new Overrides(
         world.settings(),
         world.pace(),
-        world.sessionTimeout(),
         Stream.of("/usr/bin/chromium", "/usr/bin/chromedriver")
             .map(Path::of)
             .allMatch(Files::isExecutable));
   }
 
   void apply(YamlTree config) {
-    config.set(InstalledCluster.SESSION_TIMEOUT, seconds(sessionTimeout));
     if (settings.drillMeans() != LabSettings.DrillMeans.OWN) {
       config.set("supervision", "other");
     }

@@ -45,9 +45,6 @@ public final class ZooKeeperEnsemble {
    * @param syncLimitTicks how long a server that was cut off takes itself for a member
    */
   public record Timing(int tickMillis, int syncLimitTicks) {
-    /** As in a bundle with the default session timeout. */
-    public static final Timing QUICK = new Timing(500, 3);
-
     /** As in ZooKeeper's own sample configuration. */
     public static final Timing ZOOKEEPER_SAMPLE = new Timing(2000, 5);
   }

@@ -91,6 +91,12 @@ public final class Benchmark implements Callable<Integer> {
       description = "Runs the daemons of that built checkout.")
   private Optional<Path> before = Optional.empty();
 
+  @Option(
+      names = "--session-timeout",
+      paramLabel = "SECONDS",
+      description = "In place of the default.")
+  private Optional<Long> sessionTimeout = Optional.empty();
+
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
   private Benchmark() {}
@@ -181,7 +187,7 @@ public final class Benchmark implements Callable<Integer> {
         Path home = directory.path().resolve(driver.toString().substring(0, 1));
         LabCluster cluster =
             LabCluster.startWithDaemons(
-                processes, daemons(), home, LabSettings.asInstalled(driver).withOrdersOnce());
+                processes, daemons(), home, LabSettings.asInstalled(driver).withOrdersOnce(sessionTimeout.map(Duration::ofSeconds)));
         clusters.add(cluster);
         cluster.differences().lines().forEach(line -> results.note(driver + ": " + line));
         cluster.logIn();

@@ -131,6 +131,9 @@ final class Story implements AutoCloseable {
     narrator.say(
         "Node %s, daemon and gateway, goes without a word. Nobody does anything."
             .formatted(leader.id()));
+    narrator.say(
+        "The standby waits for the session timeout of %d s, because a short silence must not cost a login."
+            .formatted(cluster.sessionTimeout().toSeconds()));
     narrator.say("While no gate is open, the order is filled. The engine cannot learn of that.");
     TakeoverFigures figures =
         handovers.crash(

@@ -1,6 +1,7 @@
 package io.understudy.lab.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.cluster.BrokerJournal;
 import io.understudy.lab.cluster.GatewayAgent;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
 final class TakeoverRound implements AutoCloseable {
   /** All times are read from logs, so polling adds nothing to them. */
   private static final Duration POLL_PAUSE = Duration.ofMillis(200);
+
+  /** After a lost host, an order fills so long before the leader's session expires. */
+  private static final Duration FILL_AGE = Duration.ofSeconds(3);
 
   enum Kind {
     SWITCHOVER("switchover"),
@@ -76,7 +80,7 @@ final class TakeoverRound implements AutoCloseable {
       case HOST_LOST -> {
         freezeHost();
         // A fill at the very start would be too old to have rivals, which is the best case.
-        Waiting.pause(cluster.sessionTimeout().dividedBy(2));
+        Waiting.pause(Comparators.max(Duration.ZERO, cluster.sessionTimeout().minus(FILL_AGE)));
         fill();
       }
       case HOST_LOST_BUSY -> freezeHost();

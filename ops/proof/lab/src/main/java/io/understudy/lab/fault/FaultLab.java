@@ -72,7 +72,7 @@ public final class FaultLab implements Callable<Integer> {
         names = "--rounds",
         paramLabel = "N",
         description =
-            "How many rounds a scenario goes that has any. Default: as its file says, mostly 20")
+            "How many rounds a scenario goes that has any. Default: as its file says")
     private @Nullable Integer rounds;
 
     @Option(

@@ -67,14 +67,13 @@ final class NaivePair {
         .findFirst();
   }
 
-  /** Its session timeout does not grow on a slow machine, because the servers' limits do not. */
   private static LabProcess launch(LabCluster cluster, LabNode node) {
     return CoordinationProgram.start(
         cluster,
         node,
         "naive-node",
         NaiveNode.class,
-        Long.toString(cluster.settings().sessionTimeout().orElseThrow().toMillis()));
+        Long.toString(cluster.sessionTimeout().toMillis()));
   }
 
   private static ImmutableList<Long> times(LabProcess process, String what) {

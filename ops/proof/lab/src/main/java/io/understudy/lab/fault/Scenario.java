@@ -50,6 +50,7 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
               "Safe",
               "Reusable",
               "Session-timeout",
+              "Watchdog",
               "Servers",
               "Reach",
               "Ensemble-leader",
@@ -132,6 +133,7 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
         .join(
             drivers(),
             sessionTimeout(),
+            watchdog(),
             timing(),
             reach(),
             ensembleLeader(),
@@ -212,14 +214,23 @@ record Scenario(String name, ImmutableMap<String, String> header, ImmutableList<
     return value("Ensemble-leader", LabNetwork.WITNESS);
   }
 
-  Duration sessionTimeout() {
-    return Duration.ofSeconds(Long.parseLong(value("Session-timeout", "4 s").replace(" s", "")));
+  /** Empty for the default. */
+  Optional<Duration> sessionTimeout() {
+    return Optional.ofNullable(header.get("Session-timeout"))
+        .map(text -> Duration.ofSeconds(Long.parseLong(text.replace(" s", ""))));
   }
 
-  ZooKeeperEnsemble.Timing timing() {
+  LabSettings.Watchdog watchdog() {
+    return value("Watchdog", "no").equals("yes")
+        ? LabSettings.Watchdog.AS_INSTALLED
+        : LabSettings.Watchdog.NONE;
+  }
+
+  /** Empty for that of the bundles. */
+  Optional<ZooKeeperEnsemble.Timing> timing() {
     return value("Servers", "").equals("sample timing")
-        ? ZooKeeperEnsemble.Timing.ZOOKEEPER_SAMPLE
-        : ZooKeeperEnsemble.Timing.QUICK;
+        ? Optional.of(ZooKeeperEnsemble.Timing.ZOOKEEPER_SAMPLE)
+        : Optional.empty();
   }
 
   LabSettings.Reach reach() {

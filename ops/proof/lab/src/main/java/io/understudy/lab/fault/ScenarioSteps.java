@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /**
  * The words that a scenario is written in, and what each of them does. HOST is primary, standby,
  * witness, operator or broker; PART is daemon, gateway, or "daemon and gateway"; KIND is one of a
- * drill.
+ * drill; TIME is "N s" or "N % of the session timeout".
  */
 final class ScenarioSteps {
   private static final String BALLAST = "ballast";
@@ -148,13 +148,13 @@ final class ScenarioSteps {
         step("start the naive pair", (lab, _) -> lab.expectations.startNaivePair()),
         step("operator: (.+)", (lab, m) -> lab.expectations.operatorTypes(m.group(1))),
         step(
-            "operators type commands for N s",
-            (lab, m) -> lab.expectations.storm(lab.stretched(m.group(1)))));
+            "operators type commands for TIME",
+            (lab, m) -> lab.expectations.storm(lab.time(m.group(1)))));
   }
 
   private static ImmutableList<Step> expected() {
     return ImmutableList.of(
-        step("wait N s", (lab, m) -> Waiting.pause(lab.stretched(m.group(1)))),
+        step("wait TIME", (lab, m) -> Waiting.pause(lab.time(m.group(1)))),
         step(
             "expect HOST to take over",
             (lab, m) -> {
@@ -164,8 +164,8 @@ final class ScenarioSteps {
             "expect HOST to take over before the session expires",
             (lab, m) -> lab.expectations.takeover(m.group(1)).expectBeforeExpiry()),
         step(
-            "expect HOST to trade for N s",
-            (lab, m) -> lab.expectations.trading(m.group(1), lab.stretched(m.group(2)))),
+            "expect HOST to trade for TIME",
+            (lab, m) -> lab.expectations.trading(m.group(1), lab.time(m.group(2)))),
         step("an operator logs in", (lab, _) -> lab.expectations.logIn()),
         step("an operator halts trading", (lab, _) -> lab.halting.halt()),
         step("expect the halt to hold", (lab, _) -> lab.halting.expectToHold()),
@@ -173,8 +173,8 @@ final class ScenarioSteps {
         step("expect service", (lab, _) -> lab.expectations.service()),
         step("expect the cluster to be whole", (lab, _) -> lab.expectations.whole()),
         step(
-            "expect silence through HOST within N s",
-            (lab, m) -> lab.expectations.silence(m.group(1), lab.stretched(m.group(2)))),
+            "expect silence through HOST within TIME",
+            (lab, m) -> lab.expectations.silence(m.group(1), lab.time(m.group(2)))),
         step(
             "expect at most N logins",
             (lab, m) -> lab.expectations.logins(Integer.parseInt(m.group(1)))),
@@ -312,6 +312,7 @@ final class ScenarioSteps {
             .replace("HOST", "(primary|standby|witness|operator|broker)")
             .replace("PART", "(daemon|gateway|daemon and gateway)")
             .replace("KIND", "(switchover|crash|partition|gateway-crash|login-only)")
+            .replace("TIME", "([0-9]+ s|[0-9]+ % of the session timeout)")
             .replace("SIGNED", "([+-]?[0-9]+)")
             .replaceAll("\\bN\\b", "([0-9]+)");
     return new Step(Pattern.compile(pattern), action);
@@ -390,9 +391,12 @@ final class ScenarioSteps {
     }
   }
 
-  /** A slow machine gets more of each time that a scenario names. */
-  private Duration stretched(String seconds) {
-    return world.cluster().pace().stretch(seconds(seconds));
+  /** A slow machine gets more seconds, but no more of the session timeout. */
+  private Duration time(String words) {
+    String number = words.substring(0, words.indexOf(' '));
+    return words.contains("%")
+        ? world.cluster().sessionTimeout().multipliedBy(Long.parseLong(number)).dividedBy(100)
+        : world.cluster().pace().stretch(seconds(number));
   }
 
   private static Duration seconds(String number) {

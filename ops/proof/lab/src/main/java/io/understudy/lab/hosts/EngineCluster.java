@@ -3,7 +3,6 @@ package io.understudy.lab.hosts;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.LabException;
-import io.understudy.lab.process.Pace;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import java.io.IOException;
@@ -20,23 +19,16 @@ final class EngineCluster {
 
   private static final String IB_GATEWAY = "ib-gateway";
 
-  /** Its load comes and goes, so one measurement may miss it. */
-  private static final Pace BESIDE_ANOTHER_LAB = new Pace(5 / 3.0);
-
   private EngineCluster() {}
 
   static String bundles(HostsScene scene, String driver) {
     HostsWorld world = scene.world();
-    Pace pace =
-        HostsSetup.init(
-            world,
-            "--driver=" + driver,
-            "--primary=alpha=198.51.100.1",
-            "--standby=beta=198.51.100.2",
-            "--witness=gamma=198.51.100.3");
-    if (System.getenv("LAB_SLOT") != null && pace.factor() < BESIDE_ANOTHER_LAB.factor()) {
-      pace = BESIDE_ANOTHER_LAB;
-    }
+    HostsSetup.init(
+        world,
+        "--driver=" + driver,
+        "--primary=alpha=198.51.100.1",
+        "--standby=beta=198.51.100.2",
+        "--witness=gamma=198.51.100.3");
     // The hour at which a story runs must not change its result.
     String text = read(world, "cluster.yaml").replaceAll(" *maintenance-region:.*\n", "");
     text =
@@ -46,10 +38,7 @@ final class EngineCluster {
             "\n    %s: {%s: \"%s\"}"
                 .formatted(
                     driver, driver.equals(IB_GATEWAY) ? "clock" : "upstream", HostsWorld.BROKER));
-    var _ =
-        PrivateFiles.write(
-            world.cluster().resolve(FIRST_FILE),
-            text + HostsMonitoring.CHANNEL + HostsSetup.timings(pace));
+    var _ = PrivateFiles.write(world.cluster().resolve(FIRST_FILE), text + HostsMonitoring.CHANNEL);
     render(world, "");
     world.writeTable();
     HostsSecrets.draw(world);

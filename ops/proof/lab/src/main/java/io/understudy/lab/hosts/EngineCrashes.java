@@ -151,7 +151,8 @@ final class EngineCrashes {
     EngineSights.expect(
         engines.scene().operator().typesAnyhow(HostsScene.SERVICE_LIMIT, "status").output(),
         "no standby is in step");
-    engines.awaitOrders(leader, Instant.now().plusSeconds(15), Recorders.STORES);
+    // An earlier order could pass under the lease from before the cut.
+    engines.awaitOrders(leader, recorded.plus(engines.world().sessionTimeout()), Recorders.STORES);
     double longest = engines.took(leader, begun).getLast();
     double afterwards = engines.took(leader, recorded).getLast();
     if (longest > DELAY_MAX.toMillis() || afterwards >= 1_000) {

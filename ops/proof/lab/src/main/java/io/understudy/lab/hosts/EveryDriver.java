@@ -52,7 +52,7 @@ final class EveryDriver {
   private EveryDriver() {}
 
   static void install(HostsWorld world, DebianHost host) {
-    var _ = HostsSetup.init(world, "--single=" + host.id());
+    HostsSetup.init(world, "--single=" + host.id());
     try {
       Path file = world.cluster().resolve("cluster.yaml");
       var _ =

@@ -4,7 +4,6 @@ import io.understudy.lab.cluster.ClusterView;
 import io.understudy.lab.cluster.Operator;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
-import io.understudy.lab.process.Pace;
 import io.understudy.lab.process.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,11 +15,6 @@ import java.time.Duration;
 final class HostsGrowth {
   private static final Duration LIMIT = Duration.ofMinutes(4);
   private static final String FIRST_DAY = "the first day of a single machine";
-
-  /** The session timeout that {@code init --single} writes, and the longest that there is. */
-  private static final Duration ALONE = Duration.ofSeconds(30);
-
-  private static final Duration ALONE_MAX = Duration.ofSeconds(60);
 
   private HostsGrowth() {}
 
@@ -94,20 +88,14 @@ final class HostsGrowth {
   }
 
   private static void begin(HostsWorld world, DebianHost alpha) {
-    Pace pace = HostsSetup.init(world, "--single=" + alpha.id());
-    String timings =
-        "session-timeout: %ds\n  session-timeout-alone: %ds"
-            .formatted(
-                pace.stretchToSeconds(HostsSetup.SESSION_TIMEOUT).toSeconds(),
-                Math.min(pace.stretchToSeconds(ALONE).toSeconds(), ALONE_MAX.toSeconds()));
+    HostsSetup.init(world, "--single=" + alpha.id());
     Path file = world.cluster().resolve("cluster.yaml");
     try {
       var _ =
           Files.writeString(
               file,
               HostsSetup.inserted(
-                  Files.readString(file)
-                      .replace("session-timeout-alone: " + ALONE.toSeconds() + "s", timings),
+                  Files.readString(file),
                   "\n\noperators:",
                   """
 

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 final class HostsSetup {
   private static final Duration LOGIN_LIMIT = Duration.ofMinutes(4);
   private static final Duration UNITS_LIMIT = Duration.ofMinutes(5);
-  static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
 
   /** What the command line takes for a short verb on a machine that keeps up. */
   private static final Duration VERB = Duration.ofSeconds(1);
@@ -172,12 +171,11 @@ final class HostsSetup {
    * engine, more operators, and the simulated broker in IBKR's place.
    */
   private static void initialise(HostsWorld world, Path file) {
-    Pace pace =
-        init(
-            world,
-            "--primary=alpha=198.51.100.1",
-            "--standby=beta=198.51.100.2",
-            "--witness=gamma=198.51.100.3");
+    init(
+        world,
+        "--primary=alpha=198.51.100.1",
+        "--standby=beta=198.51.100.2",
+        "--witness=gamma=198.51.100.3");
     try {
       // The hour at which a story runs must not silence its alerts.
       String text = Files.readString(file).replaceAll(" *maintenance-region:.*\n", "");
@@ -198,24 +196,16 @@ final class HostsSetup {
       text += "  %s: {role: operator, host: desk}\n".formatted(HostsCertificates.LEAVER);
       text += HostsMonitoring.CHANNEL;
       text += "\ndrills: {probes: true}\n";
-      text += timings(pace);
       var _ = Files.writeString(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot change " + file, e);
     }
   }
 
-  /** The default session timeout, or a longer one on a slow machine. */
-  static String timings(Pace pace) {
-    return "\ntimings: {session-timeout: %ds}\n"
-        .formatted(pace.stretchToSeconds(SESSION_TIMEOUT).toSeconds());
-  }
-
-  /** Writes a first cluster file, and tells by that how slow this machine is. */
-  static Pace init(HostsWorld world, String... hosts) {
+  /** Writes a first cluster file. */
+  static void init(HostsWorld world, String... hosts) {
     Stream<String> verb = Stream.of("cluster", "init", "--operator=" + HostsScene.OPERATOR);
-    return paceOf(
-        () -> world.administrates(Stream.concat(verb, Stream.of(hosts)).toArray(String[]::new)));
+    var _ = world.administrates(Stream.concat(verb, Stream.of(hosts)).toArray(String[]::new));
   }
 
   /** Runs a short verb, and measures by it how slow this machine is. */

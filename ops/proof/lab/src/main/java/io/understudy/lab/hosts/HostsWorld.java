@@ -36,6 +36,7 @@ final class HostsWorld {
   private static final String STRANGER = "stranger stranger " + PUBLIC_PREFIX + "66 -";
   private static final Duration PLUMBING_LIMIT = Duration.ofMinutes(10);
   private static final Duration VERB_LIMIT = Duration.ofMinutes(5);
+  private static final String DAEMON_CONFIG = "/etc/understudy/understudyd.yaml";
   private static final Pattern SESSION_TIMEOUT = Pattern.compile(" *session-timeout: ([0-9]+)s");
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -182,7 +183,15 @@ final class HostsWorld {
 
   /** T, as the bundles have it. */
   Duration sessionTimeout() {
-    Path file = bundle(host("primary")).resolve("files/etc/understudy/understudyd.yaml");
+    return sessionTimeout(bundle(host("primary")).resolve("files" + DAEMON_CONFIG));
+  }
+
+  /** T, as that node has it installed. */
+  Duration sessionTimeout(DebianHost node) {
+    return sessionTimeout(node.disk(DAEMON_CONFIG));
+  }
+
+  private static Duration sessionTimeout(Path file) {
     try {
       return Files.readAllLines(file).stream()
           .map(SESSION_TIMEOUT::matcher)

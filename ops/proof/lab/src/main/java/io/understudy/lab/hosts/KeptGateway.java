@@ -325,7 +325,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     var _ = from.shell("kill -STOP " + dockerd);
     var _ = world().plumbing("cut_off", from.id(), "tunnel");
     // By then its lease has ended.
-    Instant fenced = Instant.now().plusSeconds(12);
+    Instant fenced = Instant.now().plus(world().sessionTimeout(from));
     awaitOrders(world().other(from), fenced);
     awaitOrders(world().other(from), Instant.now().plusSeconds(5));
     boolean engineRuns = from.succeeds("pgrep", "-f", "trader.cjs");

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.process.LabException;
-import io.understudy.lab.process.Pace;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.process.Waiting;
 import java.io.IOException;
@@ -65,15 +64,14 @@ final class ProgramCluster {
 
   static String bundles(HostsScene scene) {
     HostsWorld world = scene.world();
-    Pace pace =
-        HostsSetup.init(
-            world,
-            "--primary=alpha=198.51.100.1",
-            "--standby=beta=198.51.100.2",
-            "--witness=gamma=198.51.100.3");
+    HostsSetup.init(
+        world,
+        "--primary=alpha=198.51.100.1",
+        "--standby=beta=198.51.100.2",
+        "--witness=gamma=198.51.100.3");
     Path file = world.cluster().resolve("cluster.yaml");
     String text = read(file).replaceFirst("(?s)\ngateways:.*\noperators:", SECTION);
-    var _ = PrivateFiles.write(file, text + HostsMonitoring.CHANNEL + HostsSetup.timings(pace));
+    var _ = PrivateFiles.write(file, text + HostsMonitoring.CHANNEL);
     HostsInstall.render(world);
     world.writeTable();
     HostsSecrets.draw(world);

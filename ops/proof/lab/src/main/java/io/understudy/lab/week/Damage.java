@@ -130,6 +130,10 @@ final class Damage implements AutoCloseable {
         : Span.Weather.FAIR;
   }
 
+  boolean isAnyNodeSilent() {
+    return nodes().anyMatch(node -> has(node, Blow.Kind::silences));
+  }
+
   /** Whether the leader has a fault for which it has to make way. */
   boolean isLeaderLame() {
     return watch.leader().filter(leader -> has(leader.node(), Blow.Kind::lames)).isPresent();

@@ -29,7 +29,7 @@ final class EventRunner {
   /** The client id is free within 30 s; the rest is for an engine that also tries the lost host. */
   private static final Duration RESUMES_WITHOUT_STANDBY = Duration.ofSeconds(60);
 
-  /** Long enough for the nodes to notice a lost server, or to compare positions again. */
+  /** Long enough for the nodes to compare positions again. */
   private static final Duration WATCHED = Duration.ofSeconds(20);
 
   private static final int PLANTED_SHARES = Market.LOT + 2;
@@ -180,7 +180,7 @@ final class EventRunner {
 
   private void loseWitness() {
     hosts.powerOff(LabNetwork.WITNESS);
-    trading.goOnFor(cluster.pace().stretch(WATCHED));
+    trading.goOnFor(cluster.sessionTimeout());
     trading.awaitTrades(Instant.now(), Waiting.PATIENCE);
     powerOn(LabNetwork.WITNESS);
   }

@@ -15,6 +15,10 @@ import java.util.Optional;
  */
 record Gaps(List<Span> spans) {
   static final Duration GAP_MAX = Duration.ofSeconds(75);
+
+  /** The successor of a silent node first waits for the session timeout. */
+  static final Duration GAP_MAX_AFTER_SILENCE = Duration.ofSeconds(99);
+
   static final Duration GAP_MAX_MAKING_WAY = Duration.ofSeconds(195);
 
   /** Further waiting counts, so that an endless start or endless retries fail. */
@@ -38,8 +42,10 @@ record Gaps(List<Span> spans) {
     Instant from = Instant.EPOCH;
     Duration counted = Duration.ZERO;
     Duration waited = Duration.ZERO;
+    boolean silent = false;
     boolean lame = false;
     for (Span span : spans) {
+      silent = span.gate() != Span.Gate.OPEN && (silent || span.silent());
       lame = span.gate() != Span.Gate.OPEN && (lame || span.lame());
       if (span.gate() == Span.Gate.OPEN || span.isSetback()) {
         from = span.until();
@@ -49,7 +55,8 @@ record Gaps(List<Span> spans) {
         waited = waited.plus(span.length());
       } else if (span.weather() == Span.Weather.FAIR && span.gate() != Span.Gate.PAUSED) {
         counted = counted.plus(span.length());
-        gaps.add(new Gap(from, counted, lame ? GAP_MAX_MAKING_WAY : GAP_MAX));
+        Duration usual = silent ? GAP_MAX_AFTER_SILENCE : GAP_MAX;
+        gaps.add(new Gap(from, counted, lame ? GAP_MAX_MAKING_WAY : usual));
       }
     }
     return Gap.worst(gaps);

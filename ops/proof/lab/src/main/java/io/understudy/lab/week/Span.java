@@ -6,9 +6,17 @@ import java.time.Instant;
 /**
  * A short time of a storm in which nothing changes.
  *
+ * @param silent whether a node is frozen, lost or cut off, so that its session has to expire
  * @param lame whether the leader has a fault for which it has to make way
  */
-record Span(Instant from, Instant until, Weather weather, Gate gate, Hit hit, boolean lame) {
+record Span(
+    Instant from,
+    Instant until,
+    Weather weather,
+    Gate gate,
+    Hit hit,
+    boolean silent,
+    boolean lame) {
   /** What the cluster has to work with. */
   enum Weather {
     /** IBKR, a quorum and a healthy node are there. */

@@ -110,8 +110,11 @@ final class Storm {
     narrator.chapter("The cluster");
     cluster.differences().settings().forEach(narrator::say);
     narrator.say(
-        "The limits for a gap, %d s and %d s, are never stretched."
-            .formatted(Gaps.GAP_MAX.toSeconds(), Gaps.GAP_MAX_MAKING_WAY.toSeconds()));
+        "The limits for a gap, %d s, %d s and %d s, are never stretched."
+            .formatted(
+                Gaps.GAP_MAX.toSeconds(),
+                Gaps.GAP_MAX_AFTER_SILENCE.toSeconds(),
+                Gaps.GAP_MAX_MAKING_WAY.toSeconds()));
     Books books = PositionChanges.openAccount(cluster);
     cluster.broker().addFault(Trading.FORGETFUL);
     cluster.broker().addFault(LAG);
@@ -258,6 +261,7 @@ final class Storm {
             weather == Span.Weather.FOUL
                 ? Span.Hit.LEADER
                 : Comparators.max(hit, hangs ? Span.Hit.PROGRAMS : Span.Hit.NONE),
+            damage.isAnyNodeSilent(),
             damage.isLeaderLame());
     spans.add(span);
     changes.note(span, leader, blind.isPresent());

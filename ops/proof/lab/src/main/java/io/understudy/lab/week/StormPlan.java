@@ -89,6 +89,10 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
   /** All times are in seconds. */
   private static final class Draft {
     private static final int TAKEOVER = 20;
+
+    /** A takeover needs so much more where the leader's session has to expire. */
+    private static final int EXPIRY_WAIT = 25;
+
     private static final int CALM = 30;
     private static final int FIRST_LOGIN_PAUSE = 90;
     private static final int SECOND_LOGIN_PAUSE = 270;
@@ -163,8 +167,12 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
           left -= squall.seconds();
         }
       }
-      for (; left >= TAKEOVER + CALM; left -= TAKEOVER + CALM) {
-        chosen.add(squall(Pattern.TAKEOVER_ALONE));
+      while (left >= TAKEOVER + CALM) {
+        Squall squall = squall(Pattern.TAKEOVER_ALONE);
+        if (squall.seconds() <= left) {
+          chosen.add(squall);
+          left -= squall.seconds();
+        }
       }
       Collections.shuffle(chosen, random);
       return chosen;
@@ -235,9 +243,10 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
       };
     }
 
+    /** A silence may be one that the leader rides out, or outlast its lease, or its session. */
     private Blow takeover(int at) {
       Blow.Kind kind = takeovers.next();
-      return timed(at, kind, LEADER, kind == KILL ? 0 : between(kind == FREEZE ? 3 : 10, 35));
+      return timed(at, kind, LEADER, kind == KILL ? 0 : between(kind == FREEZE ? 3 : 10, 55));
     }
 
     /** Some faults show only when their node takes over. */
@@ -295,7 +304,9 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
     }
 
     private static Squall costing(int cost, Blow... blows) {
-      return new Squall(ImmutableList.copyOf(blows), cost + CALM);
+      boolean expires =
+          Arrays.stream(blows).anyMatch(blow -> blow.victim() == LEADER && blow.kind().silences());
+      return new Squall(ImmutableList.copyOf(blows), cost + (expires ? EXPIRY_WAIT : 0) + CALM);
     }
 
     private static Blow timed(int at, Blow.Kind kind, Blow.Victim victim, int lasts) {

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabSettings;
-import io.understudy.lab.cluster.ZooKeeperEnsemble;
 import io.understudy.lab.fault.LabNetwork;
 import io.understudy.lab.fault.SupervisedHosts;
 import io.understudy.lab.process.Installation;
@@ -208,12 +207,13 @@ public final class Week implements Callable<Integer> {
         network.host(LabNetwork.BROKER),
         LabSettings.SecondFactor.TOTP,
         Optional.empty(),
-        ZooKeeperEnsemble.Timing.QUICK,
+        Optional.empty(),
         Optional.empty(),
         LabSettings.Reach.ALL_SERVERS,
         LabSettings.Start.FIRST_LEADS,
         ImmutableList.of(driver),
         LabSettings.DrillMeans.OWN,
+        LabSettings.Watchdog.NONE,
         LabSettings.Shortcuts.NONE,
         storm ? LabSettings.Books.COMPARED_OFTEN : LabSettings.Books.ON_EACH_NODE,
         storm ? LabSettings.Windows.AS_INSTALLED : LabSettings.Windows.NONE,

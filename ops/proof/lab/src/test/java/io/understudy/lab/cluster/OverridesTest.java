@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.process.Pace;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,33 +11,31 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class OverridesTest {
   private static final String INSTALLED =
       """
-      coordination: {session-timeout: 6s}
+      coordination: {session-timeout: 30s}
       gateways:
         live:
           second-factor: {kind: totp, secret-file: /run/live-totp}
           client-portal: {browser: {engine: chromium}}
       """;
   private static final Pace IDLE = new Pace(1);
-  private static final Duration T = Duration.ofSeconds(6);
   private static final LabSettings DEMO = LabSettings.asInstalled(Driver.CLIENT_PORTAL);
 
   @ParameterizedTest
   @EnumSource
   void theDemoChangesNothingOnAnIdleMachineWithChromium(Driver driver) {
-    assertThat(changes(new Overrides(LabSettings.asInstalled(driver), IDLE, T, true))).isEmpty();
+    assertThat(changes(new Overrides(LabSettings.asInstalled(driver), IDLE, true))).isEmpty();
   }
 
   @Test
   void withoutChromiumTheBrowserIsNamed() {
-    assertThat(changes(new Overrides(DEMO, IDLE, T, false)))
+    assertThat(changes(new Overrides(DEMO, IDLE, false)))
         .containsExactly("client-portal.browser.engine: htmlunit (installed: chromium)");
   }
 
   @Test
-  void aBusyMachineStretchesTheTimeLimits() {
-    assertThat(changes(new Overrides(DEMO, new Pace(2), T.multipliedBy(2), true)))
+  void aBusyMachineStretchesTheTimeLimitsButNotTheSessionTimeout() {
+    assertThat(changes(new Overrides(DEMO, new Pace(2), true)))
         .containsExactlyInAnyOrder(
-            "coordination.session-timeout: 12s (installed: 6s)",
             "timings.start-timeout: 60s (installed: the default)",
             "timings.login-timeout: 180s (installed: the default)",
             "timings.verify-timeout: 120s (installed: the default)",
@@ -49,7 +46,7 @@ final class OverridesTest {
   void theShortcutsOfTheOtherLabsAreDifferences() {
     LabSettings runbooks = LabSettings.firstLeads(LabSettings.SecondFactor.NONE);
 
-    assertThat(changes(new Overrides(runbooks, IDLE, T, true)))
+    assertThat(changes(new Overrides(runbooks, IDLE, true)))
         .contains(
             "client-portal.pre-submit-delay: 0ms (installed: the default)",
             "second-factor.kind: none (installed: totp)",

@@ -112,7 +112,7 @@ final class ZooKeeperEnsembleTest {
   }
 
   private ZooKeeperEnsemble start(LabProcesses processes) {
-    return start(processes, ZooKeeperEnsemble.Timing.QUICK);
+    return start(processes, new ZooKeeperEnsemble.Timing(500, 4));
   }
 
   private ZooKeeperEnsemble start(LabProcesses processes, ZooKeeperEnsemble.Timing timing) {

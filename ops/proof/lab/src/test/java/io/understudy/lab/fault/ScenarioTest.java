@@ -39,7 +39,7 @@ final class ScenarioTest {
     assertThat(scenario.purpose()).isEqualTo("A cable is pulled.");
     assertThat(scenario.loginsMax()).isEqualTo(2);
     assertThat(scenario.displacedMax()).isZero();
-    assertThat(scenario.sessionTimeout()).isEqualTo(Duration.ofSeconds(6));
+    assertThat(scenario.sessionTimeout()).contains(Duration.ofSeconds(6));
     assertThat(scenario.ensembleLeader()).isEqualTo("witness");
     assertThat(scenario.steps()).containsExactly("unplug primary", "heal the network");
   }

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * vain, {@code x} the lab orders a lost answer, {@code b} a fault hits a bystander.
  *
  * <p>The gate is shut: {@code .} in fair weather, {@code !} a fault, {@code l} a lame leader,
- * {@code p} a pause, {@code w} a wait, {@code h} a halt, {@code o} an outage, {@code f} no quorum.
+ * {@code q} a silent node, {@code p} a pause, {@code w} a wait, {@code h} a halt, {@code o} an
+ * outage, {@code f} no quorum.
  */
 final class GapsTest {
   @ParameterizedTest
@@ -32,6 +33,9 @@ final class GapsTest {
     "9t 1! 40. 20h 36., true",
     "9t 1! 70. 300o 75. 9t, false",
     "9t 1! 70. 300f 75. 9t, false",
+    "9t 1! 20q 79. 9t, false",
+    "9t 1! 20q 80., true",
+    "9t 1! 20q 9t 1! 76., true",
     "9t 1! 120l 75. 9t, false",
     "9t 1! 120l 76., true",
     "9t 1! 120l 9t 1! 76., true",
@@ -125,7 +129,7 @@ final class GapsTest {
           case 'b' -> Span.Hit.PROGRAMS;
           default -> Span.Hit.NONE;
         };
-    return new Span(from, from.plusSeconds(1), weather, gate, hit, what == 'l');
+    return new Span(from, from.plusSeconds(1), weather, gate, hit, what == 'q', what == 'l');
   }
 
   private static ImmutableSortedSet<Instant> moments(String seconds, String signs) {

@@ -93,14 +93,15 @@ final class StormPlanTest {
         StormPlan.of(Integer.parseInt(command.group(1)), Duration.ofMinutes(5), Driver.WEB_API);
 
     assertThat(plan.blows())
-        .filteredOn(blow -> blow.victim() == Blow.Victim.LEADER && hasHalfAMinuteAlone(blow, plan))
+        .filteredOn(blow -> blow.victim() == Blow.Victim.LEADER && hasItsTakeoverAlone(blow, plan))
         .extracting(Blow::kind)
         .containsExactlyInAnyOrder(Blow.Kind.LOST_HOST, Blow.Kind.KILL, Blow.Kind.CUT_LINE);
   }
 
-  private static boolean hasHalfAMinuteAlone(Blow blow, StormPlan plan) {
+  private static boolean hasItsTakeoverAlone(Blow blow, StormPlan plan) {
+    Duration over = blow.at().plusSeconds(blow.kind().silences() ? 50 : 30);
     return faultsAndHalts(plan)
-        .filter(other -> !other.equals(blow) && other.at().compareTo(blow.at().plusSeconds(30)) < 0)
+        .filter(other -> !other.equals(blow) && other.at().compareTo(over) < 0)
         .allMatch(other -> other.end().orElse(plan.length()).compareTo(blow.at()) < 0);
   }
 
