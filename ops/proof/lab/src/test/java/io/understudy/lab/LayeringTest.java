@@ -33,7 +33,7 @@ final class LayeringTest {
               ImmutableList.of("process", "cluster", "trading", "fault", "week", "runbook"))
           .put("upgrade", BASE)
           .put("alert", BASE)
-          .put("demo", ImmutableList.of("process", "cluster", "trading", "week"))
+          .put("demo", ImmutableList.of("process", "cluster", "trading", "fault", "week"))
           .buildOrThrow();
 
   /** A line of jdeps: the one package uses the other. */

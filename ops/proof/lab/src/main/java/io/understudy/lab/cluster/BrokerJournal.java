@@ -81,6 +81,15 @@ public record BrokerJournal(ImmutableList<JsonNode> events) {
         .count();
   }
 
+  /** Whether the IB Gateway of that name has logged out after the given moment. */
+  public boolean loggedOut(String source, Instant after) {
+    return events.stream()
+        .filter(event -> event.path("event").asText().equals("desktop"))
+        .filter(event -> event.path("verb").asText().equals("close"))
+        .filter(event -> event.path("source").asText().equals(source))
+        .anyMatch(event -> Instant.parse(event.path("at").asText()).isAfter(after));
+  }
+
   /**
    * How often a node's login ended the session of another node's gateway that had not logged out
    * and whose process, as far as the broker can tell, had not ended: it cannot while the line is

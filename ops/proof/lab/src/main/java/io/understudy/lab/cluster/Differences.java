@@ -58,8 +58,8 @@ public record Differences(ImmutableSet<Difference> all) {
     world
         .settings()
         .sessionTimeout()
-        .ifPresent(
-            time -> all.add(new Difference("session timeout", time.toSeconds() + "s", "the default")));
+        .ifPresent(time ->
+            all.add(new Difference("session timeout", time.toSeconds() + "s", "the default")));
     Pace pace = world.pace();
     if (pace.isSlow()) {
       all.add(

@@ -2,6 +2,8 @@ package io.understudy.lab.cluster;
 
 import io.understudy.lab.process.PrivateFiles;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -58,11 +60,8 @@ public record Identity(
   public SSLContext sslContext() {
     try {
       char[] password = new char[0];
-      KeyStore own = KeyStore.getInstance("PKCS12");
-      own.load(null, password);
-      own.setKeyEntry(name, privateKey, password, new Certificate[] {x509});
       KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-      keys.init(own, password);
+      keys.init(keyStore(password), password);
       KeyStore trusted = KeyStore.getInstance("PKCS12");
       trusted.load(null, password);
       trusted.setCertificateEntry("authority", x509Authority);
@@ -74,6 +73,23 @@ public record Identity(
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("The JDK cannot use the certificate of " + name, e);
     }
+  }
+
+  /** Writes key and certificate as PKCS#12. */
+  Path writeKeyStore(Path file, String password) {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      keyStore(password.toCharArray()).store(out, password.toCharArray());
+      return file;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("Cannot write " + file, e);
+    }
+  }
+
+  private KeyStore keyStore(char[] password) throws GeneralSecurityException, IOException {
+    KeyStore own = KeyStore.getInstance("PKCS12");
+    own.load(null, password);
+    own.setKeyEntry(name, privateKey, password, new Certificate[] {x509});
+    return own;
   }
 
   private static String pem(String kind, byte[] der) {

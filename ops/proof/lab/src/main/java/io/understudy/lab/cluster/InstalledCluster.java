@@ -92,6 +92,13 @@ final class InstalledCluster {
         Integer.parseInt(setting(file, "tickTime")), Integer.parseInt(setting(file, "syncLimit")));
   }
 
+  Duration watchdog(String node) {
+    String text = setting(file(node, "etc/systemd/system/understudyd.service"), "WatchdogSec");
+    return text.endsWith("ms")
+        ? Duration.ofMillis(Long.parseLong(text.replace("ms", "")))
+        : Duration.ofSeconds(Long.parseLong(text.replace("s", "")));
+  }
+
   /** The value in a line {@code key=value}. */
   private static String setting(Path file, String key) {
     try {

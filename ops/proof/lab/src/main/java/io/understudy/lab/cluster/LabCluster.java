@@ -50,7 +50,7 @@ public final class LabCluster implements AutoCloseable {
   }
 
   /** The name of the gateway of that number, from 0. */
-  static String gateway(int index) {
+  public static String gateway(int index) {
     return index == 0 ? GATEWAY : GATEWAY + "-" + (index + 1);
   }
 
@@ -68,7 +68,7 @@ public final class LabCluster implements AutoCloseable {
    * How the broker knows the program of the gateway of that number on a node. It takes programs of
    * one name for one, and so ends their sessions together.
    */
-  static String source(String node, int gateway) {
+  public static String source(String node, int gateway) {
     return gateway == 0 ? node : node + "/" + gateway(gateway);
   }
 
@@ -262,6 +262,7 @@ public final class LabCluster implements AutoCloseable {
         endpoints,
         world.home(endpoints.id()).resolve("understudyd.log"),
         config,
+        PlayedWatchdog.launcher(world, endpoints.id()),
         LabWorld.stateDirectory(world.directory(), endpoints.id(), NAME),
         settings().daemonOptions().getOrDefault(endpoints.id(), ImmutableList.of()));
   }

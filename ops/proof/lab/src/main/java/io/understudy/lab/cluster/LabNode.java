@@ -36,6 +36,7 @@ public final class LabNode {
   private final Endpoints endpoints;
   private final Path log;
   private final Path config;
+  private final ImmutableList<String> launcher;
   private final Path stateDirectory;
   private final ImmutableList<String> options;
   private volatile Installation installation;
@@ -105,6 +106,7 @@ public final class LabNode {
       Endpoints endpoints,
       Path log,
       Path config,
+      ImmutableList<String> launcher,
       Path stateDirectory,
       ImmutableList<String> options) {
     this.agent = agent;
@@ -113,6 +115,7 @@ public final class LabNode {
     this.endpoints = endpoints;
     this.log = log;
     this.config = config;
+    this.launcher = launcher;
     this.stateDirectory = stateDirectory;
     this.options = options;
     this.daemon = launch();
@@ -125,10 +128,11 @@ public final class LabNode {
       Endpoints endpoints,
       Path log,
       Path config,
+      ImmutableList<String> launcher,
       Path stateDirectory,
       ImmutableList<String> options) {
     return new LabNode(
-        agent, processes, installation, endpoints, log, config, stateDirectory, options);
+        agent, processes, installation, endpoints, log, config, launcher, stateDirectory, options);
   }
 
   public String id() {
@@ -236,7 +240,11 @@ public final class LabNode {
             .map(script ->
                 JavaCommand.script(script, OPTIONS, options, "--config", config.toString()))
             .orElseGet(this::formerCommand);
-    return processes.start("node " + id(), host(), command, log);
+    return processes.start(
+        "node " + id(),
+        host(),
+        ImmutableList.<String>builder().addAll(launcher).addAll(command).build(),
+        log);
   }
 
   private ImmutableList<String> formerCommand() {

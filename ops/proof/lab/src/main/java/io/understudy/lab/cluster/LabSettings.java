@@ -146,12 +146,17 @@ public record LabSettings(
     FIRST_LEADS
   }
 
-  /**
-   * For programs that send an unanswered order again.
-   *
-   * @param timeout T; when empty, that of an installed cluster
-   */
-  public LabSettings withOrdersOnce(Optional<Duration> timeout) {
+  /** For programs that send an unanswered order again. */
+  public LabSettings withOrdersOnce() {
+    return with(sessionTimeout, ImmutableList.of("orders-once"));
+  }
+
+  /** The same with this T; when empty, with that of an installed cluster. */
+  public LabSettings withSessionTimeout(Optional<Duration> timeout) {
+    return with(timeout, switchedOn);
+  }
+
+  private LabSettings with(Optional<Duration> timeout, ImmutableList<String> keys) {
     return new LabSettings(
         nodes,
         witness,
@@ -171,7 +176,7 @@ public record LabSettings(
         desktop,
         account,
         onHalt,
-        ImmutableList.of("orders-once"),
+        keys,
         daemonOptions);
   }
 

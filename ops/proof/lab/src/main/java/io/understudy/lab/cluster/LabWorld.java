@@ -27,8 +27,8 @@ import java.util.function.Function;
  */
 public final class LabWorld {
   static final String OPERATOR = "alice";
+  static final Pki.Validity VALIDITY = Pki.Validity.lasting(Duration.ofDays(365));
 
-  private static final Pki.Validity VALIDITY = Pki.Validity.lasting(Duration.ofDays(365));
   private static final Duration INSTALL_LIMIT = Duration.ofMinutes(2);
 
   /** A machine on which the three servers need more than this for their start is slow. */

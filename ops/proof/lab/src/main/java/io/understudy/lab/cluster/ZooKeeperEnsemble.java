@@ -19,7 +19,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -194,6 +196,12 @@ public final class ZooKeeperEnsemble {
   /** Whether the server on that machine belongs to a quorum. */
   public boolean serves(String host) {
     return !mode(member(host)).isEmpty();
+  }
+
+  /** Whether all servers belong to one quorum. One that thaws may still take itself to lead. */
+  public boolean isWhole() {
+    List<String> modes = members.stream().map(ZooKeeperEnsemble::mode).toList();
+    return !modes.contains("") && Collections.frequency(modes, "leader") == 1;
   }
 
   /** The name of the server that leads the ensemble now. */

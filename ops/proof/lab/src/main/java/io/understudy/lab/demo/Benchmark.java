@@ -60,6 +60,13 @@ public final class Benchmark implements Callable<Integer> {
   @Option(names = "--crashes", description = "How many of each kind to measure. Default: 5")
   private int crashes = 5;
 
+  @Option(
+      names = "--kinds",
+      paramLabel = "KIND",
+      split = ",",
+      description = "Only these takeovers: switchover, daemon-killed, host-lost, host-lost-busy")
+  private Set<TakeoverRound.Kind> kinds = EnumSet.allOf(TakeoverRound.Kind.class);
+
   @Option(names = "--idle", description = "For how many seconds to measure idle cost. Default: 60")
   private int idleSeconds = 60;
 
@@ -105,6 +112,7 @@ public final class Benchmark implements Callable<Integer> {
     System.exit(
         new picocli.CommandLine(new Benchmark())
             .setCaseInsensitiveEnumValuesAllowed(true)
+            .registerConverter(TakeoverRound.Kind.class, TakeoverRound.Kind::parse)
             .execute(arguments));
   }
 
@@ -123,11 +131,15 @@ public final class Benchmark implements Callable<Integer> {
     return before.map(Path::toAbsolutePath).map(Installation::new).orElseGet(Installation::find);
   }
 
+  private LabSettings timed(LabSettings settings) {
+    return settings.withSessionTimeout(sessionTimeout.map(Duration::ofSeconds));
+  }
+
   private void manyGateways(LabProcesses processes, LabDirectory directory) {
     FigureTable table = new FigureTable(System.out);
     try (LabCluster cluster =
         LabCluster.startWithDaemons(
-            processes, daemons(), directory.path(), LabSettings.loopback(gateways))) {
+            processes, daemons(), directory.path(), timed(LabSettings.loopback(gateways)))) {
       table.head(cluster.differences());
       new LoadRun(cluster, table).measure();
       judge(List.of(cluster), new Results(System.out, List.of()));
@@ -187,7 +199,10 @@ public final class Benchmark implements Callable<Integer> {
         Path home = directory.path().resolve(driver.toString().substring(0, 1));
         LabCluster cluster =
             LabCluster.startWithDaemons(
-                processes, daemons(), home, LabSettings.asInstalled(driver).withOrdersOnce(sessionTimeout.map(Duration::ofSeconds)));
+                processes,
+                daemons(),
+                home,
+                timed(LabSettings.asInstalled(driver).withOrdersOnce()));
         clusters.add(cluster);
         cluster.differences().lines().forEach(line -> results.note(driver + ": " + line));
         cluster.logIn();
@@ -257,7 +272,7 @@ public final class Benchmark implements Callable<Integer> {
     List<CompletableFuture<Void>> runs = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (TakeoverSeries series : all) {
-        Runnable measurement = () -> series.measure(switchovers, crashes);
+        Runnable measurement = () -> series.measure(kinds, switchovers, crashes);
         runs.add(
             CompletableFuture.runAsync(
                 () -> attempt(series.driver() + " takeovers", processes, measurement), threads));

@@ -1,6 +1,7 @@
 package io.understudy.lab.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.lab.cluster.BrokerJournal;
@@ -43,6 +44,11 @@ final class TakeoverRound implements AutoCloseable {
 
     Kind(String words) {
       this.words = words;
+    }
+
+    /** Reads the name in lower case, with hyphens. */
+    static Kind parse(String text) {
+      return valueOf(Ascii.toUpperCase(text).replace('-', '_'));
     }
 
     boolean losesHost() {

@@ -15,7 +15,9 @@ import io.understudy.lab.week.Traders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Collectors;
 
@@ -59,12 +61,12 @@ final class TakeoverSeries {
     return driver;
   }
 
-  void measure(int switchovers, int crashes) {
+  void measure(Set<Kind> kinds, int switchovers, int crashes) {
     try (Traders traders = new Traders(cluster)) {
       TakeoverRound.await("the first orders", () -> traders.tradeSince(Instant.EPOCH));
       // So that the books have an execution to name.
       traders.fillOneOrder();
-      for (Kind kind : Kind.values()) {
+      for (Kind kind : EnumSet.copyOf(kinds)) {
         for (int number = 1;
             number <= (kind == Kind.SWITCHOVER ? switchovers : crashes);
             number++) {

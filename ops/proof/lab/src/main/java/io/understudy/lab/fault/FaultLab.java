@@ -71,8 +71,7 @@ public final class FaultLab implements Callable<Integer> {
     @Option(
         names = "--rounds",
         paramLabel = "N",
-        description =
-            "How many rounds a scenario goes that has any. Default: as its file says")
+        description = "How many rounds a scenario goes that has any. Default: as its file says")
     private @Nullable Integer rounds;
 
     @Option(

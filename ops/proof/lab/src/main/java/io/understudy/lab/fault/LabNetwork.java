@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import io.understudy.lab.process.Finished;
 import io.understudy.lab.process.Host;
@@ -15,8 +16,13 @@ import io.understudy.lab.process.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Hosts as network namespaces, each with a cable into one bridge that stands in a namespace of its
@@ -36,8 +42,11 @@ public final class LabNetwork {
   static final String OPERATOR = "operator";
   public static final String BROKER = "broker";
 
+  /** The one machine of the comparison, which belongs to no cluster. */
+  public static final String ALONE = "alone";
+
   private static final ImmutableList<String> NAMES =
-      ImmutableList.of(PRIMARY, STANDBY, WITNESS, OPERATOR, BROKER);
+      ImmutableList.of(PRIMARY, STANDBY, WITNESS, OPERATOR, BROKER, ALONE);
   private static final ImmutableList<String> ENSEMBLE = ImmutableList.of(PRIMARY, STANDBY, WITNESS);
   private static final String SWITCH = "switch";
   private static final String NOBODY = "02:00:00:00:00:01";
@@ -101,10 +110,41 @@ public final class LabNetwork {
     }
   }
 
+  /**
+   * Nothing passes between these hosts and those until {@code meanwhile} returns. Each direction
+   * has a thread that runs it, so that a busy machine does not add up the times of the commands.
+   */
+  void sever(List<String> these, List<String> those, Runnable meanwhile) {
+    Set<List<String>> directions = new LinkedHashSet<>();
+    for (List<String> pair : Lists.cartesianProduct(these, those)) {
+      if (!pair.getFirst().equals(pair.getLast())) {
+        directions.add(pair);
+        directions.add(pair.reversed());
+      }
+    }
+    List<Future<?>> cut = new ArrayList<>();
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (List<String> way : directions) {
+        cut.add(
+            threads.submit(() -> {
+              dropBetween(way.getFirst(), way.getLast());
+              meanwhile.run();
+              restore(way.getFirst(), way.getLast());
+            }));
+      }
+    }
+    for (Future<?> each : cut) {
+      if (each.state() == Future.State.FAILED) {
+        throw new LabException(
+            String.valueOf(each.exceptionNow().getMessage()), each.exceptionNow());
+      }
+    }
+  }
+
   /** The hosts that this one reaches through its tunnel. */
   public static ImmutableList<String> behindTunnel(String host) {
     return NAMES.stream()
-        .filter(other -> !other.equals(host) && !other.equals(BROKER))
+        .filter(other -> !other.equals(host) && !other.equals(BROKER) && !other.equals(ALONE))
         .collect(ImmutableList.toImmutableList());
   }
 

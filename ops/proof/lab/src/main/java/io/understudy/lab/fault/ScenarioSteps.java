@@ -1,11 +1,13 @@
 package io.understudy.lab.fault;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.cluster.ZooKeeperEnsemble;
 import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
+import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Signals;
 import io.understudy.lab.process.Waiting;
 import java.io.IOException;
@@ -103,6 +105,7 @@ final class ScenarioSteps {
             "lose what HOST sends to HOST",
             (lab, m) -> lab.lines().dropBetween(m.group(1), m.group(2))),
         fault("slow HOST by N ms each way and lose N %", ScenarioSteps::slow),
+        step("disturb: (.+)", (lab, m) -> lab.disturb(m.group(1))),
         step("heal the network", (lab, _) -> lab.lines().heal()));
   }
 
@@ -271,6 +274,23 @@ final class ScenarioSteps {
         step(
             "expect HOST to list N differences, and to refuse orders",
             (lab, m) -> lab.account.expectListed(m.group(1), Integer.parseInt(m.group(2)))));
+  }
+
+  /** Rows of the comparison, each of which must cost what it promises. */
+  private void disturb(String names) {
+    try (DisturbedPrograms programs =
+        new DisturbedPrograms(world.cluster(), world.hosts(), Optional.empty())) {
+      for (Disturbance row : Disturbance.named(Splitter.on(", ").splitToList(names))) {
+        for (DisturbedPrograms.Cost cost : programs.undergo(row)) {
+          cost.breaks(row)
+              .ifPresent(sentence -> {
+                throw new LabException(sentence);
+              });
+          expectations.note(
+              row.name() + ": no trading for " + Narrator.seconds(cost.withoutTrading()));
+        }
+      }
+    }
   }
 
   private void flood(MatchResult match) {

@@ -86,6 +86,15 @@ public final class SupervisedHosts implements AutoCloseable {
     supervisor(host).powerOn();
   }
 
+  /** Stops the daemon and then the ZooKeeper server, as before a reboot. */
+  void shutDown(String host) {
+    if (supervisors.containsKey(host)) {
+      stopSupervisor(host);
+      var _ = cluster.node(host).stop();
+    }
+    var _ = cluster.zookeeper().server(host).stop(Waiting.PATIENCE);
+  }
+
   public void powerOff(String host) {
     Optional.ofNullable(supervisors.get(host)).ifPresent(Supervisor::powerOff);
     network.unplug(host);

@@ -104,6 +104,10 @@ final class FirstDayStory {
             kept("serve", "the login takes the stack over", KeptGateway::serve),
             kept("deploy", "a new version of the engine costs no login", KeptGateway::deploy),
             kept("grow", "the page's lines to a cluster of three", KeptGateway::grow),
+            kept(
+                "bystanders",
+                "the engine runs on while witness or standby is lost or reboots",
+                stack -> new Bystanders(stack).fail()),
             kept("books", "wrong books stop the orders", stack -> new Safeguards(stack).books()),
             kept("alerts", "an alert reaches the webhook", stack -> new Safeguards(stack).alerts()),
             kept(

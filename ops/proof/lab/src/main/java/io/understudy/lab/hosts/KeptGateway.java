@@ -80,7 +80,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
 
   String setUp() {
     DebianHost first = day.first();
-    String started = startOf(first, GATEWAY + " " + ENGINE);
+    String started = starts(first);
     var _ = day.types("cd ~/debs");
     EngineSights.expect(reader().types("--dry-run"), "ufw gets the cluster's rules");
     require(!Files.exists(first.disk(FirstDay.FOLDER)), "The dry run has left a folder");
@@ -95,8 +95,7 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
     }
     awaitOrders(first, Instant.now());
     expectAsBefore("stack", STACK);
-    require(
-        startOf(first, GATEWAY + " " + ENGINE).equals(started), "setup has restarted a container");
+    require(starts(first).equals(started), "setup has restarted a container");
     return "its containers, their policies and their ports are untouched";
   }
 
@@ -379,6 +378,21 @@ record KeptGateway(FirstDay day, Dashboards dashboards) {
   DebianHost leader() {
     EngineCluster.awaitWhole(world());
     return EngineCluster.leader(world());
+  }
+
+  /** When its gateway and its engine were started. */
+  static String starts(DebianHost node) {
+    return startOf(node, GATEWAY + " " + ENGINE);
+  }
+
+  /** Both ends of each connection that its engine has. */
+  static String engineConnections(DebianHost node) {
+    String connections =
+        node.shell(
+            "nsenter -n -t $(docker inspect -f '{{.State.Pid}}' %s) ss -Htn state established | awk '{ print $3, $4 }'"
+                .formatted(ENGINE));
+    require(!connections.isEmpty(), "The engine has no connection");
+    return connections;
   }
 
   private static String startOf(DebianHost node, String container) {

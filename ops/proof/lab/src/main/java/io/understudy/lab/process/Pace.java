@@ -3,8 +3,9 @@ package io.understudy.lab.process;
 import java.time.Duration;
 
 /**
- * How many times slower this machine is, at present, than one with a processor to spare. It stretches
- * the limits of starts and logins, and how long a scenario waits, but never the session timeout.
+ * How many times slower this machine is, at present, than one with a processor to spare. It
+ * stretches the limits of starts and logins, and how long a scenario waits, but never the session
+ * timeout.
  *
  * @param factor from 1 to {@value #FACTOR_MAX}
  */

@@ -1,7 +1,9 @@
 package io.understudy.lab.process;
 
+import com.google.common.io.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -54,6 +56,17 @@ public final class PrivateFiles {
       return Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + file, e);
+    }
+  }
+
+  /** Writes a text that lies beside the class into the directory. */
+  public static Path copy(Class<?> owner, String name, Path directory) {
+    try {
+      return write(
+          directory.resolve(name),
+          Resources.toString(Resources.getResource(owner, name), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + name, e);
     }
   }
 

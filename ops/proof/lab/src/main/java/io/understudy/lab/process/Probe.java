@@ -2,6 +2,8 @@ package io.understudy.lab.process;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -15,6 +17,16 @@ public final class Probe {
   /** Whether the path is answered with 200. */
   public static boolean answers(Host host, int port, String path) {
     return read(host, port, path).isPresent();
+  }
+
+  /** Whether the port takes a connection. */
+  public static boolean listens(Host host, int port) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(host.address(), port), TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** The text of an answer with 200. */

@@ -32,11 +32,13 @@ public final class TradingClient implements AutoCloseable {
   private final Host host;
   private final int port;
   private final Duration pause;
+  private final Duration patience;
   private final TradingApi api;
   private final BooleanSupplier marks;
   private final Thread thread;
   private final List<Answer> answers = new ArrayList<>();
   private volatile Optional<Long> lastOrder = Optional.empty();
+  private volatile Socket current = new Socket();
   private volatile boolean closed;
 
   /** When IBKR may be asked again, by {@link System#nanoTime}. */
@@ -50,10 +52,16 @@ public final class TradingClient implements AutoCloseable {
   public record Answer(long sent, long at, int connection) {}
 
   private TradingClient(
-      Host host, int port, Duration pause, TradingApi api, BooleanSupplier marks) {
+      Host host,
+      int port,
+      Duration pause,
+      Duration patience,
+      TradingApi api,
+      BooleanSupplier marks) {
     this.host = host;
     this.port = port;
     this.pause = pause.compareTo(api.pauseMin()) < 0 ? api.pauseMin() : pause;
+    this.patience = patience;
     this.api = api;
     this.marks = marks;
     this.thread =
@@ -68,7 +76,18 @@ public final class TradingClient implements AutoCloseable {
    */
   static TradingClient start(
       Host host, int port, Duration pause, TradingApi api, BooleanSupplier marks) {
-    TradingClient client = new TradingClient(host, port, pause, api, marks);
+    return start(host, port, pause, Duration.ofMillis(TIMEOUT_MILLIS), api, marks);
+  }
+
+  /** The same for one that waits so long for an answer before it connects again. */
+  static TradingClient start(
+      Host host,
+      int port,
+      Duration pause,
+      Duration patience,
+      TradingApi api,
+      BooleanSupplier marks) {
+    TradingClient client = new TradingClient(host, port, pause, patience, api, marks);
     client.thread.start();
     return client;
   }
@@ -84,6 +103,12 @@ public final class TradingClient implements AutoCloseable {
   public ImmutableList<Answer> answers() {
     synchronized (answers) {
       return ImmutableList.copyOf(answers);
+    }
+  }
+
+  Optional<Answer> last() {
+    synchronized (answers) {
+      return answers.reversed().stream().findFirst();
     }
   }
 
@@ -124,6 +149,15 @@ public final class TradingClient implements AutoCloseable {
   public void close() {
     closed = true;
     thread.interrupt();
+    dropConnection();
+  }
+
+  void dropConnection() {
+    try {
+      current.close();
+    } catch (IOException _) {
+      // It is gone either way.
+    }
   }
 
   private void run() {
@@ -188,9 +222,10 @@ public final class TradingClient implements AutoCloseable {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket();
+    current = socket;
     try {
       socket.connect(new InetSocketAddress(host.address(), port), TIMEOUT_MILLIS);
-      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
       socket.setTcpNoDelay(true);
       if (marks.getAsBoolean()) {
         socket.getOutputStream().write(MARK);

@@ -48,7 +48,7 @@ public final class TradingClients implements AutoCloseable {
                             node::passesOn))));
   }
 
-  private static TradingApi api(Driver driver) {
+  static TradingApi api(Driver driver) {
     return switch (driver) {
       case CLIENT_PORTAL ->
           new WebApi(AnyCertificate.socketFactory(), LabCluster.ACCOUNT, "/demo/");

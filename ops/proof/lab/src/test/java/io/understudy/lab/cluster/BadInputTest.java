@@ -229,6 +229,7 @@ final class BadInputTest {
         endpoints,
         file.resolveSibling(file.getFileName() + ".log"),
         file,
+        ImmutableList.of(),
         LabWorld.stateDirectory(world().directory(), "a", "bad-input-" + clusters.get()),
         ImmutableList.of());
   }
