@@ -89,7 +89,7 @@ final class ConfigurationDialog {
     // The pages are swapped in later, and the window keeps its size.
     shown.setPreferredSize(new Dimension(600, 280));
     return Prompt.fill(
-        new MessageDialog(ReadOnlyTexts.noOwner(), "IBKR Gateway Configuration"),
+        new MessageDialog(ReadOnlyTexts.noOwner(), "Trader Workstation Configuration"),
         tree(),
         shown,
         ok,

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import javax.swing.JLabel;
 import twslaunch.feature.messages.MessageDialog;
 import twslaunch.jconnection.ConnectionDialog;
 
@@ -56,7 +55,7 @@ final class Dialogs {
         Prompt.show(prompt ->
                 Prompt.fill(
                     new MessageDialog(ReadOnlyTexts.noOwner(), "Gateway"),
-                    new JLabel(text),
+                    ReadOnlyTexts.pane(text),
                     prompt.button("OK")))
             .await();
   }

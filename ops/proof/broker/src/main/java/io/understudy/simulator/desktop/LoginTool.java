@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +24,10 @@ import java.util.OptionalInt;
 
 /**
  * The stand-in of an image like ib-gateway-docker: IB Gateway together with a tool that logs it in,
- * without windows. As IBC 3.24 does, it begins again after each failed login and after its daily
- * restart, takes a lost session back, and answers an existing session by its setting. As in the
- * image, a proxy holds the port all the time.
+ * without windows. As IBC 3.24 does, it begins again after a fault of IBKR and after its daily
+ * restart, takes a lost session back, and answers an existing session by its setting. After a wrong
+ * password, a lock or a missed notification, it does nothing more. As in the image, a proxy holds
+ * the port all the time.
  *
  * <p>It reads the image's variables, and {@code TWOFACTOR_CODE} of ibg-controller. Its own are
  * {@code SIMULATOR_BROKER}, {@code SIMULATOR_NAME}, {@code SIMULATOR_PORT}, {@code
@@ -71,7 +73,8 @@ public final class LoginTool {
     }
     new PresenceLink(URI.create(get("SIMULATOR_BROKER")), link::headers, this::obey).start();
     Runtime.getRuntime().addShutdownHook(new Thread(this::logOut, "log-out"));
-    Thread.sleep(Duration.ofSeconds(Long.parseLong("0" + get("SIMULATOR_START_SECONDS"))));
+    Duration start = Duration.ofSeconds(Long.parseLong("0" + get("SIMULATOR_START_SECONDS")));
+    Thread.sleep(start);
     String token = "";
     while (true) {
       try {
@@ -85,7 +88,7 @@ public final class LoginTool {
         token = "";
       }
       restartDue = false;
-      Thread.sleep(NEW_START);
+      Thread.sleep(Collections.max(List.of(NEW_START, start)));
     }
   }
 
@@ -114,8 +117,19 @@ public final class LoginTool {
           link.login(
               Map.of("ACTION", "CODE", "loginId", answer.path("loginId").asText(), "code", code));
     }
+    String id = answer.path("loginId").asText();
+    boolean notified = answer.path("state").asText().equals("push");
+    while (answer.path("state").asText().equals("push")) {
+      Thread.sleep(POLL);
+      answer = link.login(Map.of("ACTION", "POLL", "loginId", id, "by", "program"));
+    }
     if (!answer.path("state").asText().equals("finished")) {
-      throw new IOException(answer.path("outcome").asText(answer.path("state").asText()));
+      String outcome = answer.path("outcome").asText(answer.path("state").asText());
+      if (notified || outcome.matches("bad-credentials|spurious|locked")) {
+        System.out.println("The login waits at a window: " + outcome);
+        Thread.sleep(Long.MAX_VALUE);
+      }
+      throw new IOException(outcome);
     }
     return link.open("loginId", answer.path("loginId").asText());
   }

@@ -329,7 +329,7 @@ final class DesktopProgramTest {
                       "tree Settings",
                       "type 0 " + port,
                       "press OK",
-                      "gone IBKR Gateway Configuration")));
+                      "gone Trader Workstation Configuration")));
       approval.join();
 
       try (ApiTalk client = connect(port)) {
