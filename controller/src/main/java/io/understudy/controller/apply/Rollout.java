@@ -35,7 +35,9 @@ import java.util.function.UnaryOperator;
 
 /** One run: inspects all hosts, and then changes them one by one as {@link Rules} allows. */
 public final class Rollout {
-  private static final Duration WAIT_MAX = Duration.ofMinutes(3);
+  /** A takeover, and a login that waits for a person. */
+  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private final ClusterFile cluster;

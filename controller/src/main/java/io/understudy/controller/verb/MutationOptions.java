@@ -18,10 +18,10 @@ public final class MutationOptions {
   @Option(
       names = "--wait-timeout",
       paramLabel = "TIME",
-      defaultValue = "3m",
+      defaultValue = "10m",
       converter = SpanConverter.class,
-      description = "How long to wait for the end (default: 3m).")
-  private Duration waitTimeout = Duration.ofMinutes(3);
+      description = "How long to wait for the end (default: 10m).")
+  private Duration waitTimeout = Duration.ofMinutes(10);
 
   public RequestOptions request() {
     return request;

@@ -61,7 +61,8 @@ public final class ApiServer implements AutoCloseable {
       Supplier<ImmutableSet<BigInteger>> revoked,
       Duration operationTimeout,
       ImmutableMap<GatewayId, HostAndPort> relays) {
-    public static final Duration OPERATION_TIMEOUT_DEFAULT = Duration.ofMinutes(5);
+    /** Outlasts a logout and a login that waits for a person. */
+    public static final Duration OPERATION_TIMEOUT_DEFAULT = Duration.ofMinutes(10);
 
     public Settings {
       if (addresses.isEmpty()) {
