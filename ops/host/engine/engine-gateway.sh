@@ -120,9 +120,11 @@ signal_gateway() { # TERM|KILL
   fi
 }
 # IBGA passes no signal on, and ib-gateway-docker ends its display first. So IB Gateway itself is asked, except by ibg-controller, which logs it out.
+# That one catches the signal only after its login, which IBKR accepts many seconds earlier.
 to_be_asked() {
   has_units || if has_process; then own_process; else processes; fi | while read -r pid _; do
-    grep -qszE '^(USE_IBG_CONTROLLER=yes|CONTROLLER_HEALTH_SERVER_PORT=)' "/proc/$pid/environ" || gateways_below "$pid"
+    { grep -qszE '^(USE_IBG_CONTROLLER=yes|CONTROLLER_HEALTH_SERVER_PORT=)' "/proc/$pid/environ" &&
+      grep -qsE '^SigCgt:.*[4-7c-f]...$' "/proc/$pid/status"; } || gateways_below "$pid"
   done
 }
 any_runs() { local pid; for pid; do [ ! -e "/proc/$pid/exe" ] || return 0; done; return 1; } # PID...
