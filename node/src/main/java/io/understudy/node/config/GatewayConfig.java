@@ -120,7 +120,10 @@ public record GatewayConfig(GatewayId id, GatewayValues values, Dialect dialect)
                 get(GatewayKeys.FAILURES_MAX),
                 get(GatewayKeys.BACKOFF),
                 get(GatewayKeys.CLOCK_SKEW_MAX),
-                driver() == Driver.EXTERNAL),
+                driver() == Driver.EXTERNAL,
+                find(GatewayKeys.EXTERNAL_TOOL)
+                    .map(tool -> tool.submissions(get(GatewayKeys.EXTERNAL_UNATTENDED)))
+                    .orElse(0)),
             get(GatewayKeys.CEDES_MAX_PER_HOUR),
             ImmutableList.<MaintenanceWindow>builder()
                 .addAll(MaintenanceTimes.of(get(GatewayKeys.MAINTENANCE_REGION), driver()))

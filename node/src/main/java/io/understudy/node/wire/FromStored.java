@@ -12,6 +12,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.login.NodeLogin;
 import io.understudy.node.core.login.SecretMark;
 import io.understudy.node.core.login.TotpStep;
@@ -304,7 +305,8 @@ final class FromStored {
         message.getSecondCode(),
         message.getOverruled(),
         message.getYields(),
-        message.getByTool());
+        message.getByTool(),
+        Math.clamp(message.getToolSubmissions(), 0, LoginPauses.FAILURES_A_DAY_MAX));
   }
 
   static Directives directives(StoredDirectives message) {

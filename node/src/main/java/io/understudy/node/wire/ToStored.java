@@ -134,6 +134,7 @@ final class ToStored {
         .setIbkrFault(attempt.ibkrFault())
         .setSecondCode(attempt.secondCode())
         .setByTool(attempt.byTool())
+        .setToolSubmissions(attempt.toolSubmissions())
         .setOverruled(attempt.overruled())
         .setYields(attempt.yields())
         .build();

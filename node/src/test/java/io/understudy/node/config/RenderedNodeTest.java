@@ -135,7 +135,7 @@ class RenderedNodeTest {
           relay-port: 4004
           program-port: 5004
           external: {units: [ibc.service], read-only: true, unattended: false, account: U1234567,
-            install-timeout: 7m,
+            install-timeout: 7m, tool: ibg-controller,
             upstream: "http://127.0.0.1:8080"}
       """;
 

@@ -322,7 +322,8 @@ final class StoredRecordsTest {
       ledger =
           ledger.withAttempt(
               new LoginAttempt("" + i, NODE, EPOCH, AT, LoginAttempt.Verdict.UNKNOWN)
-                  .withYields(i == 7));
+                  .withYields(i == 7)
+                  .withToolSubmissions(i % 4));
     }
     ledger = LoginPauses.overruled(ledger.withIbkrFault("7").withSecondCode("7"), AT, 1);
     assertThat(StoredRecords.decodeLedger(StoredRecords.encode(ledger))).isEqualTo(ledger);

@@ -62,12 +62,6 @@ public final class GatewayKeys {
   /** Has a file for each gateway whose containers still run as their owner started them. */
   public static final String UNADOPTED = "/var/lib/understudy-unadopted/";
 
-  /**
-   * The time in which a login tool submits a password three times at most. A real one was reported
-   * to need 10 to 13 s for each start of IB Gateway.
-   */
-  public static final Duration THREE_TOOL_LOGINS = ofSeconds(40);
-
   private static final List<Key<?>> ALL = new ArrayList<>();
   private static final String OWN_CERTIFICATE =
       "is derived by render (remove it; the cluster's authority issues the relays' certificates)";
@@ -461,6 +455,13 @@ public final class GatewayKeys {
   public static final Key<Boolean> EXTERNAL_UNATTENDED =
       key("external.unattended", TRUTH, "Whether your tool logs in without a tap or a typed code.")
           .byDefault(true);
+  public static final Key<Tool> EXTERNAL_TOOL =
+      key(
+              "external.tool",
+              oneOf(Tool.class),
+              "What logs it in. A known tool gets more time for a login or restart.")
+          .byDefault(Tool.OTHER)
+          .shown("ibc");
   public static final Key<String> EXTERNAL_ACCOUNT =
       key("external.account", TEXT, "An account that must belong to the login.")
           .unset("any")
@@ -527,15 +528,21 @@ public final class GatewayKeys {
 
   public static final Key<Duration> START_TIMEOUT =
       key("timings.start-timeout", STEP, "The wait for the program to start.")
-          .byDefault("30s, with the TWS API 90s", values -> ofSeconds(isDesktop(values) ? 90 : 30))
+          .byDefault(
+              "30s, with the TWS API 90s, with a known external.tool as login-timeout",
+              values ->
+                  values
+                      .find(EXTERNAL_TOOL)
+                      .map(tool -> tool.restart(values.get(EXTERNAL_UNATTENDED)))
+                      .orElse(ofSeconds(isDesktop(values) ? 90 : 30)))
           .shown("30s");
   public static final Key<Duration> LOGIN_TIMEOUT =
       key("timings.login-timeout", STEP, "The limit for a whole login.")
           .byDefault(
-              "90s, or 60s more than the wait for a tap or a typed code; with external 40s or 60s",
+              "90s, or 60s more than the wait for a tap or a typed code; with external 120s or 300s, if its tool is known",
               values ->
                   values.get(DRIVER) == Driver.EXTERNAL
-                      ? THREE_TOOL_LOGINS.plusSeconds(values.get(EXTERNAL_UNATTENDED) ? 0 : 20)
+                      ? values.get(EXTERNAL_TOOL).login(values.get(EXTERNAL_UNATTENDED))
                       : Comparators.max(
                           ofSeconds(90), GatewayRules.secondFactorWait(values).plusSeconds(60)))
           .shown("90s");

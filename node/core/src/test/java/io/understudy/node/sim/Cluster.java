@@ -224,15 +224,20 @@ final class Cluster {
             chance.of(0.8),
             Duration.ofSeconds(5 + chance.below(15)),
             Duration.ofMillis(500 + chance.below(3_500)),
-            new LoginBudget(
-                1 + chance.below(4),
-                Duration.ofSeconds(1 + chance.below(5)),
-                Duration.ofSeconds(6),
-                byTool),
+            budget(1 + chance.below(4), 1 + chance.below(5), byTool),
             3,
             ImmutableList.of(),
             DrillSettings.DEFAULT.withMeans(true, true))
         .withComparisons(comparisons(chance.of(0.7), chance.below(300)));
+  }
+
+  private static LoginBudget budget(int failuresMax, int backoff, boolean byTool) {
+    return new LoginBudget(
+        failuresMax,
+        Duration.ofSeconds(backoff),
+        Duration.ofSeconds(6),
+        byTool,
+        byTool ? Math.min(backoff, 3) : 0);
   }
 
   private static ComparisonSettings comparisons(boolean explainedOpens, long seconds) {

@@ -276,7 +276,8 @@ final class Judge {
   void attempted(GatewayId gateway) {
     checks(Promise.LOGIN_BUDGET);
     Username username = Objects.requireNonNull(cluster.usernames().get(gateway));
-    long atIbkr = username.submits(cluster.cell(gateway).loginBudget().byTool() ? 3 : 1);
+    long atIbkr =
+        username.submits(Math.max(1, cluster.cell(gateway).loginBudget().toolSubmissions()));
     if (atIbkr >= Username.LOCK_AFTER) {
       throw new PromiseBroken(
           Promise.LOGIN_BUDGET, "credentials of " + gateway + " could be IBKR's tenth failure");

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * @param without actions that are left out
  * @param traced whether the lines of the trace are made
  * @param engines whether each gateway has an engine
- * @param tools whether the users' own tools log in, which submit three times at each start
+ * @param tools whether the users' own tools log in, which submit up to three times at each start
  * @param gateRules whether switchovers drain, and most gateways let programs read in a halt
  */
 record Plan(

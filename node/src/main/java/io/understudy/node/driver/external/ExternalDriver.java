@@ -1,5 +1,9 @@
 package io.understudy.node.driver.external;
 
+import static io.understudy.settings.gateway.GatewayKeys.EXTERNAL_INSTALL_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.LOGIN_TIMEOUT;
+import static io.understudy.settings.gateway.GatewayKeys.START_TIMEOUT;
+
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
@@ -26,6 +30,8 @@ import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.GatewayTraces;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
+import io.understudy.settings.gateway.Key;
+import io.understudy.settings.gateway.Tool;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +47,14 @@ import org.slf4j.LoggerFactory;
  * A brokerage session by way of the user's own IB Gateway. Its tool logs in whenever it runs, so a
  * start of the gateway is the login, and a standby runs nothing.
  *
- * <p>The tool tries again by itself, and a refused password cannot be seen from here. So a gateway
- * without a session is stopped after a fixed time, and the core counts that as several failures.
+ * <p>The tool may try again by itself, and a refused password cannot be seen from here. So a
+ * gateway without a session is stopped after a fixed time, and the core counts all that it could
+ * submit.
  */
 public final class ExternalDriver extends TwsGateway {
   private static final Logger LOG = LoggerFactory.getLogger(ExternalDriver.class);
   private static final String DRIVER = "external";
+  private static final String ENDED = "The gateway has ended without a session";
   private static final Duration CALL = Duration.ofSeconds(5);
   private static final Duration LOGIN_CALL = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(200);
@@ -56,8 +64,11 @@ public final class ExternalDriver extends TwsGateway {
 
   private static final Duration SETTLING = Duration.ofMinutes(1);
 
-  /** IB Gateway needs over 10 s from its start to a submission. */
-  private static final Duration TOO_SHORT_TO_SUBMIT = Duration.ofSeconds(5);
+  /** In the quickest real log, IB Gateway needed 4 s from its start to a submission. */
+  private static final Duration TOO_SHORT_TO_SUBMIT = Duration.ofSeconds(3);
+
+  /** A tool that ends sooner has not waited for a person. */
+  private static final Duration WAIT_FOR_A_TAP_MIN = Duration.ofMinutes(1);
 
   /** For a gateway that has no session to end. */
   private static final Duration SHORT_STOP = Duration.ofSeconds(4);
@@ -87,8 +98,8 @@ public final class ExternalDriver extends TwsGateway {
   /** The probe has delayed a login since IBKR was last seen. It may be wrong, so once is enough. */
   private final AtomicBoolean objected = new AtomicBoolean();
 
-  /** The tool was stopped while it tried to get a session back, and no login was charged yet. */
-  private final AtomicBoolean failedByItself = new AtomicBoolean();
+  /** How the tool failed to get its session back, until a login was charged for that. */
+  private final AtomicReference<@Nullable LoginResult> failedByItself = new AtomicReference<>();
 
   private volatile Countdown proven = Countdown.of(Duration.ZERO);
 
@@ -132,7 +143,9 @@ public final class ExternalDriver extends TwsGateway {
       Countdown silent = silence;
       try {
         if (silent != null && silent.isOver() && run.compareAndSet(Run.LOGGED_IN, Run.NONE)) {
-          failedByItself.set(true);
+          String why = stoppedAfter("its API was silent for", settings.restart(), START_TIMEOUT);
+          failedByItself.set(unanswered(why));
+          LOG.warn("Stopped the gateway gateway={} reason=\"{}\"", settings.gateway(), why);
           var _ = agent.stop(SHORT_STOP);
         } else if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
           agent.hold(guard.left(settings.gateway()).minus(settings.fence()));
@@ -186,7 +199,7 @@ public final class ExternalDriver extends TwsGateway {
       run.compareAndSet(Run.READY, Run.NONE);
     }
     return switch (seen.activity()) {
-      case STOPPED, FAILED -> stopped("The gateway is stopped");
+      case STOPPED, FAILED -> stopped(failure().orElse("The gateway is stopped"));
       case STARTING, RUNNING ->
           GatewayStatus.of(
               ProcessState.LISTENING,
@@ -243,10 +256,12 @@ public final class ExternalDriver extends TwsGateway {
     Countdown silent = silence;
     if (seen.activity() == Activity.STOPPED || seen.activity() == Activity.FAILED) {
       // A tool that gives up has tried for a while; one that closes for the day has not.
-      if (silent != null && settings.restart().minus(silent.left()).compareTo(CLOSING_MAX) > 0) {
-        failedByItself.set(true);
+      Duration tried = silent == null ? Duration.ZERO : settings.restart().minus(silent.left());
+      if (tried.compareTo(CLOSING_MAX) > 0 && run.get() == Run.LOGGED_IN) {
+        failedByItself.set(
+            gaveUp("The gateway has ended, and did not get its session back", tried));
       }
-      return stopped("The gateway has ended");
+      return stopped(failure().orElse("The gateway has ended"));
     }
     if (silent == null) {
       silence = Countdown.of(settings.restart());
@@ -255,7 +270,12 @@ public final class ExternalDriver extends TwsGateway {
             ProcessState.LISTENING,
             SessionState.UNKNOWN,
             "The gateway's API is silent, as during its daily restart")
-        .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"));
+        .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"))
+        .withRestarts(true);
+  }
+
+  private Optional<String> failure() {
+    return Optional.ofNullable(failedByItself.get()).map(LoginResult::detail);
   }
 
   /**
@@ -295,10 +315,9 @@ public final class ExternalDriver extends TwsGateway {
   @Override
   public LoginResult login(LoginPermit permit, LoginConversation conversation) {
     AbortSignal.Work work = aborts.begin();
-    if (failedByItself.getAndSet(false)) {
-      return LoginResult.of(
-          Kind.NO_ANSWER,
-          "The gateway did not get its session back by itself: " + agent.log() + " says why");
+    LoginResult uncharged = failedByItself.getAndSet(null);
+    if (uncharged != null) {
+      return explained(uncharged);
     }
     if (reach().failed() && !objected.getAndSet(true)) {
       return LoginResult.of(Kind.IBKR_AWAY, "IBKR's Web API cannot be reached, or reports a fault");
@@ -336,9 +355,7 @@ public final class ExternalDriver extends TwsGateway {
     if (!result.reportsSuccess()) {
       LoginResult failure = failed(work, result);
       // Only after the stop, because Docker may be slow to answer.
-      return work.isAborted() || result.kind() == Kind.WRONG_MODE
-          ? failure
-          : LoginResult.of(result.kind(), result.detail() + ": see " + agent.log());
+      return work.isAborted() || result.kind() == Kind.WRONG_MODE ? failure : explained(failure);
     }
     proven = Countdown.of(LOGIN_PROVES_IBKR);
     settling = Countdown.of(SETTLING);
@@ -361,9 +378,9 @@ public final class ExternalDriver extends TwsGateway {
         return seen.notStarted()
             ? LoginResult.of(
                 Kind.LOCAL_FAILURE, "The gateway: " + seen.detail().replace(" [NotStarted]", ""))
-            : LoginResult.of(
-                nothingSubmitted.isOver() ? Kind.NO_ANSWER : Kind.LOCAL_FAILURE,
-                "The gateway has ended without a session");
+            : nothingSubmitted.isOver()
+                ? gaveUp(ENDED, runs ? settings.login().minus(deadline.left()) : Duration.ZERO)
+                : LoginResult.of(Kind.LOCAL_FAILURE, ENDED);
       }
       if (!runs && seen.preparing()) {
         if (nothingSubmitted.isOver()) {
@@ -373,7 +390,9 @@ public final class ExternalDriver extends TwsGateway {
         nothingSubmitted = Countdown.of(TOO_SHORT_TO_SUBMIT);
       } else if (!runs && seen.activity() != Activity.STARTING) {
         runs = true;
-        conversation.progress("Waiting for the gateway's own login");
+        conversation.progress(
+            "Waiting for the gateway's own login"
+                + (settings.unattended() ? "" : ", and for your second factor"));
         deadline = Countdown.of(settings.login());
         nothingSubmitted = Countdown.of(Duration.ZERO);
       }
@@ -386,15 +405,51 @@ public final class ExternalDriver extends TwsGateway {
         break;
       }
     }
-    return nothingSubmitted.isOver()
-        ? LoginResult.of(
-            Kind.NO_ANSWER,
-            "The gateway was stopped before it had a session, for which it has %d s (timings.login-timeout)"
-                .formatted(settings.login().toSeconds()))
-        : LoginResult.of(
-            Kind.LOCAL_FAILURE,
-            "The container was stopped before it had started IB Gateway, for which it has %d s (external.install-timeout)"
-                .formatted(settings.install().toSeconds()));
+    boolean installs = !nothingSubmitted.isOver();
+    if (!deadline.isOver()) {
+      return LoginResult.of(
+          installs ? Kind.LOCAL_FAILURE : Kind.NO_ANSWER,
+          "This node stopped the gateway before its login had ended");
+    }
+    if (runs) {
+      return unanswered(stoppedAfter("it had no session after", settings.login(), LOGIN_TIMEOUT));
+    }
+    return LoginResult.of(
+        installs ? Kind.LOCAL_FAILURE : Kind.NO_ANSWER,
+        stoppedAfter(
+            "IB Gateway did not run after",
+            installs ? settings.install() : settings.restart(),
+            installs ? EXTERNAL_INSTALL_TIMEOUT : START_TIMEOUT));
+  }
+
+  private String stoppedAfter(String cause, Duration limit, Key<Duration> key) {
+    boolean mayGetMore = settings.tool() == Tool.OTHER && !key.equals(EXTERNAL_INSTALL_TIMEOUT);
+    return "This node stopped the gateway, because %s %d s (%s%s)"
+        .formatted(
+            cause,
+            limit.toSeconds(),
+            key.path(),
+            mayGetMore ? "; a known external.tool gets more time" : "");
+  }
+
+  /** A login that has had all its time. Where it needs a person, that is the likely cause. */
+  private LoginResult unanswered(String sentence) {
+    return LoginResult.of(
+        settings.unattended() ? Kind.NO_ANSWER : Kind.SECOND_FACTOR_MISSED, sentence);
+  }
+
+  private LoginResult gaveUp(String sentence, Duration after) {
+    return after.compareTo(WAIT_FOR_A_TAP_MIN) < 0
+        ? LoginResult.of(Kind.NO_ANSWER, sentence)
+        : unanswered(sentence);
+  }
+
+  private LoginResult explained(LoginResult failure) {
+    String cause =
+        failure.kind() == Kind.SECOND_FACTOR_MISSED
+            ? ". Probably nobody confirmed the second factor"
+            : "";
+    return LoginResult.of(failure.kind(), failure.detail() + cause + ": see " + agent.log());
   }
 
   private Optional<LoginResult> askForAccounts() {

@@ -4,6 +4,7 @@ import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.settings.gateway.GatewayKeys;
 import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.Tool;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param unadopted exists while the gateway runs as its owner started it
  * @param account that must be among those of the login; empty if any will do
  * @param upstream shows whether IBKR is away
+ * @param unattended its tool logs in without a person
  * @param install how long its container may run without IB Gateway
  * @param login from the start of the gateway until its API names the accounts
  * @param restart how long the API of a gateway that was logged in may be silent
@@ -32,6 +34,8 @@ public record ExternalSettings(
     boolean readOnly,
     Optional<String> account,
     URI upstream,
+    Tool tool,
+    boolean unattended,
     Duration install,
     Duration login,
     Duration restart,
@@ -47,6 +51,8 @@ public record ExternalSettings(
         gateway.get(GatewayKeys.EXTERNAL_READ_ONLY),
         gateway.find(GatewayKeys.EXTERNAL_ACCOUNT),
         gateway.get(GatewayKeys.EXTERNAL_UPSTREAM),
+        gateway.get(GatewayKeys.EXTERNAL_TOOL),
+        gateway.get(GatewayKeys.EXTERNAL_UNATTENDED),
         gateway.get(GatewayKeys.EXTERNAL_INSTALL_TIMEOUT),
         gateway.get(GatewayKeys.LOGIN_TIMEOUT),
         gateway.get(GatewayKeys.START_TIMEOUT),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Splitter;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
@@ -16,12 +17,17 @@ import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.Secret;
 import io.understudy.settings.gateway.Mode;
+import io.understudy.settings.gateway.Tool;
 import io.understudy.simulator.ports.FreePorts;
 import io.understudy.testing.Waits;
 import java.io.BufferedReader;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
@@ -40,8 +46,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A gateway that never gets a session. The demo and the storm run one that does. */
+/** A gateway that gets no session, or loses it. The demo and the storm run one that trades. */
 final class ExternalDriverTest implements LoginConversation {
   private static final Duration LONG = Duration.ofMinutes(1);
 
@@ -52,6 +60,10 @@ final class ExternalDriverTest implements LoginConversation {
   private volatile String look = "stopped";
   private volatile String ready = "ok";
   private Duration install = LONG;
+  private Duration restart = LONG;
+  private Tool tool = Tool.IBC;
+  private boolean unattended = true;
+  private final int api = FreePorts.next();
   private volatile String started = "running";
   private volatile boolean entitled = true;
 
@@ -80,14 +92,16 @@ final class ExternalDriverTest implements LoginConversation {
             folder.resolve("s"),
             folder.resolve("marker"),
             folder.resolve("unadopted"),
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), closed),
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), api),
             Mode.LIVE,
             false,
             Optional.empty(),
             URI.create("http://127.0.0.1:" + closed),
+            tool,
+            unattended,
             install,
             login,
-            LONG,
+            restart,
             Duration.ofSeconds(3));
     ExternalDriver driver =
         new ExternalDriver(
@@ -140,6 +154,69 @@ final class ExternalDriverTest implements LoginConversation {
     assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.NO_ANSWER);
     assertThat(requests).containsOnlyOnce("start 7 clean");
     assertThat(look).isEqualTo("stopped");
+  }
+
+  @Test
+  void aLoginThatWaitedForAPersonIsAMissedPush() throws Exception {
+    tool = Tool.OTHER;
+    unattended = false;
+    ExternalDriver driver = driver(Duration.ofSeconds(1));
+    LoginResult result = driver.login(new LoginPermit("attempt", new Epoch(7), false), this);
+
+    assertThat(result.kind()).isEqualTo(LoginResult.Kind.SECOND_FACTOR_MISSED);
+    assertThat(result.detail())
+        .isEqualTo(
+            "This node stopped the gateway, because it had no session after 1 s"
+                + " (timings.login-timeout; a known external.tool gets more time). Probably nobody"
+                + " confirmed the second factor: see `docker logs gw`");
+
+    started = "failed gw has ended";
+    assertThat(logIn(driver)).as("an end at once").isEqualTo(LoginResult.Kind.NO_ANSWER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, NO_ANSWER", "false, SECOND_FACTOR_MISSED"})
+  void aRestartThatOutlastsItsLimitIsStoppedNamedAndCharged(boolean alone, LoginResult.Kind kind)
+      throws Exception {
+    unattended = alone;
+    restart = Duration.ofSeconds(2);
+    ExternalDriver driver = driver(LONG);
+    try (ServerSocket port = new ServerSocket(api, 1, InetAddress.getLoopbackAddress())) {
+      var _ = Thread.ofVirtual().start(() -> nameAccounts(port));
+      assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.SUBMITTED);
+    }
+    Waits.await().until(() -> driver.probe().restarts());
+    Waits.await().until(() -> look.equals("stopped"));
+
+    String why =
+        "This node stopped the gateway, because its API was silent for 2 s (timings.start-timeout)";
+    assertThat(driver.probe().detail()).isEqualTo(why);
+    LoginResult charged = driver.login(new LoginPermit("next", new Epoch(7), false), this);
+    assertThat(charged.kind()).isEqualTo(kind);
+    assertThat(charged.detail()).startsWith(why);
+    assertThat(requests).containsOnlyOnce("start 7 clean");
+  }
+
+  /** As much of the API as a login needs. */
+  private static void nameAccounts(ServerSocket port) {
+    while (!port.isClosed()) {
+      try (Socket client = port.accept()) {
+        DataInputStream in = new DataInputStream(client.getInputStream());
+        DataOutputStream out = new DataOutputStream(client.getOutputStream());
+        in.skipNBytes(4);
+        for (String answer :
+            List.of("187|20270101 00:00:00|", "15|1|U1234567|;9|1|1|", "49|1|1798761600|")) {
+          in.skipNBytes(in.readInt());
+          for (String message : Splitter.on(';').split(answer)) {
+            out.writeInt(message.length());
+            out.writeBytes(message.replace('|', '\0'));
+          }
+        }
+        var _ = in.readAllBytes();
+      } catch (IOException _) {
+        // The driver has left, or the gateway restarts.
+      }
+    }
   }
 
   @Test

@@ -1,10 +1,12 @@
 package io.understudy.bundle.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import io.understudy.settings.gateway.GatewayKeys;
+import io.understudy.settings.gateway.GatewayValues;
 import io.understudy.settings.gateway.SecondFactor;
-import java.time.Duration;
+import io.understudy.settings.gateway.Tool;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ final class GatewayWarnings {
             hiddenPaths(gateway),
             sharedAddress(gateway, nodes),
             attended(gateway, nodes),
+            unknownTool(gateway),
             longLogin(gateway))
         .collect(ImmutableList.toImmutableList());
   }
@@ -52,14 +55,37 @@ final class GatewayWarnings {
                     : "enrol one-time codes, and set second-factor: totp"));
   }
 
+  /** Version 0.2.0 did not record the tool. */
+  private static Stream<String> unknownTool(Gateway gateway) {
+    GatewayValues values = gateway.values();
+    if (gateway.own().isEmpty() || values.chosen(GatewayKeys.EXTERNAL_TOOL).isPresent()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        "gateways.%s.external.tool is not set, so a login is stopped after %d s, and a daily restart after %d s (set ibc, ibcontroller, ibg-controller or ibga for %d s, or else other)"
+            .formatted(
+                gateway.name(),
+                values.get(GatewayKeys.LOGIN_TIMEOUT).toSeconds(),
+                values.get(GatewayKeys.START_TIMEOUT).toSeconds(),
+                Tool.IBC.login(values.get(GatewayKeys.EXTERNAL_UNATTENDED)).toSeconds()));
+  }
+
   private static Stream<String> longLogin(Gateway gateway) {
-    Duration safe = GatewayKeys.THREE_TOOL_LOGINS;
-    return gateway.own().stream()
-        .flatMap(_ -> gateway.values().chosen(GatewayKeys.LOGIN_TIMEOUT).stream())
-        .filter(limit -> limit.compareTo(safe) > 0)
-        .map(_ ->
-            "gateways.%s.timings.login-timeout: in more than %d s, your tool may submit a wrong password more than three times, and IBKR may lock the user"
-                .formatted(gateway.name(), safe.toSeconds()));
+    GatewayValues values = gateway.values();
+    if (gateway.own().isEmpty()) {
+      return Stream.empty();
+    }
+    Tool tool = values.get(GatewayKeys.EXTERNAL_TOOL);
+    boolean unattended = values.get(GatewayKeys.EXTERNAL_UNATTENDED);
+    return ImmutableMap.of(
+            GatewayKeys.LOGIN_TIMEOUT, tool.login(unattended),
+            GatewayKeys.START_TIMEOUT, tool.restart(unattended))
+        .entrySet()
+        .stream()
+        .filter(safe -> values.get(safe.getKey()).compareTo(safe.getValue()) > 0)
+        .map(safe ->
+            "gateways.%s.%s: in more than %d s, your tool may submit a wrong password more often than the node counts, and IBKR may lock the user"
+                .formatted(gateway.name(), safe.getKey().path(), safe.getValue().toSeconds()));
   }
 
   private static Stream<String> hiddenPaths(Gateway gateway) {

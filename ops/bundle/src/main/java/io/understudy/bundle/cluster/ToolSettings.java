@@ -2,6 +2,7 @@ package io.understudy.bundle.cluster;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import io.understudy.settings.gateway.Tool;
 import java.util.Map;
 
 /**
@@ -14,6 +15,8 @@ public final class ToolSettings {
   private static final String FILLS =
       "shows the node no fills, so each fill during a takeover needs an operator";
   private static final String AGAIN = "logs in again and again, which can lock the user";
+  private static final String WITH_IBC =
+      "(.*/)?(gnzsnz/(ib-gateway|tws-rdesktop)|unusualalpha/ib-gateway)([:@].*)?";
   private static final String SECOND = "runs a second login that no node controls";
 
   /** No override can make these safe without taking away what their owner uses. */
@@ -58,12 +61,10 @@ public final class ToolSettings {
           Need.exactly("IBC_ReloginAfterSecondFactorAuthenticationTimeout", "no", AGAIN),
           Need.exactly("TWOFA_TIMEOUT_ACTION", "exit", AGAIN));
     }
-    if (image.contains("/ibga:")
-        || image.endsWith("/ibga")
-        || "yes".equals(variables.get("CUSTOM_CONFIG"))) {
+    if (isIbga(image) || "yes".equals(variables.get("CUSTOM_CONFIG"))) {
       return ImmutableList.of();
     }
-    if (variables.containsKey("IBC_USERID") || variables.containsKey("IBC_USERID_FILE")) {
+    if (isIbcontroller(variables)) {
       return ImmutableList.of(
           Need.exactly("IBC_EXISTING_SESSION_ACTION", "primaryoverride", TAKEOVER),
           Need.exactly("IBKR_MASTER_API_CLIENT_ID", "10007", FILLS),
@@ -79,6 +80,32 @@ public final class ToolSettings {
             new Need("TWOFA_TIMEOUT_ACTION", "exit", "restart", AGAIN),
             new Need("CCP_LOCKOUT_MAX_JVM_RESTARTS", "0", "0*[1-9][0-9]*", AGAIN))
         : ImmutableList.of();
+  }
+
+  /** Other images copy the variables of ib-gateway-docker, so those alone prove no IBC. */
+  public static Tool tool(String image, Map<String, String> variables) {
+    if (isExtrange(image)) {
+      return Tool.IBC;
+    }
+    if (isIbga(image)) {
+      return Tool.IBGA;
+    }
+    if (image.contains("ibg-controller") || "yes".equals(variables.get("USE_IBG_CONTROLLER"))) {
+      return Tool.IBG_CONTROLLER;
+    }
+    if (isIbcontroller(variables)) {
+      // Without its needs, nothing limits how often it starts IB Gateway.
+      return of(image, variables).isEmpty() ? Tool.OTHER : Tool.IBCONTROLLER;
+    }
+    return image.matches(WITH_IBC) ? Tool.IBC : Tool.OTHER;
+  }
+
+  private static boolean isIbga(String image) {
+    return image.contains("/ibga:") || image.endsWith("/ibga");
+  }
+
+  private static boolean isIbcontroller(Map<String, String> variables) {
+    return variables.containsKey("IBC_USERID") || variables.containsKey("IBC_USERID_FILE");
   }
 
   /** That image writes each variable IBC_NAME into IBC's file. */

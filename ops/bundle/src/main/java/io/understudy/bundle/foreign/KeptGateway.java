@@ -10,9 +10,11 @@ import io.understudy.bundle.cluster.EnginePlace;
 import io.understudy.bundle.cluster.GatewayDraft;
 import io.understudy.bundle.cluster.ToolSettings;
 import io.understudy.settings.ConfigException;
+import io.understudy.settings.Format;
 import io.understudy.settings.gateway.Driver;
 import io.understudy.settings.gateway.Mode;
 import io.understudy.settings.gateway.SecondFactor;
+import io.understudy.settings.gateway.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +60,18 @@ final class KeptGateway {
     }
     checkContainers(program, setup.settings());
     KeptPorts ports = new KeptPorts(kept, new PortChoice(setup, program), own.mode(), checks);
-    List<String> supplied = supplied(program, own.mode());
+    Map<String, String> variables =
+        Maps.transformValues(
+            Maps.filterValues(service.settings().values(), Setting::isSet), Setting::text);
+    List<String> supplied = supplied(program, own.mode(), variables);
+    Tool tool = ToolSettings.tool(service.image(), variables);
+    // A paper user name was reported to need none.
+    SecondFactor factor =
+        choices
+            .secondFactor()
+            .orElse(own.mode() == Mode.PAPER ? SecondFactor.NONE : own.secondFactor());
+    boolean unattended = factor == SecondFactor.TOTP || factor == SecondFactor.NONE;
+    checkLimits(tool, unattended);
     String file = kept.files.getFirst().toString();
     GatewayDraft draft =
         new GatewayDraft(
@@ -67,10 +80,7 @@ final class KeptGateway {
             own.mode(),
             ports.relay,
             ports.program,
-            // A paper user name was reported to need none.
-            choices
-                .secondFactor()
-                .orElse(own.mode() == Mode.PAPER ? SecondFactor.NONE : own.secondFactor()),
+            factor,
             Optional.empty(),
             Optional.empty(),
             own.readOnly(),
@@ -80,6 +90,8 @@ final class KeptGateway {
                 file,
                 "service",
                 '"' + kept.gateway + '"',
+                "tool",
+                Format.printConstant(tool),
                 "api-port",
                 Integer.toString(ports.api),
                 "other-ports",
@@ -98,7 +110,7 @@ final class KeptGateway {
         ImmutableList.of(),
         ImmutableSortedMap.copyOf(checks),
         ImmutableSortedMap.of(),
-        changes(ports, supplied),
+        changes(ports, supplied, tool, unattended),
         Optional.of(new StateProposal(places(), Optional.empty(), kept.tools)));
   }
 
@@ -141,10 +153,8 @@ final class KeptGateway {
   }
 
   /** Paper is among them, so that no other node's files and no default of an image make it live. */
-  private List<String> supplied(ForeignProgram program, Mode mode) throws ConfigException {
-    Map<String, String> variables =
-        Maps.transformValues(
-            Maps.filterValues(service.settings().values(), Setting::isSet), Setting::text);
+  private List<String> supplied(ForeignProgram program, Mode mode, Map<String, String> variables)
+      throws ConfigException {
     List<String> supplied = new ArrayList<>();
     for (ToolSettings.Need need : ToolSettings.of(service.image(), variables)) {
       if (need.unmet(variables)) {
@@ -168,6 +178,23 @@ final class KeptGateway {
           name + (program.name().equals(ForeignProgram.IBGA) ? "=Paper Trading" : "=paper"));
     }
     return supplied;
+  }
+
+  private void checkLimits(Tool tool, boolean unattended) {
+    if (tool == Tool.OTHER) {
+      checks.put(
+          "external.tool",
+          "is not known, so a login has only %d s (timings.login-timeout), and a daily restart %d s (timings.start-timeout): if it is ibc, ibcontroller, ibg-controller or ibga, set that for %d s. If you raise the limits for a tool that repeats a wrong password, IBKR may lock the user"
+              .formatted(
+                  tool.login(unattended).toSeconds(),
+                  tool.restart(unattended).toSeconds(),
+                  Tool.IBC.login(unattended).toSeconds()));
+    }
+    if (!unattended) {
+      checks.put(
+          "Sunday",
+          "IBKR asks for your second factor at the first restart after Sunday 01:00 in New York, and your tool no longer asks again and again: if you miss it, no order passes until you run `understudy login` and confirm. Set its daily restart to a time when you are awake; without one, it asks each day");
+    }
   }
 
   private void checkContainers(ForeignProgram program, Settings settings) throws ConfigException {
@@ -271,7 +298,8 @@ final class KeptGateway {
         .orElse("/var/lib/docker/volumes/" + name + "/_data");
   }
 
-  private ImmutableList<String> changes(KeptPorts ports, List<String> supplied) {
+  private ImmutableList<String> changes(
+      KeptPorts ports, List<String> supplied, Tool tool, boolean unattended) {
     ImmutableList.Builder<String> changes = ImmutableList.builder();
     changes.add(
         "Your containers run on until `understudy login`, which stops and recreates them. From then on they run only on the leader, without their restart policies. Do not start them by hand.",
@@ -283,6 +311,9 @@ final class KeptGateway {
     if (!supplied.isEmpty()) {
       changes.add("It gets these settings: " + String.join(", ", supplied) + ".");
     }
+    changes.add(
+        "The node stops it if it has no session after %d s, so that failed logins cannot lock the user."
+            .formatted(tool.login(unattended).toSeconds()));
     if (!kept.engine().isEmpty()) {
       changes.add(
           "The other services (%s) follow the leader as its engine, and stop at a logout. For them, %s:%d leads to the relay."

@@ -290,6 +290,9 @@ gateways:
     #   read-only: false
     #   # Whether your tool logs in without a tap or a typed code.
     #   unattended: true
+    #   # What logs it in. A known tool gets more time for a login or restart. Values: ibc,
+    #   # ibcontroller, ibg-controller, ibga, other.
+    #   tool: ibc
     #   # An account that must belong to the login. Default: any.
     #   account: U1234567
     #   # The server that shows IBKR's outages.
@@ -302,10 +305,11 @@ gateways:
 
     # How long each step may take.
     timings:
-      # The wait for the program to start. Values: 100ms to 10m. Default: 30s, with the TWS API 90s.
+      # The wait for the program to start. Values: 100ms to 10m. Default: 30s, with the TWS API 90s,
+      # with a known external.tool as login-timeout.
       # start-timeout: 30s
       # The limit for a whole login. Values: 100ms to 10m. Default: 90s, or 60s more than the wait
-      # for a tap or a typed code; with external 40s or 60s.
+      # for a tap or a typed code; with external 120s or 300s, if its tool is known.
       # login-timeout: 90s
       # The wait for the session after a login. Values: 100ms to 10m.
       verify-timeout: 60s

@@ -55,6 +55,41 @@ final class KeptGatewayTest {
     assertThat(kept.changes()).anyMatch(change -> change.contains("(bot)"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ghcr.io/gnzsnz/ib-gateway:stable | TWS_USERID: a, TRADING_MODE: live                           | ibc            | 300
+          ghcr.io/gnzsnz/ib-gateway:stable | TWS_USERID: a, TRADING_MODE: paper                          | ibc            | 120
+          ghcr.io/extrange/ibkr:stable     | IBC_TradingMode: paper                                      | ibc            | 120
+          ghcr.io/gnzsnz/ib-gateway:latest | IBC_USERID: a, IBC_TRADING_MODE: live                       | ibcontroller   | 300
+          ghcr.io/x/ibg-controller:v0.16   | TWS_USERID: a, TRADING_MODE: live, TWOFACTOR_CODE: JBSWY3DP | ibg-controller | 120
+          own                              | TWS_USERID: a, TRADING_MODE: live, USE_IBG_CONTROLLER: "yes" | ibg-controller | 300
+          heshiming/ibga                   | IB_USERNAME: a, IB_LOGINTYPE: paper                         | ibga           | 120
+          ibctl                            | TWS_USERID: a, TRADING_MODE: paper                          | other          | 40
+          manhinhang/ib-gateway-docker     | TWS_USERID: a, TRADING_MODE: live                           | other          | 60
+          """)
+  void thePreviewNamesTheToolsLimitAndWhatSundayNeeds(
+      String image, String variables, String tool, int seconds) throws Exception {
+    Import kept =
+        new Folder(root)
+            .file(
+                "compose.yml",
+                "services:",
+                "  gw: {image: '%s', environment: {%s}}".formatted(image, variables))
+            .kept("compose.yml");
+
+    assertThat(kept.gateways().getFirst().programKeys()).containsEntry("tool", tool);
+    assertThat(kept.changes()).anyMatch(each -> each.contains("after " + seconds + " s"));
+    assertThat(kept.checks().containsKey("Sunday")).isEqualTo(seconds == 300 || seconds == 60);
+    if (tool.equals("other")) {
+      assertThat(kept.checks().get("external.tool")).contains("timings.login-timeout", "may lock");
+    } else {
+      assertThat(kept.checks()).doesNotContainKey("external.tool");
+    }
+  }
+
   @Test
   void twoLoginsInOneContainerAreNotKept() throws Exception {
     Folder both = new Folder(root).gateway("TRADING_MODE: both");

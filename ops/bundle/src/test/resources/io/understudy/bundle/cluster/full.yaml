@@ -69,7 +69,7 @@ gateways:
     mode: paper
     relay-port: 4005
     program-port: 5005
-    external: {compose: /opt/own/compose.yaml}
+    external: {compose: /opt/own/compose.yaml, tool: ibc}
 operators:
   anna: {role: operator, host: desk}
   bert: {role: viewer, host: laptop, devices: {phone: 192.168.7.40}}

@@ -23,6 +23,8 @@ import java.util.Optional;
  * @param openWindow the title of a window that can hold up orders; no decision depends on it
  * @param program empty for a driver without a program, and before the program's first start
  * @param obstacle present unless the last trial of a takeover succeeded; only a standby heeds it
+ * @param restarts the program logs in again by itself, and the driver stops it at a limit of its
+ *     own
  */
 @Immutable
 @RecordBuilder
@@ -36,7 +38,8 @@ public record GatewayStatus(
     SettingsCheck settings,
     Optional<String> openWindow,
     Optional<ProgramReport> program,
-    Optional<Reason> obstacle)
+    Optional<Reason> obstacle,
+    boolean restarts)
     implements GatewayStatusBuilder.With {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
@@ -67,7 +70,8 @@ public record GatewayStatus(
         SettingsCheck.AGREES,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   public GatewayStatus with(Reach value) {

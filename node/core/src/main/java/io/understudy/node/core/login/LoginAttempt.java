@@ -16,6 +16,7 @@ import java.time.Instant;
  * @param overruled a forced unlock has allowed one login after this one, beyond the cap for a day
  * @param yields it was to leave the session to another program that has it
  * @param byTool it was a start of the user's login tool, which submits by itself
+ * @param toolSubmissions as in the budget of the node that started that tool
  */
 @Immutable
 @RecordBuilder
@@ -30,11 +31,15 @@ public record LoginAttempt(
     boolean secondCode,
     boolean overruled,
     boolean yields,
-    boolean byTool)
+    boolean byTool,
+    int toolSubmissions)
     implements LoginAttemptBuilder.With {
+  /** No tool can submit more often in its time. */
+  private static final int SUBMISSIONS_OF_A_TOOL = 3;
+
   /** One that begins. */
   public LoginAttempt(String id, NodeId node, Epoch epoch, Instant at, Verdict verdict) {
-    this(id, node, epoch, at, verdict, true, false, false, false, false, false);
+    this(id, node, epoch, at, verdict, true, false, false, false, false, false, 0);
   }
 
   /** The result of the attempt. */
@@ -64,7 +69,12 @@ public record LoginAttempt(
 
   /** How many failed logins IBKR may count for it. */
   int submissions() {
-    return byTool ? LoginBudget.SUBMISSIONS_OF_A_TOOL : secondCode ? 2 : 1;
+    return byTool ? ofTool(toolSubmissions) : secondCode ? 2 : 1;
+  }
+
+  /** Records and journals of earlier versions have no number. */
+  static int ofTool(int submissions) {
+    return submissions > 0 ? submissions : SUBMISSIONS_OF_A_TOOL;
   }
 
   /** It has led to a stable service, or its end was intended. */

@@ -11,23 +11,22 @@ import java.time.Instant;
  * @param backoff pause after the first refusal; doubles with each further one
  * @param clockSkewMax largest difference to IBKR's clock at which a one-time code may be submitted
  * @param byTool the user's login tool submits, so a refusal looks like any login without an answer
+ * @param toolSubmissions how often that tool can submit before it is stopped; 0 if that is not
+ *     known
  */
 @Immutable
 public record LoginBudget(
-    int failuresMax, Duration backoff, Duration clockSkewMax, boolean byTool) {
-  /** A tool tries again by itself, and is stopped before it can submit more often. */
-  static final int SUBMISSIONS_OF_A_TOOL = 3;
-
+    int failuresMax, Duration backoff, Duration clockSkewMax, boolean byTool, int toolSubmissions) {
   public static final LoginBudget DEFAULT =
       new LoginBudget(3, Duration.ofSeconds(30), Duration.ofSeconds(10));
 
   public LoginBudget(int failuresMax, Duration backoff, Duration clockSkewMax) {
-    this(failuresMax, backoff, clockSkewMax, false);
+    this(failuresMax, backoff, clockSkewMax, false, 0);
   }
 
   /** How many failures the next login may add. */
   public int submissions() {
-    return byTool ? SUBMISSIONS_OF_A_TOOL : 1;
+    return byTool ? LoginAttempt.ofTool(toolSubmissions) : 1;
   }
 
   /** Whether logins have failed, and one more failure would lock them, or end them for a day. */

@@ -95,7 +95,7 @@ final class AnsweredHandoverTest {
 
   @Test
   void itWaitsForTheEndOfTheTimeStepInWhichTheUsersToolLoggedIn() throws DriverException {
-    LoginBudget byTool = new LoginBudget(3, Duration.ofMinutes(1), Duration.ofSeconds(5), true);
+    LoginBudget byTool = new LoginBudget(3, Duration.ofMinutes(1), Duration.ofSeconds(5), true, 3);
     serves(cell -> cell.withSecondFactor(SecondFactorKind.TOTP).withLoginBudget(byTool));
     TotpStep used = TotpStep.at(node.records().ledger().value().lastSuccess().orElseThrow());
     assertThat(used.remaining(node.now().wall())).isGreaterThan(Duration.ofSeconds(20));

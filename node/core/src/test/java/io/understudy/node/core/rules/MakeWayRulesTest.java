@@ -96,6 +96,23 @@ class MakeWayRulesTest {
     assertThat(node.cell().reason().sentence()).startsWith("handing over to node b").contains(why);
   }
 
+  @Test
+  void aToolsOwnRestartIsLeftToItsDriverAndThenCounted() throws DriverException {
+    ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
+    node = OneNode.begunWithTool(ensemble, SecondFactorKind.NONE);
+    node.serves();
+    var _ = standby(true);
+    node.gatewayRestarts();
+    assertThat(staysFor(300)).isEqualTo(300);
+
+    node.gatewayIs(ProcessState.STOPPED, SessionState.LOGGED_OUT);
+    var _ = staysFor(10);
+    node.runsPrograms(Duration.ofSeconds(4));
+
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+    assertThat(node.asks(Effect.Login.class)).isTrue();
+  }
+
   // ---- cut off from IBKR
 
   @ParameterizedTest

@@ -166,8 +166,13 @@ final class OneNode implements CoordinationDriver.Listener {
   /** One whose gateway is logged in by the user's own tool. */
   static OneNode begunWithTool(FakeEnsemble ensemble, SecondFactorKind factor)
       throws DriverException {
+    return begunWithTool(ensemble, factor, 3);
+  }
+
+  static OneNode begunWithTool(FakeEnsemble ensemble, SecondFactorKind factor, int submissions)
+      throws DriverException {
     ensemble.useBefore();
-    LoginBudget budget = new LoginBudget(3, BACKOFF, Duration.ofSeconds(5), true);
+    LoginBudget budget = new LoginBudget(3, BACKOFF, Duration.ofSeconds(5), true, submissions);
     return begun(
         new OneNode(
             ensemble, cell(factor, DrillSettings.DEFAULT, ImmutableList.of(), budget), false));
@@ -548,6 +553,11 @@ final class OneNode implements CoordinationDriver.Listener {
 
   void engineIs(EngineStatus.Activity activity, EngineStatus.Health health) {
     engine = new EngineStatus(activity, health, "");
+  }
+
+  void gatewayRestarts() {
+    gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
+    gateway = gateway.withRestarts(true);
   }
 
   void trialFails() {

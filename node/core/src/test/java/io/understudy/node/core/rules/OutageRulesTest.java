@@ -157,13 +157,32 @@ final class OutageRulesTest {
     assertThat(LoginPauses.failuresOfTheDay(ledger(), node.now().wall())).hasSize(9);
   }
 
-  @Test
-  void aToolThatWaitsForATapKeepsItsStartsForTheOperator() throws DriverException {
+  @ParameterizedTest
+  @CsvSource({"1, 9", "2, 4", "3, 3", "0, 3"})
+  void aToolIsStartedAsOftenAsItsSubmissionsFitIntoADay(int submissions, int starts)
+      throws DriverException {
+    FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
+    node = OneNode.begunWithTool(ensemble, SecondFactorKind.NONE, submissions);
+    node.logsIn();
+    Instant nextDay = node.lastAttempt().plus(Duration.ofDays(1));
+
+    for (int start = 1; start < starts; start++) {
+      Instant next = failsAndAnnounces(Kind.NO_ANSWER, "ToolFailed");
+      assertThat(next).isBefore(nextDay);
+      logsInAt(next);
+    }
+
+    assertThat(failsAndAnnounces(Kind.NO_ANSWER, "ToolFailed")).isAfter(nextDay);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NO_ANSWER", "SECOND_FACTOR_MISSED"})
+  void aToolThatWaitsForATapKeepsItsStartsForTheOperator(Kind kind) throws DriverException {
     FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
     node = OneNode.begunWithTool(ensemble, SecondFactorKind.PUSH);
     node.logsIn();
 
-    node.loginEnds(LoginResult.of(Kind.NO_ANSWER, "Nobody has tapped"));
+    node.loginEnds(LoginResult.of(kind, "Nobody has tapped"));
     node.waits(Duration.ofSeconds(1));
 
     assertThat(node.phase()).isEqualTo(Phase.NEEDS_OPERATOR);

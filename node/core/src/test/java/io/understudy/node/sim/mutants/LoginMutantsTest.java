@@ -34,8 +34,15 @@ final class LoginMutantsTest {
             Promise.LOGIN_BUDGET,
             7,
             "core/login/LoginAttempt.java",
-            "byTool ? LoginBudget.SUBMISSIONS_OF_A_TOOL",
+            "byTool ? ofTool(toolSubmissions)",
             "byTool ? 1"),
+        new Mutant(
+            "a permit does not say how often the tool can submit",
+            Promise.LOGIN_BUDGET,
+            7,
+            "core/rules/phases/LoginRules.java",
+            "cell.settings.loginBudget().toolSubmissions()",
+            "1"),
         new Mutant(
             "a permit is asked for without the budget",
             Promise.LOGIN_BUDGET,

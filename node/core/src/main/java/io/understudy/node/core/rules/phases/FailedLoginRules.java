@@ -33,7 +33,8 @@ final class FailedLoginRules {
           AddressRules.refused(cell, tries, ReasonCode.SHUT_OUT.text(), result.detail());
       case ADDRESS_REFUSED -> AddressRules.refused(cell, tries, code, result.detail());
       case SECOND_FACTOR_MISSED -> {
-        if (tries.secondTries() > 0) {
+        // A tool's owner has had all of IBKR's time, and a day has few starts.
+        if (tries.secondTries() > 0 || cell.settings.loginBudget().byTool()) {
           needOperator(cell, result);
         } else {
           prepareAt(cell, tries.failed(1, result.detail()), soon);

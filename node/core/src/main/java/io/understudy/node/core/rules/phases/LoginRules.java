@@ -121,7 +121,8 @@ public final class LoginRules {
                 cell.epoch(),
                 cell.now.wall(),
                 LoginAttempt.Verdict.OPEN)
-            .withByTool(cell.settings.loginBudget().byTool());
+            .withByTool(cell.settings.loginBudget().byTool())
+            .withToolSubmissions(cell.settings.loginBudget().toolSubmissions());
     cell.explain("PermitAsked", "requesting a login permit");
     Optional<EffectId> write =
         cell.write(

@@ -136,11 +136,15 @@ public final class MakeWayRules {
         || cell.ledger().lockedUntil().filter(cell.now.wall()::isBefore).isPresent();
   }
 
-  /** A difference in positions or read-only has stopped it, or the standby has the same trouble. */
+  /**
+   * A difference in positions or read-only has stopped it, the standby has the same trouble, or a
+   * restart has a limit of its own. A handover would leave that restart's logins uncounted.
+   */
   private static boolean excused(CellPass cell) {
     boolean sessionAway = cell.phase() != Phase.LOGGING_IN && !cell.status().usable();
     return cell.phase() == Phase.NEEDS_OPERATOR
         || cell.status().settings().objects()
+        || cell.status().restarts()
         || cell.settings.secondFactor().needsOperator()
         || cell.ibkrRoute().reach().failed()
         || cell.sharesShutOut()

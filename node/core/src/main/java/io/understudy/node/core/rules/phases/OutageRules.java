@@ -91,7 +91,7 @@ final class OutageRules {
     // A login that a crash or a handover cut short says less about IBKR.
     int step = last.orElseThrow().ibkrFault() ? failures.size() : failures.size() - 1;
     if (last.orElseThrow().byTool()) {
-      // A day has only three starts: one soon after the first, and one after a usual outage.
+      // A day may have only three starts: one soon after the first, and one after a usual outage.
       int starts = (int) failures.stream().distinct().count();
       step = !last.orElseThrow().ibkrFault() ? starts - 1 : starts == 1 ? 1 : step;
     }

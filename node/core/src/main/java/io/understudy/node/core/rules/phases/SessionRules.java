@@ -233,7 +233,14 @@ public final class SessionRules {
     }
     MonotonicTime probe = cell.probedAt().orElseThrow();
     if (cell.status().process() == GatewayStatus.ProcessState.STOPPED) {
-      lost(cell, strict, "GatewayStopped", "the gateway program has exited; logging in again");
+      // A tool's driver says whether it has stopped the gateway itself. Earlier journals lack that.
+      lost(
+          cell,
+          strict,
+          "GatewayStopped",
+          cell.settings.loginBudget().toolSubmissions() > 0
+              ? cell.status().detail()
+              : "the gateway program has exited; logging in again");
       return Optional.empty();
     }
     if (cell.status().process() == GatewayStatus.ProcessState.STARTING) {
