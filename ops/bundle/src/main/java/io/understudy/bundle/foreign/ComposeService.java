@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -153,9 +154,16 @@ final class ComposeService {
 
   /** Whether its variables or its command have a word that matches. */
   boolean mentions(String pattern) throws ConfigException {
+    return mention(pattern).isPresent();
+  }
+
+  /** The first such word. */
+  Optional<String> mention(String pattern) throws ConfigException {
+    Pattern word = Pattern.compile("\\b(" + pattern + ")\\b");
     return Stream.concat(
             settings().values().values().stream().map(Setting::text), names("command").stream())
-        .anyMatch(Pattern.compile("\\b(" + pattern + ")\\b").asPredicate());
+        .flatMap(text -> word.matcher(text).results().map(MatchResult::group))
+        .findFirst();
   }
 
   /**

@@ -53,6 +53,8 @@ final class KeptGateway {
     // What the node's own login would get from the same files.
     Import taken = new Translation(setup, program, choices.secondFactor()).result(choices.mode());
     refuseObstacles(program, taken);
+    GatewayImage image = new GatewayImage(kept);
+    image.refuseBot();
     GatewayDraft own = taken.gateways().getFirst();
     checks.putAll(Maps.filterKeys(taken.checks(), name -> name.matches(STILL_CHECKED)));
     if (own.readOnly()) {
@@ -64,6 +66,7 @@ final class KeptGateway {
         Maps.transformValues(
             Maps.filterValues(service.settings().values(), Setting::isSet), Setting::text);
     List<String> supplied = supplied(program, own.mode(), variables);
+    image.check(variables, checks);
     Tool tool = ToolSettings.tool(service.image(), variables);
     // A paper user name was reported to need none.
     SecondFactor factor =

@@ -127,6 +127,7 @@ final class KeptPorts {
       String remedy = "connect to %s:%d".formatted(kept.gateway, relay);
       obstacle(trader.getValue(), closed)
           .ifPresent(why -> checks.put("service " + trader.getKey(), why + remedy));
+      checkOtherCall(trader.getKey(), trader.getValue());
     }
   }
 
@@ -196,6 +197,22 @@ final class KeptPorts {
     }
   }
 
+  private String apiPorts() {
+    return "400[1-4]|749[6-9]|" + api;
+  }
+
+  /** A call of a screen or a web server in the gateway's container must not go to the relay. */
+  private void checkOtherCall(String name, ComposeService caller) throws ConfigException {
+    caller
+        .mention(
+            "%s:(?!(%s|%d)\\b)[0-9]+".formatted(Pattern.quote(kept.gateway), apiPorts(), relay))
+        .ifPresent(address ->
+            checks.put(
+                address,
+                "will no longer answer %s, because that name leads only to the relay: if a server listens there, run it as a service of its own"
+                    .formatted(name)));
+  }
+
   /** The beginning of a sentence, if that service may not find the relay where its gateway was. */
   private Optional<String> obstacle(ComposeService trader, Collection<Integer> closed)
       throws ConfigException {
@@ -226,8 +243,8 @@ final class KeptPorts {
           "reaches the relay only if its one way out is the network default: if it trades, put it there, make its other networks internal, and ");
     }
     boolean otherPort =
-        trader.mentions(Pattern.quote(kept.gateway) + ":(?!" + relay + ")[0-9]+")
-            || (trader.mentions("400[1-4]|749[6-9]|" + api) && !trader.mentions("" + relay));
+        trader.mentions(Pattern.quote(kept.gateway) + ":(?!" + relay + ")(" + apiPorts() + ")")
+            || (trader.mentions(apiPorts()) && !trader.mentions("" + relay));
     return Optional.of(
             "names another port of the gateway, and only that of the relay will answer: ")
         .filter(_ -> otherPort);

@@ -172,7 +172,8 @@ final class KeptGatewayTest {
           ports: ['7497:4004']                       | network_mode: host                               | 7497 | other machines=
           ports: ['4002:4004']                       | command: bot host.docker.internal:4002           | 4004 | service bot=may call
           ports: ['4002:4004']                       | network_mode: 'service:gw'                       | 4004 | service bot=shares
-          tty: true                                  | command: novnc gw:5900                           | 4004 | service bot=names another port
+          tty: true                                  | command: novnc gw:5900                           | 4004 | gw:5900=will no longer answer bot
+          tty: true                                  | command: bot gw:4002 --was 4004                  | 4004 | service bot=names another port
           networks: [shared]                         | networks: [shared, default]                      | 4004 | service bot=reaches the relay only
           networks: [shared]                         | tty: true                                        | 4004 | network shared=containers of other
           networks: {default: {ipv4_address: 1.2.3.4}} | tty: true                                      | 4004 | ipv4_address=
