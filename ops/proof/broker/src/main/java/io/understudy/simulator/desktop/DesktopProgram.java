@@ -142,7 +142,7 @@ public final class DesktopProgram {
     progress.say("Initializing environment...");
     progress.say("Starting application...");
     progress.close();
-    main.setTitle(scenario.get(Setting.MAIN_TITLE));
+    main.loggedIn(scenario.get(Setting.MAIN_TITLE));
     if (paper) {
       orders.obey("ask paper-disclaimer");
     }

@@ -56,6 +56,7 @@ final class MainWindow {
       for (int i = 1; i < entries.length; i++) {
         JMenuItem item = new JMenuItem(entries[i]);
         String path = entries[0] + "/" + entries[i];
+        item.setEnabled(!path.equals("Configure/Settings"));
         item.addActionListener(_ -> chosen.accept(path));
         menu.add(item);
       }
@@ -64,8 +65,12 @@ final class MainWindow {
     return bar;
   }
 
-  void setTitle(String title) {
-    SwingUtilities.invokeLater(() -> frame.setTitle(title));
+  /** IBC asks for the configuration at once, and gets it only now. */
+  void loggedIn(String title) {
+    SwingUtilities.invokeLater(() -> {
+      frame.setTitle(title);
+      frame.getJMenuBar().getMenu(1).getItem(0).setEnabled(true);
+    });
   }
 
   void showApi(boolean connected) {
