@@ -9,6 +9,7 @@ import io.understudy.lab.process.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,12 +79,15 @@ public final class PatientProgram implements AutoCloseable {
     Optional.ofNullable(byHost.get(host)).ifPresent(TradingClient::dropConnection);
   }
 
-  /** The host on which a request that was sent after that time has been answered. */
+  /** The host that was answered last, if that request was sent after that time. */
   public Optional<String> tradesAfter(long nanos) {
-    return byHost.entrySet().stream()
-        .filter(each -> each.getValue().last().filter(last -> last.sent() - nanos > 0).isPresent())
-        .map(Map.Entry::getKey)
-        .findFirst();
+    Map<String, Long> sent = new HashMap<>();
+    byHost.forEach(
+        (host, client) -> client.last().ifPresent(last -> sent.put(host, last.sent() - nanos)));
+    return sent.entrySet().stream()
+        .filter(each -> each.getValue() > 0)
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
   }
 
   public Experience since(long nanos) {

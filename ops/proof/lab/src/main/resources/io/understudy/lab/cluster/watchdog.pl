@@ -23,7 +23,7 @@ sub watch {
     }
     next if $arrived < 1;
     recv $socket, my $said, 4096, 0;
-    return if $said eq 'STOPPING=1';
+    undef $due if $said eq 'STOPPING=1';
     $due = $now + $milliseconds / 1000 if $said eq 'READY=1' || (defined $due && $said eq 'WATCHDOG=1');
   }
   return;
