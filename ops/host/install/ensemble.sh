@@ -44,7 +44,8 @@ check_session_timeout() {
     ! $CHECK || say ServerFirst "note: this ZooKeeper server does not grant $next ms yet, so install.sh --server-only comes first"
   fi
   if $SERVER_ONLY || [ ! -e "$BUNDLE/files$UNITS/understudyd.service" ]; then return 0; fi
-  (($(hosts_with Healthy <<<"$findings" | wc -l) >= $(voters | wc -l))) ||
+  # A shorter one is safe with any server, and is the way back if a host is lost halfway.
+  ((next < now || $(hosts_with Healthy <<<"$findings" | wc -l) >= $(voters | wc -l))) ||
     fail "$step, but not all ZooKeeper servers are known to serve; see sudo understudy cluster doctor, or $keep"
   $CHECK || [ ${#refusing[@]} -eq 0 ] ||
     fail "$step, which the ZooKeeper server does not grant yet on ${refusing[*]}; run install.sh --server-only there first, or $keep"

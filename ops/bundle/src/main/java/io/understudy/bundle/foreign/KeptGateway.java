@@ -193,10 +193,15 @@ final class KeptGateway {
                   tool.restart(unattended).toSeconds(),
                   Tool.IBC.login(unattended).toSeconds()));
     }
+    if (tool == Tool.IBGA && unattended) {
+      checks.put(
+          "one-time codes",
+          "IBGA repeats a login whose code was refused, and the node cannot count that: with a wrong TOTP_KEY or clock on a node, IBKR may lock the user");
+    }
     if (!unattended) {
       checks.put(
           "Sunday",
-          "IBKR asks for your second factor at the first restart after Sunday 01:00 in New York, and your tool no longer asks again and again: if you miss it, no order passes until you run `understudy login` and confirm. Set its daily restart to a time when you are awake; without one, it asks each day");
+          "IBKR asks for your second factor at the first restart after Sunday 01:00 in New York, and the node stops a gateway that waits too long for it: if you miss it, no order passes until you run `understudy login` and confirm. Set its daily restart to a time when you are awake; without one, it asks each day");
     }
   }
 

@@ -152,6 +152,13 @@ class EnsembleScriptTest {
   }
 
   @Test
+  void aShorterSessionTimeoutNeedsNoAnswerOfALostHost() throws IOException {
+    bundleWithTimeout(4_000, SERVERS);
+    doctorFinds(finding("alpha", "Healthy"), finding("beta", "Healthy"));
+    assertThat(checkTimeout("")).isEqualTo(new Tool.Ended(0, ""));
+  }
+
+  @Test
   void aServerThatWouldNotGrantItComesFirstUnlessTheVotersChange() throws IOException {
     bundleWithTimeout(30_000, SERVERS);
     allServeAndOneRefuses("alpha");
