@@ -94,6 +94,7 @@ final class ApiClient {
     if (server.fault() == ApiFault.HELLO_ONLY || server.fault() == ApiFault.MUTE) {
       return true;
     }
+    server.pace().awaitTurn();
     String id = request.getFirst();
     if (clientId < 0) {
       return id.equals("71") && start(Integer.parseInt(field(request, 2)));

@@ -49,6 +49,7 @@ public final class ApiServer implements AutoCloseable {
   private final Set<ApiClient> clients = ConcurrentHashMap.newKeySet();
   private final Map<Integer, ApiClient> started = new ConcurrentHashMap<>();
   private final OrderHandler orders;
+  private final RequestPace pace = new RequestPace();
   private volatile OptionalInt masterClient = OptionalInt.empty();
   private volatile boolean readOnly;
   private volatile OrderPolicy policy = OrderPolicy.NONE;
@@ -165,6 +166,14 @@ public final class ApiServer implements AutoCloseable {
 
   OrderHandler orders() {
     return orders;
+  }
+
+  RequestPace pace() {
+    return pace;
+  }
+
+  synchronized Book lastRead() {
+    return told;
   }
 
   boolean isReadOnly() {

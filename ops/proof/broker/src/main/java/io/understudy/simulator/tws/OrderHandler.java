@@ -2,7 +2,10 @@ package io.understudy.simulator.tws;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +25,10 @@ import java.util.stream.Collectors;
  * <p>Guarded by the server's lock.
  */
 final class OrderHandler {
+  // So many orders within this time are a rush.
+  private static final int RUSH_ORDERS = 10;
+  private static final Duration RUSH_TIME = Duration.ofSeconds(2);
+
   private record Key(int clientId, int orderId) {}
 
   private record Queued(ApiClient client, OrderRequest order) {}
@@ -42,6 +49,9 @@ final class OrderHandler {
   /** Orders that wait for IBKR's return; they end with the program too. */
   private final List<Queued> queued = new ArrayList<>();
 
+  /** When the last orders came, by {@link System#nanoTime}. */
+  private final Deque<Long> arrivals = new ArrayDeque<>();
+
   OrderHandler(ApiServer server, TradingBackend desk, OrderIds ids, Book first) {
     this.server = server;
     this.desk = desk;
@@ -54,9 +64,10 @@ final class OrderHandler {
   }
 
   void place(ApiClient client, OrderRequest request) throws IOException {
-    Book book = server.read("");
+    arrivals.add(System.nanoTime());
     int id = request.orderId();
     Key key = new Key(request.clientId(), id);
+    Book book = isRush() && !known.containsKey(key) ? server.lastRead() : server.read("");
     Optional<Book.Order> existing = find(book, key);
     List<Book.Listing> listed = book.find(request.contract());
     if (existing.filter(order -> order.status().equals("Filled")).isPresent()) {
@@ -86,6 +97,15 @@ final class OrderHandler {
         send(client, order, book);
       }
     }
+  }
+
+  /**
+   * Reading the whole book for each new order would make this program much slower than the real
+   * one. So in a rush, new orders leave that to the next poll.
+   */
+  private boolean isRush() {
+    arrivals.removeIf(at -> System.nanoTime() - at > RUSH_TIME.toNanos());
+    return arrivals.size() >= RUSH_ORDERS;
   }
 
   /** The client gets neither a status nor an error while the window is open. */
@@ -176,6 +196,10 @@ final class OrderHandler {
       int permId = desk.place(order);
       known.put(key, permId);
       placed.add(key);
+      if (isRush()) {
+        tellOrder(order.shown(permId, "PreSubmitted", server.lastRead()));
+        return;
+      }
       desk.read("").order(permId).map(Book.Order::fresh).ifPresent(this::tellOrder);
     } catch (IOException e) {
       rejected(client, order, e);

@@ -87,8 +87,12 @@ public record OrderRequest(
 
   /** How the program shows an order that never reached IBKR. */
   Book.Order shown(String status, Book book) {
+    return shown(0, status, book);
+  }
+
+  Book.Order shown(int permId, String status, Book book) {
     return new Book.Order(
-        0,
+        permId,
         clientId,
         orderId,
         account.isEmpty() ? book.accounts().stream().findFirst().orElse("") : account,

@@ -8,6 +8,7 @@ import io.understudy.simulator.tws.OrderIds;
 import io.understudy.simulator.tws.OrderPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -238,6 +239,26 @@ final class ApiTradingTest {
       answer.complete(true);
       var _ = client.readTo("3|1|");
       assertThat(references()).contains("held");
+    }
+  }
+
+  @Test
+  void allClientsTogetherGetFiftyRequestsASecondAndEachOrderItsStatus() throws IOException {
+    try (ApiTalk one = connect(server, 7);
+        ApiTalk other = connect(server, 8)) {
+      long begun = System.nanoTime();
+      for (int id = 1; id <= 40; id++) {
+        one.send(buy(id, 1, "one-" + id));
+        other.send(buy(id, 1, "other-" + id));
+      }
+      var _ = one.readTo("3|40|PreSubmitted|");
+      var _ = other.readTo("3|40|PreSubmitted|");
+
+      // No machine is too slow for this.
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(590));
+      assertThat(references()).hasSize(81);
+      assertThat(ask(one, buy(40, 2, "one-40")))
+          .anyMatch(it -> it.startsWith("3|40|Submitted|0|2|"));
     }
   }
 
