@@ -340,6 +340,9 @@ gateways:
       peers: {b: "10.77.0.2:4001"}
       # Simultaneous connections; with the TWS API, 31 at most. Values: 1 to 1000.
       connections-max: 64
+      # With the TWS API, IBKR's limit: half of the username's market data lines. Values: 10 to
+      # 10000.
+      requests-per-second: 50
 
     # How long each step may take.
     timings:

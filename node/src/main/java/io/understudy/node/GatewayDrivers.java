@@ -20,8 +20,11 @@ import io.understudy.node.driver.external.ExternalSettings;
 import io.understudy.node.driver.ibgateway.IbGatewayDriver;
 import io.understudy.node.driver.ibgateway.IbGatewaySettings;
 import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.twsapi.BacklogMemory;
 import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.driver.twsapi.RequestAllowance;
+import io.understudy.node.driver.twsapi.TwsGateway;
 import io.understudy.node.driver.twsapi.TwsTap;
 import io.understudy.node.driver.webapi.WebApiDriver;
 import io.understudy.node.driver.webapi.WebApiSettings;
@@ -36,6 +39,7 @@ import io.understudy.node.spi.RelayTap;
 import io.understudy.node.spi.RelayedOrderStore;
 import io.understudy.node.tls.Reloaded;
 import io.understudy.node.tls.TlsMaterial;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -57,6 +61,8 @@ final class GatewayDrivers implements AutoCloseable {
   private final Map<GatewayId, Endpoint> endpointOf = new HashMap<>();
   private final Map<GatewayId, OrderWatch> orders = new HashMap<>();
   private final Map<GatewayId, OrderIdKeeper> orderIds = new HashMap<>();
+  private final Map<GatewayId, RequestAllowance> allowances = new HashMap<>();
+  private final BacklogMemory backlogs = new BacklogMemory();
   private final Map<GatewayId, Path> unadopted = new ConcurrentHashMap<>();
 
   /**
@@ -126,7 +132,9 @@ final class GatewayDrivers implements AutoCloseable {
               orderIds.computeIfAbsent(
                   gateway.id(), id -> new OrderIdKeeper(id, store, () -> guard.alone(id))),
               () -> guard.refusesOrders(gateway.id()),
-              hold);
+              hold,
+              allowance(gateway),
+              backlogs);
     };
   }
 
@@ -151,6 +159,17 @@ final class GatewayDrivers implements AutoCloseable {
     return orders.computeIfAbsent(gateway.id(), _ -> new OrderWatch());
   }
 
+  private RequestAllowance allowance(GatewayConfig gateway) {
+    return allowances.computeIfAbsent(
+        gateway.id(),
+        _ -> new RequestAllowance(gateway.get(GatewayKeys.RELAY_REQUESTS_PER_SECOND)));
+  }
+
+  private TwsGateway counted(GatewayConfig gateway, TwsGateway driver) {
+    driver.countRequestsIn(allowance(gateway));
+    return driver;
+  }
+
   /**
    * @param tls what the node shows to those who connect
    */
@@ -164,12 +183,14 @@ final class GatewayDrivers implements AutoCloseable {
               limits,
               endpoint(gateway));
       case IB_GATEWAY ->
-          new IbGatewayDriver(
-              IbGatewaySettings.of(gateway, state),
-              InstantSource.system(),
-              guard,
-              limits,
-              orders(gateway));
+          counted(
+              gateway,
+              new IbGatewayDriver(
+                  IbGatewaySettings.of(gateway, state),
+                  InstantSource.system(),
+                  guard,
+                  limits,
+                  orders(gateway)));
       case WEB_API ->
           new WebApiDriver(
               WebApiSettings.of(gateway),
@@ -180,7 +201,9 @@ final class GatewayDrivers implements AutoCloseable {
               tls);
       case EXTERNAL -> {
         unadopted.put(gateway.id(), gateway.unadopted());
-        yield new ExternalDriver(ExternalSettings.of(gateway), guard, limits, orders(gateway));
+        yield counted(
+            gateway,
+            new ExternalDriver(ExternalSettings.of(gateway), guard, limits, orders(gateway)));
       }
     };
   }

@@ -577,6 +577,7 @@ final class NodeConfigTest {
             gateways.live.relay.listen=127.0.0.1:4001
             gateways.live.relay.loopback=false
             gateways.live.relay.connections-max=64
+            gateways.live.relay.requests-per-second=50
             gateways.live.timings.start-timeout=30s
             gateways.live.timings.login-timeout=90s
             gateways.live.timings.verify-timeout=1m

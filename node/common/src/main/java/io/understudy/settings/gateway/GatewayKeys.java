@@ -521,6 +521,12 @@ public final class GatewayKeys {
               integer(1, 1000),
               "Simultaneous connections; with the TWS API, 31 at most.")
           .byDefault(64);
+  public static final Key<Integer> RELAY_REQUESTS_PER_SECOND =
+      key(
+              "relay.requests-per-second",
+              integer(10, 10_000),
+              "With the TWS API, IBKR's limit: half of the username's market data lines.")
+          .byDefault(50);
 
   static {
     section("timings", "How long each step may take.");

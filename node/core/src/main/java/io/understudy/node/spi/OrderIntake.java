@@ -55,6 +55,11 @@ public interface OrderIntake {
     return Optional.of(() -> {});
   }
 
+  /** Whether a switchover's wait ends too soon for the gateway to send and answer an order. */
+  default boolean isAboutToShut() {
+    return false;
+  }
+
   /** An order has reached the gateway. */
   default void passed() {}
 

@@ -4,6 +4,7 @@ import io.understudy.node.core.model.Epoch;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Sees what passes between a {@link TradingRelay} and its own gateway, and may change or delay it.
@@ -46,6 +47,13 @@ public interface RelayTap {
 
     /** All that was passed to the gateway so far is in its socket. */
     default void delivered() {}
+
+    /**
+     * The connection is about to be reset.
+     *
+     * @param unread further bytes of the client, which will not pass
+     */
+    default void cutOff(Supplier<ByteBuffer> unread) {}
 
     default void end() {}
   }

@@ -20,6 +20,7 @@ final class Connection {
   private final Limits limits;
   private final Consumer<Connection> onEnd;
   private @Nullable Channel gateway;
+  private Runnable beforeReset = () -> {};
   private int directionsEnded;
   private boolean ended;
 
@@ -78,8 +79,15 @@ final class Connection {
     }
   }
 
+  void beforeReset(Runnable task) {
+    beforeReset = task;
+  }
+
   /** Ends both sides at once. Their linger time is zero, so unsent data is lost. */
   void reset() {
+    if (!ended) {
+      beforeReset.run();
+    }
     close();
   }
 

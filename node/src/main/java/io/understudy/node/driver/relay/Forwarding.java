@@ -63,6 +63,9 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
       if (connection.permitted()) {
         forward(buffer);
       } else {
+        if (toGateway) {
+          talk.cutOff(buffer::nioBuffer);
+        }
         connection.reset();
       }
     } finally {

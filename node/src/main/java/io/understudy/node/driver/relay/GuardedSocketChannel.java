@@ -9,6 +9,7 @@ import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import jdk.net.ExtendedSocketOptions;
 
@@ -38,6 +39,8 @@ final class GuardedSocketChannel extends NioSocketChannel {
   private static final int READ_BYTES_MIN = 512;
   private static final int READ_BYTES_INITIAL = 2_048;
   private static final int READ_BYTES_MAX = 16_384;
+
+  private static final int REST_BYTES_MAX = 65_536;
 
   private static final int IDLE_SECONDS = 5;
   private static final int PROBE_SECONDS = 5;
@@ -84,6 +87,17 @@ final class GuardedSocketChannel extends NioSocketChannel {
   ChannelFuture writeTrading(ByteBuf bytes) {
     trading++;
     return writeAndFlush(bytes, newPromise().addListener(_ -> trading--));
+  }
+
+  /** What has arrived since the last read, for a channel that is about to be reset. */
+  ByteBuffer readRest() {
+    ByteBuffer rest = ByteBuffer.allocate(REST_BYTES_MAX);
+    try {
+      javaChannel().read(rest);
+    } catch (IOException _) {
+      // The channel is closed or broken, and has nothing left.
+    }
+    return rest.flip();
   }
 
   @Override

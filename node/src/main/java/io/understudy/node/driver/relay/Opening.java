@@ -190,6 +190,7 @@ final class Opening {
           resetWhenLost(client, connection);
           resetWhenLost(upstream, connection);
           RelayTap.Conversation talk = tap.begin();
+          connection.beforeReset(() -> talk.cutOff(((GuardedSocketChannel) client)::readRest));
           upstream.closeFuture().addListener(closed -> talk.end());
           Counters counters = way.counters();
           Forwarding answers =

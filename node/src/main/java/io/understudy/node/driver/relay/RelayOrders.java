@@ -2,6 +2,7 @@ package io.understudy.node.driver.relay;
 
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.netty.channel.EventLoop;
+import io.understudy.node.core.ports.Effect;
 import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.time.Duration;
@@ -36,6 +37,7 @@ final class RelayOrders implements OrderIntake {
   private int underWay;
   private long settledAt = System.nanoTime();
   private Optional<CompletableFuture<Void>> drain = Optional.empty();
+  private long lastOrderBy;
 
   RelayOrders(EventLoop loop, ClientLog log, BooleanSupplier serving) {
     this.loop = loop;
@@ -68,9 +70,17 @@ final class RelayOrders implements OrderIntake {
   }
 
   synchronized CompletableFuture<Void> drain() {
-    drain = drain.or(() -> Optional.of(new CompletableFuture<>()));
+    if (drain.isEmpty()) {
+      drain = Optional.of(new CompletableFuture<>());
+      lastOrderBy = System.nanoTime() + Effect.DrainRelay.WAIT_MAX.minus(SETTLING).toNanos();
+    }
     checkDrained();
     return drain.orElseThrow();
+  }
+
+  @Override
+  public synchronized boolean isAboutToShut() {
+    return drain.isPresent() && System.nanoTime() - lastOrderBy > 0;
   }
 
   private synchronized void checkDrained() {

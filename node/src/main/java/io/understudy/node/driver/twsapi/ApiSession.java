@@ -43,6 +43,7 @@ public final class ApiSession {
   private final InetSocketAddress address;
   private final Duration call;
   private @Nullable TwsClient client;
+  private volatile Runnable onRequest = () -> {};
 
   /**
    * @param call the wait for an answer
@@ -50,6 +51,11 @@ public final class ApiSession {
   public ApiSession(InetSocketAddress address, Duration call) {
     this.address = address;
     this.call = call;
+  }
+
+  /** For the connections that begin from now on. */
+  void onRequest(Runnable listener) {
+    onRequest = listener;
   }
 
   /**
@@ -102,12 +108,12 @@ public final class ApiSession {
   /** The program may not have noticed yet that the previous master client has disconnected. */
   private TwsClient masterClient(Duration limit) throws DriverException {
     try {
-      return TextClient.connect(address, MASTER_CLIENT_ID, limit);
+      return TextClient.connect(address, MASTER_CLIENT_ID, limit, onRequest);
     } catch (DriverException e) {
       if (!Countdown.of(MASTER_PAUSE).pause(MASTER_PAUSE)) {
         throw e;
       }
-      return TextClient.connect(address, MASTER_CLIENT_ID, limit);
+      return TextClient.connect(address, MASTER_CLIENT_ID, limit, onRequest);
     }
   }
 
@@ -182,7 +188,7 @@ public final class ApiSession {
       }
     }
     int id = ThreadLocalRandom.current().nextInt(CLIENT_ID_MIN, CLIENT_ID_MAX);
-    TwsClient fresh = TextClient.connect(address, id, limit);
+    TwsClient fresh = TextClient.connect(address, id, limit, onRequest);
     synchronized (this) {
       if (client == null) {
         client = fresh;

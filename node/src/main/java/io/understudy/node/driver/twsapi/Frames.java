@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,11 @@ final class Frames {
 
     /** Called again with the same message after each pause. */
     Verdict read(Message message);
+
+    /** The same for the start of a message that it does not want. */
+    default Verdict skip(Message start) {
+      return new Pass(start);
+    }
 
     /** Asked before bytes pass that are no frame, and again after the pause that it returns. */
     default Optional<CompletableFuture<Void>> beforeUnread() {
@@ -102,6 +108,14 @@ final class Frames {
   }
 
   Passage pass(ByteBuffer in) {
+    return pass(() -> in);
+  }
+
+  /**
+   * @param source the same buffer until it is consumed, and then the next one
+   */
+  Passage pass(Supplier<ByteBuffer> source) {
+    ByteBuffer in = source.get();
     ByteArrayOutputStream out = new ByteArrayOutputStream(in.remaining());
     Optional<CompletableFuture<Void>> pause = Optional.empty();
     mayTrade = false;
@@ -123,6 +137,7 @@ final class Frames {
         pause = endPart(out);
       }
       addInsertion(out);
+      in = source.get();
     }
     return new Passage(
         ByteBuffer.wrap(out.toByteArray()), pause, mayTrade || part == Part.NO_FRAME);
@@ -151,7 +166,7 @@ final class Frames {
     } else if (part == Part.KIND && reader.wants(message)) {
       keep(Part.MESSAGE, Math.min(length, READ_MAX));
     } else {
-      switch (part == Part.KIND ? new Pass(message) : read(message)) {
+      switch (part == Part.KIND ? reader.skip(message) : read(message)) {
         case Pause(var until) -> {
           return Optional.of(until);
         }

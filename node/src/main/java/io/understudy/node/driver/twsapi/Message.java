@@ -36,6 +36,11 @@ final class Message {
     return kind == null ? NO_KIND : kind;
   }
 
+  /** The hello has no kind: it names versions, as in {@code v100..187}. */
+  boolean isHello() {
+    return bytes[0] == 'v';
+  }
+
   boolean isProtobuf() {
     return hasBinaryKind() && Ints.fromByteArray(bytes) > PROTOBUF;
   }

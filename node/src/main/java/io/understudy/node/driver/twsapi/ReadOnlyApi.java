@@ -33,9 +33,8 @@ final class ReadOnlyApi {
 
   private ReadOnlyApi() {}
 
-  /** The hello has no kind: it names versions, as in {@code v100..187}. */
   static boolean allows(Message start) {
-    return start.bytes()[0] == 'v' || HARMLESS.contains(start.kind());
+    return start.isHello() || HARMLESS.contains(start.kind());
   }
 
   /**

@@ -21,10 +21,6 @@ import java.util.function.Supplier;
  * and the end of the connection reports all that it cuts off. One thread.
  */
 final class RequestBacklog {
-  // Beyond these, further requests stay in the socket.
-  private static final int BYTES_MAX = 128 << 10;
-  private static final int ENTRIES_MAX = 1_000;
-
   private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
 
   /**
@@ -36,7 +32,11 @@ final class RequestBacklog {
       Optional<Message> request,
       Optional<Undelivered> refusal,
       CompletableFuture<Void> ready,
-      Optional<OrderIntake.Taken> taken) {}
+      Optional<OrderIntake.Taken> taken) {
+    int bytes() {
+      return request.map(message -> message.bytes().length).orElse(0);
+    }
+  }
 
   private final OrderHold hold;
   private final OrderIntake intake;
@@ -45,7 +45,8 @@ final class RequestBacklog {
   private final Frames arrivals;
   private final Deque<Entry> waiting = new ArrayDeque<>();
   private final List<Entry> leaving = new ArrayList<>();
-  private ByteBuffer bytes = ByteBuffer.allocate(0);
+  private final Deque<ByteBuffer> reads = new ArrayDeque<>();
+  private final BacklogMemory.Share memory;
 
   /** The copy for the orders of the last read. */
   private Supplier<Optional<CompletableFuture<Void>>> copy = Optional::empty;
@@ -59,10 +60,12 @@ final class RequestBacklog {
    */
   RequestBacklog(
       int preamble,
+      BacklogMemory.Share memory,
       OrderHold hold,
       OrderIntake intake,
       Supplier<Optional<Undelivered>> refusal,
       Function<Optional<Message>, String> names) {
+    this.memory = memory;
     this.hold = hold;
     this.intake = intake;
     this.refusal = refusal;
@@ -70,21 +73,33 @@ final class RequestBacklog {
     arrivals = new Frames(preamble, new Arrivals());
   }
 
-  /**
-   * Takes all of these bytes. Returns those that have not passed yet, for the caller to consume.
-   */
-  ByteBuffer add(ByteBuffer read) {
+  /** Takes all of these bytes. */
+  void add(ByteBuffer read) {
     if (read.hasRemaining()) {
       copy = Suppliers.memoize(hold::hold);
       var _ = arrivals.pass(read.duplicate());
-      bytes = ByteBuffer.allocate(bytes.remaining() + read.remaining()).put(bytes).put(read).flip();
+      memory.take(read.remaining());
+      reads.add(ByteBuffer.allocate(read.remaining()).put(read).flip());
     }
-    return bytes;
+  }
+
+  /** Takes bytes only so that {@link #end} reports their requests. */
+  void addCutOff(ByteBuffer read) {
+    copy = Optional::empty;
+    var _ = arrivals.pass(read);
+  }
+
+  /** The oldest bytes that have not passed, for the caller to consume; empty when all have. */
+  ByteBuffer unpassed() {
+    while (!reads.isEmpty() && !reads.element().hasRemaining()) {
+      memory.giveBack(reads.remove().capacity());
+    }
+    return reads.isEmpty() ? ByteBuffer.allocate(0) : reads.element();
   }
 
   /** Unreadable bytes get their copy only at their turn, so no more may arrive during that. */
   boolean hasRoom() {
-    return !unreadable && bytes.remaining() < BYTES_MAX && waiting.size() < ENTRIES_MAX;
+    return !unreadable && memory.hasRoom();
   }
 
   /** The oldest request that may trade. */
@@ -93,11 +108,16 @@ final class RequestBacklog {
   }
 
   void passNext() {
-    leaving.add(waiting.remove());
+    leaving.add(removeNext());
   }
 
   void refuseNext(Undelivered reason) {
-    report(waiting.remove(), reason, "");
+    report(removeNext(), reason, "");
+  }
+
+  private Entry removeNext() {
+    memory.giveBack(next().bytes());
+    return waiting.remove();
   }
 
   /** Empty if bytes that cannot be read may pass now; otherwise when to ask again. */
@@ -130,6 +150,8 @@ final class RequestBacklog {
     waiting.forEach(entry -> report(entry, reason, ""));
     leaving.clear();
     waiting.clear();
+    reads.clear();
+    memory.giveBackAll();
   }
 
   private void report(Entry entry, Undelivered reason, String doubt) {
@@ -138,10 +160,15 @@ final class RequestBacklog {
   }
 
   private void enter(Optional<Message> request) {
+    Entry entry = entry(request);
+    memory.take(entry.bytes());
+    waiting.add(entry);
+  }
+
+  private Entry entry(Optional<Message> request) {
     Optional<Undelivered> refused = refusal.get();
     if (refused.isPresent()) {
-      waiting.add(new Entry(request, refused, AT_ONCE, Optional.empty()));
-      return;
+      return new Entry(request, refused, AT_ONCE, Optional.empty());
     }
     // A cancellation stays behind a late order: it may be of the stop that this order replaces.
     Optional<OrderIntake.Taken> taken =
@@ -150,12 +177,11 @@ final class RequestBacklog {
             : intake.take(request.filter(OrderMessages::cancels).isPresent());
     tooLate = taken.isEmpty();
     boolean needsCopy = request.map(OrderMessages::orders).orElse(true);
-    waiting.add(
-        new Entry(
-            request,
-            refused,
-            tooLate ? new CompletableFuture<>() : needsCopy ? copied() : AT_ONCE,
-            taken));
+    return new Entry(
+        request,
+        refused,
+        tooLate ? new CompletableFuture<>() : needsCopy ? copied() : AT_ONCE,
+        taken);
   }
 
   private CompletableFuture<Void> copied() {

@@ -44,15 +44,17 @@ public final class TextClient implements TwsClient {
   private volatile int serverVersion;
   private volatile ZoneId zone = ZoneId.systemDefault();
 
-  private TextClient(InetSocketAddress address, Duration limit) throws DriverException {
+  private TextClient(InetSocketAddress address, Duration limit, Runnable onRequest)
+      throws DriverException {
     this.limit = limit;
-    this.connection = TwsConnection.open(address, limit, this::note);
+    this.connection = TwsConnection.open(address, limit, this::note, onRequest);
     this.time = new GatewayTime(connection);
   }
 
   /** The same on loopback. */
   public static TwsClient connect(int port, int clientId, Duration limit) throws DriverException {
-    return connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), clientId, limit);
+    return connect(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), clientId, limit, () -> {});
   }
 
   /**
@@ -63,9 +65,10 @@ public final class TextClient implements TwsClient {
    * @param clientId from 0; of no other client of that gateway, nor of one that has just ended
    * @throws DriverException (permanent) if the gateway has a version that cannot be read
    */
-  static TwsClient connect(InetSocketAddress address, int clientId, Duration limit)
+  static TwsClient connect(
+      InetSocketAddress address, int clientId, Duration limit, Runnable onRequest)
       throws DriverException {
-    TextClient client = new TextClient(address, limit);
+    TextClient client = new TextClient(address, limit, onRequest);
     try {
       client.start(clientId);
       return client;

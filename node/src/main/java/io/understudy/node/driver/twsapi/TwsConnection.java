@@ -57,16 +57,23 @@ final class TwsConnection implements AutoCloseable {
   private final int port;
   private final Duration limit;
   private final Listener listener;
+  private final Runnable onRequest;
   private final SocketChannel channel;
   private final Selector selector;
   private final List<Waiting<?>> waiting = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable DriverException> end = new AtomicReference<>();
 
   private TwsConnection(
-      int port, Duration limit, Listener listener, SocketChannel channel, Selector selector) {
+      int port,
+      Duration limit,
+      Listener listener,
+      Runnable onRequest,
+      SocketChannel channel,
+      Selector selector) {
     this.port = port;
     this.limit = limit;
     this.listener = listener;
+    this.onRequest = onRequest;
     this.channel = channel;
     this.selector = selector;
   }
@@ -78,7 +85,8 @@ final class TwsConnection implements AutoCloseable {
    * @param listener gets every message, from the reader, before any waiting caller; never blocks
    */
   @SuppressWarnings("resource") // The reader closes channel and selector.
-  static TwsConnection open(InetSocketAddress address, Duration limit, Listener listener)
+  static TwsConnection open(
+      InetSocketAddress address, Duration limit, Listener listener, Runnable onRequest)
       throws DriverException {
     int port = address.getPort();
     SocketChannel channel = null;
@@ -100,7 +108,8 @@ final class TwsConnection implements AutoCloseable {
               + "): the gateway is not logged in, or its API has another port",
           e);
     }
-    TwsConnection connection = new TwsConnection(port, limit, listener, channel, selector);
+    TwsConnection connection =
+        new TwsConnection(port, limit, listener, onRequest, channel, selector);
     var _ = Thread.ofPlatform().daemon().name("tws-api-" + port).start(connection::read);
     return connection;
   }
@@ -159,6 +168,7 @@ final class TwsConnection implements AutoCloseable {
    */
   void send(byte[] request) throws DriverException {
     checkOpen();
+    onRequest.run();
     try {
       if (channel.write(ByteBuffer.wrap(request)) == request.length) {
         return;

@@ -41,6 +41,11 @@ public abstract class TwsGateway implements GatewayDriver {
     this.driver = driver;
   }
 
+  /** Before the first call. The driver shares IBKR's limit with the relay's clients. */
+  public final void countRequestsIn(RequestAllowance allowance) {
+    api.onRequest(allowance::countOwn);
+  }
+
   @Override
   public final ImmutableList<Position> positions(BooleanSupplier mayGoOn) throws DriverException {
     return api.use(TwsClient::positions);

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Follows the connections of trading clients: shows their orders to the {@link OrderWatch}, and
@@ -34,7 +35,8 @@ import java.util.function.BooleanSupplier;
  * gateway's next order id. What it cannot read passes unchanged.
  *
  * <p>An order waits for its {@link OrderHold}, and so does all that cannot be read. What follows on
- * the connection stays behind it, because it may name that order.
+ * the connection stays behind it, because it may name that order. Each request then waits for its
+ * turn in the {@link RequestAllowance}.
  *
  * <p>While orders are refused, it answers them in the gateway's place. A request that may trade is
  * kept back until it is whole, so the gateway never has half of a refused one.
@@ -49,10 +51,19 @@ public final class TwsTap implements RelayTap {
   private final OrderIdKeeper ids;
   private final BooleanSupplier refusesOrders;
   private final OrderHold hold;
+  private final RequestAllowance allowance;
+  private final BacklogMemory memory;
   private OrderIntake intake = OrderIntake.NONE;
 
   public TwsTap(
-      OrderWatch orders, OrderIdKeeper ids, BooleanSupplier refusesOrders, OrderHold hold) {
+      OrderWatch orders,
+      OrderIdKeeper ids,
+      BooleanSupplier refusesOrders,
+      OrderHold hold,
+      RequestAllowance allowance,
+      BacklogMemory memory) {
+    this.allowance = allowance;
+    this.memory = memory;
     this.hold = hold;
     this.refusesOrders = refusesOrders;
     this.orders = orders;
@@ -78,7 +89,8 @@ public final class TwsTap implements RelayTap {
 
   private final class Talk implements Conversation {
     private final RequestBacklog backlog =
-        new RequestBacklog(PREAMBLE.length, hold, intake, TwsTap.this::refusal, this::name);
+        new RequestBacklog(
+            PREAMBLE.length, memory.share(), hold, intake, TwsTap.this::refusal, this::name);
     private final Frames requests = new Frames(PREAMBLE.length, new Requests());
     private final Frames answers = new Frames(0, new Answers());
     private int preambleSeen;
@@ -113,7 +125,8 @@ public final class TwsTap implements RelayTap {
         Optional<CompletableFuture<Void>> pause = backlog.passUnreadable();
         return new Passage(pause.isPresent() ? ByteBuffer.allocate(0) : bytes, pause, true);
       }
-      Passage passage = requests.pass(backlog.add(bytes));
+      backlog.add(bytes);
+      Passage passage = requests.pass(backlog::unpassed);
       // Only after the pass: writing an answer can end the connection.
       if (answers.insertionsWaiting() > 0) {
         wake.run();
@@ -137,6 +150,13 @@ public final class TwsTap implements RelayTap {
     @Override
     public Passage toClient(ByteBuffer bytes) {
       return otherProtocol ? Conversation.super.toClient(bytes) : answers.pass(bytes);
+    }
+
+    @Override
+    public void cutOff(Supplier<ByteBuffer> unread) {
+      if (!otherProtocol) {
+        backlog.addCutOff(unread.get());
+      }
     }
 
     @Override
@@ -275,6 +295,23 @@ public final class TwsTap implements RelayTap {
     }
 
     private final class Requests extends Direction {
+      /** The turn of the next request that passes, once it was taken. */
+      private Optional<CompletableFuture<Void>> turn = Optional.empty();
+
+      private CompletableFuture<Void> turn() {
+        turn = turn.or(() -> Optional.of(allowance.takeTurn()));
+        return turn.orElseThrow();
+      }
+
+      @Override
+      public Verdict skip(Message start) {
+        if (!start.isHello() && !turn().isDone()) {
+          return new Pause(turn());
+        }
+        turn = Optional.empty();
+        return new Pass(start);
+      }
+
       @Override
       public boolean wants(Message start) {
         return start.kind() == START || mayTrade(start);
@@ -288,7 +325,7 @@ public final class TwsTap implements RelayTap {
       @Override
       Verdict decide(Message message) throws DriverException {
         if (!mayTrade(message)) {
-          return request(message);
+          return skip(message) instanceof Pause pause ? pause : request(message);
         }
         RequestBacklog.Entry entry = backlog.next();
         Optional<Undelivered> refused = entry.refusal().or(TwsTap.this::refusal);
@@ -296,13 +333,23 @@ public final class TwsTap implements RelayTap {
         if (refused.isPresent() && dialect.isPresent()) {
           return refuse(message, dialect.get(), refused.get());
         }
+        if (!entry.ready().isDone()) {
+          return new Pause(entry.ready());
+        }
+        if (!turn().isDone()) {
+          return new Pause(turn());
+        }
+        if (OrderMessages.orders(message) && intake.isAboutToShut()) {
+          return new Pause(new CompletableFuture<>());
+        }
         // A request that cannot be read passes, too.
         Verdict verdict = new Pass(message);
         try {
-          verdict = entry.ready().isDone() ? request(message) : new Pause(entry.ready());
+          verdict = request(message);
           return verdict;
         } finally {
           if (verdict instanceof Pass) {
+            turn = Optional.empty();
             backlog.passNext();
           }
         }

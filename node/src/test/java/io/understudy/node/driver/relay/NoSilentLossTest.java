@@ -11,9 +11,13 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Route;
 import io.understudy.node.driver.endpoint.PlayedEndpoint;
+import io.understudy.node.driver.rest.Turn;
+import io.understudy.node.driver.twsapi.BacklogMemory;
 import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.driver.twsapi.RequestAllowance;
 import io.understudy.node.driver.twsapi.TwsTap;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.RelayTap;
 import io.understudy.node.testing.LogLines;
 import io.understudy.settings.gateway.Dialect;
@@ -32,9 +36,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,11 +51,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Sends the same traffic to a gateway directly and through the relay, and compares what arrives at
- * both ends. {@code -Drelay.minutes=M} plays fresh seeds for so long, and {@code -Drelay.seed=N}
- * begins with that seed.
+ * both ends. A gateway of the TWS API takes 50 requests a second, also in a halt. {@code
+ * -Drelay.minutes=M} plays fresh seeds for so long, and {@code -Drelay.seed=N} begins with that
+ * seed.
  */
 final class NoSilentLossTest {
+  /** Each protocol, and two of them with halts. */
+  private static final int CASES = Protocol.values().length + 2;
+
   private static final int SEEDS = 16;
+  private static final int HALTED_SEEDS = 8;
+  private static final int PER_SECOND = 50;
   private static final Epoch EPOCH = new Epoch(1);
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
@@ -81,6 +95,37 @@ final class NoSilentLossTest {
   @ParameterizedTest
   @EnumSource
   void bothEndsGetWhatTheyGetWithoutTheRelay(Protocol protocol) {
+    forSeeds(
+        protocol,
+        SEEDS,
+        seed -> {
+          try (SeededTraffic direct = new SeededTraffic(protocol, seed);
+              SeededTraffic relayed = new SeededTraffic(protocol, seed)) {
+            assertThatCode(() -> compare(direct, relayed))
+                .as("%s", relayed)
+                .doesNotThrowAnyException();
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TWS_TEXT", "TWS_PROTOBUF"})
+  void aHaltReportsAllThatTheGatewayHasNotTaken(Protocol protocol) {
+    forSeeds(
+        protocol,
+        HALTED_SEEDS,
+        seed -> {
+          try (SeededTraffic traffic = new SeededTraffic(protocol, seed, 90, 120)) {
+            // Few enough are left for a line each in the log.
+            int haltAfter = new SplittableRandom(seed).nextInt(30, 60);
+            assertThatCode(() -> halt(traffic, haltAfter))
+                .as("%s", traffic)
+                .doesNotThrowAnyException();
+          }
+        });
+  }
+
+  private void forSeeds(Protocol protocol, int seeds, LongConsumer judge) {
     var _ =
         threads.submit(() -> {
           while (true) {
@@ -89,16 +134,12 @@ final class NoSilentLossTest {
             var _ = threads.submit(() -> serve(protocol, socket));
           }
         });
-    Duration time =
-        Duration.ofMinutes(Long.getLong("relay.minutes", 0)).dividedBy(Protocol.values().length);
+    Duration time = Duration.ofMinutes(Long.getLong("relay.minutes", 0)).dividedBy(CASES);
     long first = Long.getLong("relay.seed", time.isZero() ? 1 : new Random().nextInt(1 << 30));
     Stopwatch played = Stopwatch.createStarted();
     long seed = first;
-    for (; seed < first + SEEDS || played.elapsed().compareTo(time) < 0; seed++) {
-      try (SeededTraffic direct = new SeededTraffic(protocol, seed);
-          SeededTraffic relayed = new SeededTraffic(protocol, seed)) {
-        assertThatCode(() -> compare(direct, relayed)).as("%s", relayed).doesNotThrowAnyException();
-      }
+    for (; seed < first + seeds || played.elapsed().compareTo(time) < 0; seed++) {
+      judge.accept(seed);
     }
     System.out.printf("%s: seeds %d to %d passed%n", protocol, first, seed - 1);
   }
@@ -111,8 +152,12 @@ final class NoSilentLossTest {
       protocol.welcome(in, socket.getOutputStream());
       while (true) {
         String request = protocol.read(in);
+        SeededTraffic traffic = Objects.requireNonNull(playing);
+        if (protocol.isTws()) {
+          traffic.pace.awaitTurn();
+        }
         endpoint.passForLimits(Duration.ofMillis(protocol == Protocol.REST ? 1_000 : 0));
-        Objects.requireNonNull(playing).answer(request, socket.getOutputStream());
+        traffic.answer(request, socket.getOutputStream());
       }
     } finally {
       connections.decrementAndGet();
@@ -123,16 +168,10 @@ final class NoSilentLossTest {
     play(direct, gateway.getLocalPort(), false);
     await("all arrives directly").until(() -> direct.atGateway.size() == direct.kinds.size());
     boolean tws = relayed.protocol.isTws();
-    try (OrderIdKeeper ids =
-            new OrderIdKeeper(PlayedEndpoint.GATEWAY, marks -> marks, () -> false);
+    try (OrderIdKeeper ids = orderIds();
         LogLines log = LogLines.of(ClientLog.class);
         NettyRelay leader =
-            tws
-                ? relay(
-                    leadersPort,
-                    gateway.getLocalPort(),
-                    new TwsTap(new OrderWatch(), ids, () -> false, relayed::copy))
-                : relay(leadersPort, endpoint.port(), RelayTap.NONE);
+            tws ? tapped(ids, relayed) : relay(leadersPort, endpoint.port(), RelayTap.NONE);
         NettyRelay standby = relay(standbysPort, 1, RelayTap.NONE)) {
       endpoint.gate().holdWith(relayed::copy);
       endpoint.gate().accountIn(leader.intake());
@@ -152,6 +191,55 @@ final class NoSilentLossTest {
       await("no place stays taken")
           .until(() -> leader.traffic().openConnections() + standby.traffic().passedOn() == 0);
     }
+  }
+
+  private void halt(SeededTraffic traffic, int haltAfter) throws Exception {
+    playing = traffic;
+    try (OrderIdKeeper ids = orderIds();
+        LogLines log = LogLines.of(ClientLog.class);
+        NettyRelay leader = tapped(ids, traffic)) {
+      leader.open(EPOCH);
+      Socket socket = new Socket(LOOPBACK, leadersPort);
+      Stopwatch open = Stopwatch.createStarted();
+      Future<?> program =
+          threads.submit(() -> {
+            traffic.send(socket, socket, () -> {});
+            return null;
+          });
+      await("the halt is due")
+          .until(() -> traffic.written.isDone() && traffic.atGateway.size() >= haltAfter);
+      leader.shut();
+      long takenByThen = PER_SECOND + open.elapsed().multipliedBy(PER_SECOND).toSeconds();
+      await("both ends see the end").until(() -> program.isDone() && connections.get() == 0);
+
+      List<Integer> arrived = traffic.atGateway.stream().map(traffic::id).toList();
+      assertThat(arrived)
+          .as("in order, and none left in the gateway's socket")
+          .isEqualTo(IntStream.rangeClosed(1, arrived.size()).boxed().toList())
+          .hasSizeLessThanOrEqualTo((int) takenByThen);
+      assertThat(traffic.uncopied).isEmpty();
+      expectReportsBeyond(arrived.size(), traffic, log.warnings());
+      assertThat(leader.undelivered(OrderIntake.Undelivered.GATE_SHUT))
+          .isEqualTo(log.warnings().size());
+    }
+  }
+
+  /** A request that has arrived may be reported too, but only as one in doubt. */
+  private static void expectReportsBeyond(int arrived, SeededTraffic traffic, List<String> lines) {
+    List<Integer> lost =
+        IntStream.rangeClosed(arrived + 1, traffic.kinds.size())
+            .filter(id -> traffic.kinds.get(id - 1) != Protocol.Kind.READ)
+            .boxed()
+            .toList();
+    assertThat(lines)
+        .filteredOn(line -> !line.endsWith(OrderIntake.MAY_HAVE_ARRIVED) || orderId(line) > arrived)
+        .map(NoSilentLossTest::orderId)
+        .as("the reported requests")
+        .isEqualTo(lost);
+  }
+
+  private static int orderId(String line) {
+    return Integer.parseInt(line.replaceFirst(".* order_id=(\\d+).*", "$1"));
   }
 
   /** The one intended difference here: a REST program that has gone may repeat its orders. */
@@ -185,10 +273,44 @@ final class NoSilentLossTest {
         plain,
         tls
             ? endpoint.trust().getSocketFactory().createSocket(plain, "127.0.0.1", port, false)
-            : plain);
+            : plain,
+        () -> {
+          if (tls && traffic.isCrowdedOut()) {
+            useUpTheLimit();
+          }
+        });
     // The endpoint keeps its own connections for REST.
     await("the gateway sees the end")
         .until(() -> traffic.protocol == Protocol.REST || connections.get() == 0);
+  }
+
+  /** For about a second, or until the gateway gets a request. */
+  private void useUpTheLimit() {
+    String page = "/v1/api/iserver/account/U1/order/1";
+    // A request that would have to wait is given up.
+    while (endpoint
+            .limits()
+            .await(PlayedEndpoint.GATEWAY, "DELETE", page, Optional.empty(), () -> true)
+        instanceof Turn.Granted granted) {
+      granted.close();
+    }
+  }
+
+  private static OrderIdKeeper orderIds() {
+    return new OrderIdKeeper(PlayedEndpoint.GATEWAY, marks -> marks, () -> false);
+  }
+
+  private NettyRelay tapped(OrderIdKeeper ids, SeededTraffic traffic) {
+    return relay(
+        leadersPort,
+        gateway.getLocalPort(),
+        new TwsTap(
+            new OrderWatch(),
+            ids,
+            () -> false,
+            traffic::copy,
+            new RequestAllowance(PER_SECOND),
+            new BacklogMemory()));
   }
 
   private NettyRelay relay(int port, int target, RelayTap tap) {

@@ -2,6 +2,7 @@ package io.understudy.node.driver.relay;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.understudy.simulator.tws.RequestPace;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -50,6 +51,12 @@ final class SeededTraffic implements AutoCloseable {
   /** The orders that arrived before a copy had them. */
   final List<String> uncopied = new CopyOnWriteArrayList<>();
 
+  /** Completes when the program has written its last request. */
+  final CompletableFuture<Void> written = new CompletableFuture<>();
+
+  /** How fast the gateway takes requests of the TWS API. */
+  final RequestPace pace = new RequestPace();
+
   private final long seed;
   private final Pattern marks;
   private final SplittableRandom random;
@@ -62,6 +69,10 @@ final class SeededTraffic implements AutoCloseable {
   private volatile int copied;
 
   SeededTraffic(Protocol protocol, long seed) {
+    this(protocol, seed, 1, protocol == Protocol.REST ? 8 : 70);
+  }
+
+  SeededTraffic(Protocol protocol, long seed, int requestsMin, int requestsMax) {
     this.protocol = protocol;
     this.seed = seed;
     marks = Pattern.compile("mark" + seed + "-(\\d+)-");
@@ -74,7 +85,7 @@ final class SeededTraffic implements AutoCloseable {
     slowGateway = random.nextInt(4) == 0;
     kinds =
         random
-            .ints(1 + random.nextInt(protocol == Protocol.REST ? 8 : 60), 0, 5)
+            .ints(random.nextInt(requestsMin, requestsMax + 1), 0, 5)
             .mapToObj(dice ->
                 dice < 3
                     ? Protocol.Kind.ORDER
@@ -86,12 +97,17 @@ final class SeededTraffic implements AutoCloseable {
     return closing == Closing.AT_ONCE || closing == Closing.RESET;
   }
 
+  /** Whether other programs have used up IBKR's limit when the basket comes. */
+  boolean isCrowdedOut() {
+    return protocol == Protocol.REST && leavesEarly() && seed / Closing.values().length % 2 == 0;
+  }
+
   private String mark(int id) {
     return "mark" + seed + "-" + id + "-";
   }
 
   /** 0 for a request of the endpoint's own, or a late read of another seed. */
-  private int id(String message) {
+  int id(String message) {
     return marks
         .matcher(message)
         .results()
@@ -128,7 +144,7 @@ final class SeededTraffic implements AutoCloseable {
    *
    * @param socket {@code plain}, or TLS on top of it
    */
-  void send(Socket plain, Socket socket) throws IOException {
+  void send(Socket plain, Socket socket, Runnable beforeBasket) throws IOException {
     try (plain) {
       plain.setSoTimeout(PATIENCE_MILLIS);
       plain.setTcpNoDelay(true);
@@ -140,7 +156,9 @@ final class SeededTraffic implements AutoCloseable {
         write(socket, id, id);
         readUntil(in, id);
       }
+      beforeBasket.run();
       write(socket, awaited + 1, kinds.size());
+      written.complete(null);
       pause(random.nextBoolean() ? 0 : random.nextInt(100));
       if (closing == Closing.HALF) {
         plain.shutdownOutput();

@@ -10,8 +10,10 @@ import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.twsapi.BacklogMemory;
 import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.driver.twsapi.RequestAllowance;
 import io.understudy.node.driver.twsapi.TwsTap;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.OrderHold;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** The real relay and its tap, between a client and a gateway that a test plays. */
 abstract class TappedRelay {
   static final GatewayId LIVE = new GatewayId("live");
+  static final int PER_SECOND = 50;
 
   volatile OrderHold hold = OrderHold.NONE;
   volatile boolean refuses;
@@ -84,7 +87,13 @@ abstract class TappedRelay {
                 /* fenced= */ false,
                 Dialect.DAEMON,
                 String::hashCode),
-            new TwsTap(orders, ids, () -> refuses, () -> hold.hold()));
+            new TwsTap(
+                orders,
+                ids,
+                () -> refuses,
+                () -> hold.hold(),
+                new RequestAllowance(PER_SECOND),
+                new BacklogMemory()));
     relay.open(new Epoch(1));
   }
 

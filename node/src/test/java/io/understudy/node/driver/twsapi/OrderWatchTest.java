@@ -22,7 +22,9 @@ final class OrderWatchTest {
           watch,
           new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true),
           () -> false,
-          OrderHold.NONE);
+          OrderHold.NONE,
+          new RequestAllowance(Integer.MAX_VALUE),
+          new BacklogMemory());
 
   private static void send(Conversation talk, boolean toGateway, byte[] bytes, int piece) {
     for (int at = 0; at < bytes.length; at += piece) {

@@ -64,7 +64,14 @@ final class TwsTapTest {
     final OrderWatch orders = new OrderWatch();
     final OrderIdKeeper ids =
         new OrderIdKeeper(new GatewayId("live"), TwsTapTest.this::raise, () -> single);
-    final TwsTap tap = new TwsTap(orders, ids, () -> false, () -> copied);
+    final TwsTap tap =
+        new TwsTap(
+            orders,
+            ids,
+            () -> false,
+            () -> copied,
+            new RequestAllowance(Integer.MAX_VALUE),
+            new BacklogMemory());
 
     Node() {
       nodes.add(this);

@@ -302,6 +302,9 @@ gateways:
     relay:
       # Simultaneous connections; with the TWS API, 31 at most. Values: 1 to 1000.
       connections-max: 64
+      # With the TWS API, IBKR's limit: half of the username's market data lines. Values: 10 to
+      # 10000.
+      requests-per-second: 50
 
     # How long each step may take.
     timings:

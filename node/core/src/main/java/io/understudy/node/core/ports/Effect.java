@@ -185,7 +185,10 @@ public sealed interface Effect {
 
   /** Take no further order. Ends with {@link Observation.EffectFinished} when none is under way. */
   @Immutable
-  record DrainRelay(EffectId id, GatewayId gateway) implements Effect {}
+  record DrainRelay(EffectId id, GatewayId gateway) implements Effect {
+    /** The relay is shut after this time, whatever is still under way. */
+    public static final Duration WAIT_MAX = Duration.ofSeconds(2);
+  }
 
   /** Let no trading client through. Ends with {@link Observation.EffectFinished}. */
   @Immutable

@@ -4,12 +4,9 @@ import io.understudy.node.core.cell.CellPass;
 import io.understudy.node.core.cell.CellState;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.ports.Effect;
-import java.time.Duration;
 
 /** NoSilentLoss: before a planned handover, the relay delivers the orders that it has taken. */
 final class DrainRules {
-  private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
-
   private DrainRules() {}
 
   /**
@@ -24,7 +21,8 @@ final class DrainRules {
         cell.gate() instanceof CellState.Open || cell.gate() instanceof CellState.Opening;
     if (takesOrders && !cell.gate().readsOnly()) {
       EffectId effect = cell.effect(id -> new Effect.DrainRelay(id, cell.gateway()));
-      cell.moveGate(new CellState.Draining(effect, cell.now.monotonic().plus(DRAIN_MAX)));
+      cell.moveGate(
+          new CellState.Draining(effect, cell.now.monotonic().plus(Effect.DrainRelay.WAIT_MAX)));
     }
     return !(cell.gate() instanceof CellState.Draining draining) || isOver(cell, draining);
   }

@@ -1,0 +1,135 @@
+package io.understudy.node.driver.relay;
+
+import static io.understudy.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Stopwatch;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.spi.OrderIntake.Undelivered;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Programs send orders faster than IB Gateway takes them. The tests count what reaches the
+ * gateway's sockets: a slow machine only raises what the gateway could have taken by then.
+ */
+@Timeout(60)
+final class RunawayTest extends TappedRelay {
+  /** About as long as a real one. */
+  private static String order(int id) {
+    return "3|" + id + "|756733|SPY|STK|" + "0|".repeat(170);
+  }
+
+  /** Returns when the relay has read them all. It reports a wait for each one that has a copy. */
+  private void sendOrders(Ends ends, int count) throws IOException {
+    AtomicInteger read = new AtomicInteger();
+    relay.onWait(_ -> read.incrementAndGet());
+    hold = () -> Optional.of(CompletableFuture.completedFuture(null));
+    send(
+        ends.client(),
+        IntStream.rangeClosed(1, count).mapToObj(id -> frame(order(id))).toArray(byte[][]::new));
+    await("the relay has read the orders").until(() -> read.get() == count);
+  }
+
+  private static void expectOrders(Socket server, int first, int last) throws IOException {
+    for (int id = first; id <= last; id++) {
+      assertThat(next(server)).isEqualTo(order(id));
+    }
+  }
+
+  /** Linux lets a program read what had arrived before a reset. */
+  private static int lastBeforeReset(Socket server, int read) throws IOException {
+    for (int id = read + 1; ; id++) {
+      try {
+        expectOrders(server, id, id);
+      } catch (SocketException _) {
+        return id - 1;
+      }
+    }
+  }
+
+  @Test
+  void aHaltDropsAndCountsAllThatTheGatewayCouldNotHaveTaken() throws Exception {
+    Ends loop = connect(187);
+    Ends basket = connect(187);
+    Stopwatch running = Stopwatch.createStarted();
+    sendOrders(loop, 1_000);
+    sendOrders(basket, 500);
+    expectOrders(loop.server(), 1, PER_SECOND);
+    expectOrders(basket.server(), 1, 10);
+
+    relay.openForReads(new Epoch(1));
+
+    long takenByThen = PER_SECOND + running.elapsed().multipliedBy(PER_SECOND).toSeconds();
+    int arrived = lastBeforeReset(loop.server(), PER_SECOND) + lastBeforeReset(basket.server(), 10);
+    assertThat(arrived).isLessThanOrEqualTo((int) takenByThen);
+    assertThat(relay.undelivered(Undelivered.GATE_SHUT)).isEqualTo(1_500 - arrived);
+  }
+
+  @Test
+  void ordersThatArriveDuringTheHaltAreCountedToo() throws Exception {
+    Ends ends = connect(187);
+    CompletableFuture<Void> busy = new CompletableFuture<>();
+    CompletableFuture<Void> goOn = new CompletableFuture<>();
+    hold =
+        () -> {
+          busy.complete(null);
+          goOn.join();
+          return Optional.empty();
+        };
+    send(ends.client(), frame(order(1)));
+    busy.get();
+    send(ends.client(), frame(order(2)), frame(order(3)));
+
+    Thread halt = Thread.ofPlatform().start(relay::shut);
+    await("the gate is shut").until(() -> relay.servingOpening() == 0);
+    goOn.complete(null);
+    halt.join();
+
+    assertReset(ends.server());
+    assertThat(relay.undelivered(Undelivered.GATE_SHUT)).isEqualTo(3);
+  }
+
+  @Test
+  void aBasketArrivesWholeAfterItsProgramHasGone() throws Exception {
+    Ends ends = connect(187);
+    sendOrders(ends, 2 * PER_SECOND);
+    ends.client().close();
+
+    for (int id = 1; id <= 2 * PER_SECOND; id++) {
+      expectOrders(ends.server(), id, id);
+      send(ends.server(), frame("3|" + id + "|Submitted|0|1|0|900|0|0|7||0|"));
+    }
+    assertThat(ends.server().getInputStream().read()).isEqualTo(-1);
+  }
+
+  @Test
+  void aSwitchoverStopsPassingBeforeItsWaitEndsAndCountsTheRest() throws Exception {
+    Ends ends = connect(187);
+    sendOrders(ends, 1_000);
+    expectOrders(ends.server(), 1, PER_SECOND + 10);
+
+    CompletableFuture<Void> drained = relay.drain();
+    await("the wait is nearly over").until(relay.intake()::isAboutToShut);
+    // Another program's requests take turns that the runaway could have had.
+    Ends other = connect(187);
+    int passedBytes = ends.server().getInputStream().available();
+    for (int i = 0; i < 10; i++) {
+      send(other.client(), frame("4|1|1||"));
+      assertThat(next(other.server())).isEqualTo("4|1|1||");
+    }
+    assertThat(ends.server().getInputStream().available()).isEqualTo(passedBytes);
+    assertThat(drained).isNotDone();
+    relay.shut();
+
+    int arrived = lastBeforeReset(ends.server(), PER_SECOND + 10);
+    assertThat(relay.undelivered(Undelivered.SWITCHOVER)).isEqualTo(1_000 - arrived);
+  }
+}
