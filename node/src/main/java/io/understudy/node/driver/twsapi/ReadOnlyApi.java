@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.Range;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.time.Instant;
-import java.util.function.LongPredicate;
 
 /** What a client may send while orders are refused, and the answer to everything else. */
 final class ReadOnlyApi {
@@ -42,25 +41,19 @@ final class ReadOnlyApi {
    * a later one for the order's return. An order that may be working gets a warning, because
    * libraries drop an order at any error that names it.
    *
-   * @param isNew whether the gateway certainly has no order with an id
+   * @param isNew whether it places an order that the gateway certainly does not have
    */
   static ImmutableList<Message> refusal(
-      Message request,
-      Dialect dialect,
-      int client,
-      Undelivered reason,
-      LongPredicate isNew,
-      Instant at) {
+      Message request, Dialect dialect, int client, Undelivered reason, boolean isNew, Instant at) {
     long subject = OrderMessages.subject(request, dialect);
-    boolean places = request.kind() == OrderMessages.PLACE_ORDER;
-    if (places && isNew.test(subject)) {
+    if (isNew) {
       Notice rejection = new Notice(subject, Notice.ORDER_REJECTED, REJECTED + reason.refusal());
       return ImmutableList.of(
           OrderMessages.inactive(request, dialect, client),
           OrderMessages.notice(request, dialect, rejection, at));
     }
     int code =
-        places || request.kind() == OrderMessages.CANCEL_ORDER
+        request.kind() == OrderMessages.PLACE_ORDER || request.kind() == OrderMessages.CANCEL_ORDER
             ? Notice.ORDER_WARNING
             : Notice.REQUEST_REFUSED;
     Notice notice = new Notice(subject, code, REFUSED + reason.refusal());

@@ -25,11 +25,13 @@ final class RequestBacklog {
 
   /**
    * @param request empty for bytes that cannot be read
+   * @param arrivedAt by {@link System#nanoTime}
    * @param refusal present if orders were refused at its arrival
    * @param ready completes when it may pass; never, if it came too late for a switchover
    */
   record Entry(
       Optional<Message> request,
+      long arrivedAt,
       Optional<Undelivered> refusal,
       CompletableFuture<Void> ready,
       Optional<OrderIntake.Taken> taken) {
@@ -166,9 +168,10 @@ final class RequestBacklog {
   }
 
   private Entry entry(Optional<Message> request) {
+    long now = System.nanoTime();
     Optional<Undelivered> refused = refusal.get();
     if (refused.isPresent()) {
-      return new Entry(request, refused, AT_ONCE, Optional.empty());
+      return new Entry(request, now, refused, AT_ONCE, Optional.empty());
     }
     // A cancellation stays behind a late order: it may be of the stop that this order replaces.
     Optional<OrderIntake.Taken> taken =
@@ -179,6 +182,7 @@ final class RequestBacklog {
     boolean needsCopy = request.map(OrderMessages::orders).orElse(true);
     return new Entry(
         request,
+        now,
         refused,
         tooLate ? new CompletableFuture<>() : needsCopy ? copied() : AT_ONCE,
         taken);

@@ -22,10 +22,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -46,6 +48,12 @@ public final class TwsTap implements RelayTap {
 
   /** A client that reads none of so many refusals is reset. */
   private static final int UNREAD_REFUSALS_MAX = 2_000;
+
+  /**
+   * IBKR needs a round trip to reject an order. vnpy enters an order in its books only after it has
+   * sent it, and overlooks a status that comes sooner.
+   */
+  private static final Duration REJECTION_DELAY = Duration.ofMillis(100);
 
   private final OrderWatch orders;
   private final OrderIdKeeper ids;
@@ -223,11 +231,17 @@ public final class TwsTap implements RelayTap {
     }
 
     private Verdict refuse(Message request, Dialect spoken, Undelivered reason) {
+      boolean rejects =
+          request.kind() == PLACE_ORDER && isNew(OrderMessages.subject(request, spoken));
+      long early = backlog.next().arrivedAt() + REJECTION_DELAY.toNanos() - System.nanoTime();
+      if (rejects && early > 0) {
+        return new Pause(
+            new CompletableFuture<Void>().completeOnTimeout(null, early, TimeUnit.NANOSECONDS));
+      }
       orderWaits = false;
       backlog.refuseNext(reason);
       answers.insert(
-          ReadOnlyApi.refusal(
-              request, spoken, client.orElse(0), reason, this::isNew, Instant.now()));
+          ReadOnlyApi.refusal(request, spoken, client.orElse(0), reason, rejects, Instant.now()));
       return new Frames.Drop();
     }
 

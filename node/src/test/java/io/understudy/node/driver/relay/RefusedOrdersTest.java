@@ -4,6 +4,7 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.primitives.Ints;
 import com.google.protobuf.UnknownFieldSet;
 import io.understudy.node.core.account.OrderIdEvent;
@@ -14,6 +15,7 @@ import io.understudy.testing.SystemTier;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
@@ -284,6 +286,19 @@ final class RefusedOrdersTest extends TappedRelay {
             8: 0x0000000000000000  9: 7  11: 0x0000000000000000
             """);
     assertThat(Ints.fromByteArray(nextBytes(ends.client()))).isEqualTo(204);
+  }
+
+  @Test
+  void aProgramHasTimeToNoteItsOrderBeforeTheRejection() throws Exception {
+    Ends ends = connect(187, 30);
+    for (int i = 0; i < 3; i++) {
+      Stopwatch sinceSending = Stopwatch.createStarted();
+      send(ends.client(), frame(ORDER));
+      assertThat(next(ends.client())).startsWith("3|41|Inactive|");
+      // No machine is too slow for this.
+      assertThat(sinceSending.elapsed()).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+      assertThat(next(ends.client())).startsWith("4|2|41|201|");
+    }
   }
 
   private Ends connect(int version, int nextId) throws Exception {
