@@ -15,6 +15,9 @@ public interface OrderIntake {
   /** Ends the name of a request that had left before it was cut off. */
   String MAY_HAVE_ARRIVED = " outcome=unknown";
 
+  /** So many requests get a line in the log, for each reason and minute. Enough for a basket. */
+  int NAMED_MAX = 100;
+
   /** Why an order or a cancellation has not reached the gateway, or may not have. */
   enum Undelivered {
     /** Refused for good, during a halt. */
@@ -77,6 +80,9 @@ public interface OrderIntake {
    * @param request names it for the log, as {@code key=value} pairs
    */
   default void undelivered(Undelivered reason, String request) {}
+
+  /** Counts requests that follow {@link #NAMED_MAX} others for this reason. */
+  default void undeliveredUnnamed(Undelivered reason, int requests) {}
 
   /** The reason for a request that is cut off at this instant. */
   default Undelivered cutOff() {

@@ -23,9 +23,6 @@ final class ClientLog {
   static final int LINES_MAX = 5;
   static final int SUBJECTS_MAX = 100;
 
-  /** For each reason. Enough to name every order of a basket. */
-  static final int ORDER_LINES_MAX = 100;
-
   private static final Logger log = LoggerFactory.getLogger(ClientLog.class);
 
   private final GatewayId gateway;
@@ -73,14 +70,20 @@ final class ClientLog {
   }
 
   void undelivered(OrderIntake.Undelivered reason, String request) {
-    String why = "reason=" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, reason.name());
-    note(
-        new Subject(
-            Level.WARN,
-            "Refused or cut off an order or cancellation gateway=" + gateway,
-            why,
-            ORDER_LINES_MAX),
-        why + " " + request);
+    Subject subject = ordersFor(reason);
+    note(subject, subject.group() + " " + request);
+  }
+
+  void undeliveredUnnamed(OrderIntake.Undelivered reason, int requests) {
+    counts.merge(ordersFor(reason), (long) requests, Long::sum);
+  }
+
+  private Subject ordersFor(OrderIntake.Undelivered reason) {
+    return new Subject(
+        Level.WARN,
+        "Refused or cut off an order or cancellation gateway=" + gateway,
+        "reason=" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, reason.name()),
+        OrderIntake.NAMED_MAX);
   }
 
   private void refused(Epoch epoch, String reason, Client client) {

@@ -40,8 +40,6 @@ final class GuardedSocketChannel extends NioSocketChannel {
   private static final int READ_BYTES_INITIAL = 2_048;
   private static final int READ_BYTES_MAX = 16_384;
 
-  private static final int REST_BYTES_MAX = 65_536;
-
   private static final int IDLE_SECONDS = 5;
   private static final int PROBE_SECONDS = 5;
   private static final int PROBES = 5;
@@ -89,9 +87,9 @@ final class GuardedSocketChannel extends NioSocketChannel {
     return writeAndFlush(bytes, newPromise().addListener(_ -> trading--));
   }
 
-  /** What has arrived since the last read, for a channel that is about to be reset. */
+  /** One last read, for a channel that is about to be reset. */
   ByteBuffer readRest() {
-    ByteBuffer rest = ByteBuffer.allocate(REST_BYTES_MAX);
+    ByteBuffer rest = ByteBuffer.allocate(READ_BYTES_MAX);
     try {
       javaChannel().read(rest);
     } catch (IOException _) {

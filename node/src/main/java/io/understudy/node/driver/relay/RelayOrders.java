@@ -113,10 +113,20 @@ final class RelayOrders implements OrderIntake {
   @Override
   public void undelivered(Undelivered reason, String request) {
     counts.incrementAndGet(reason);
+    onLoop(() -> log.undelivered(reason, request));
+  }
+
+  @Override
+  public void undeliveredUnnamed(Undelivered reason, int requests) {
+    counts.addAndGet(reason, requests);
+    onLoop(() -> log.undeliveredUnnamed(reason, requests));
+  }
+
+  private void onLoop(Runnable task) {
     if (loop.inEventLoop()) {
-      log.undelivered(reason, request);
+      task.run();
     } else if (!loop.isShuttingDown()) {
-      loop.execute(() -> log.undelivered(reason, request));
+      loop.execute(task);
     }
   }
 

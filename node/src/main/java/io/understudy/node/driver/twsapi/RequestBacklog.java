@@ -149,7 +149,14 @@ final class RequestBacklog {
   void end() {
     Undelivered reason = intake.cutOff();
     leaving.forEach(entry -> report(entry, reason, OrderIntake.MAY_HAVE_ARRIVED));
-    waiting.forEach(entry -> report(entry, reason, ""));
+    // A halt waits for this, and naming all of a flood would take seconds on a busy host.
+    for (int named = 0; named < OrderIntake.NAMED_MAX && !waiting.isEmpty(); named++) {
+      refuseNext(reason);
+    }
+    if (!waiting.isEmpty()) {
+      intake.undeliveredUnnamed(reason, waiting.size());
+      waiting.forEach(entry -> entry.taken().ifPresent(OrderIntake.Taken::close));
+    }
     leaving.clear();
     waiting.clear();
     reads.clear();

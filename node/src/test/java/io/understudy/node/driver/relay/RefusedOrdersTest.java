@@ -9,6 +9,7 @@ import com.google.common.primitives.Ints;
 import com.google.protobuf.UnknownFieldSet;
 import io.understudy.node.core.account.OrderIdEvent;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.testing.LogLines;
 import io.understudy.testing.SystemTier;
@@ -350,7 +351,7 @@ final class RefusedOrdersTest extends TappedRelay {
       }
       relay.close();
       assertThat(log.warnings())
-          .hasSize(ClientLog.ORDER_LINES_MAX + 1)
+          .hasSize(OrderIntake.NAMED_MAX + 1)
           .last()
           .asString()
           .endsWith("reason=Difference more=900");

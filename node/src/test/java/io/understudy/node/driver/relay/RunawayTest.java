@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
 import io.understudy.node.core.model.Epoch;
+import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
+import io.understudy.node.testing.LogLines;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -127,9 +130,16 @@ final class RunawayTest extends TappedRelay {
     }
     assertThat(ends.server().getInputStream().available()).isEqualTo(passedBytes);
     assertThat(drained).isNotDone();
-    relay.shut();
 
-    int arrived = lastBeforeReset(ends.server(), PER_SECOND + 10);
-    assertThat(relay.undelivered(Undelivered.SWITCHOVER)).isEqualTo(1_000 - arrived);
+    try (LogLines log = LogLines.of(ClientLog.class)) {
+      relay.close();
+      int left = 1_000 - lastBeforeReset(ends.server(), PER_SECOND + 10);
+      assertThat(relay.undelivered(Undelivered.SWITCHOVER)).isEqualTo(left);
+      assertThat(log.warnings().getLast())
+          .endsWith("reason=Switchover more=" + (left - OrderIntake.NAMED_MAX));
+    }
+    assertThat(relay.drain())
+        .as("nothing is still under way")
+        .succeedsWithin(Duration.ofSeconds(20));
   }
 }

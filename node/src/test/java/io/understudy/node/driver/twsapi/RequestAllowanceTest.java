@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +70,7 @@ final class RequestAllowanceTest {
       Passage passage = talk.toGateway(read);
       for (ByteBuffer out = passage.bytes(); out.hasRemaining(); ) {
         out.position(out.position() + Integer.BYTES + out.getInt(out.position()));
-        passedAtMillis.add(Duration.ofNanos(now).toMillis());
+        passedAtMillis.add(nowMillis());
       }
       talk.delivered();
       if (!passage.pause().equals(pause)) {
@@ -86,15 +87,17 @@ final class RequestAllowanceTest {
     ids.close();
   }
 
-  /** Returns the time afterwards. */
-  private long passMillis(long millis) {
+  private long nowMillis() {
+    return Duration.ofNanos(now).toMillis();
+  }
+
+  private void passMillis(long millis) {
     long end = now + Duration.ofMillis(millis).toNanos();
     while (!timers.isEmpty() && timers.firstKey() <= end) {
       now = timers.firstKey();
-      timers.pollFirstEntry().getValue().complete(null);
+      Objects.requireNonNull(timers.remove(now)).complete(null);
     }
     now = end;
-    return Duration.ofNanos(now).toMillis();
   }
 
   @Test
@@ -110,7 +113,8 @@ final class RequestAllowanceTest {
   @Test
   void aBasketPassesAsFastAsTheGatewayTakesIt() {
     Program program = new Program();
-    long begun = passMillis(60_000);
+    passMillis(60_000);
+    long begun = nowMillis();
     program.send(500, ORDER);
     assertThat(program.passedAtMillis).hasSize(50);
     passMillis(60_000);
@@ -120,7 +124,7 @@ final class RequestAllowanceTest {
   @Test
   void anOrderAfterHundredsOfSubscriptionsWaitsInTheRelay() {
     Program program = new Program();
-    long begun = passMillis(0);
+    long begun = nowMillis();
     program.send(299, SUBSCRIPTION);
     program.send(1, ORDER);
     passMillis(60_000);
@@ -134,7 +138,8 @@ final class RequestAllowanceTest {
     Program other = new Program();
     ordering.send(1_000, ORDER);
     reading.send(1_000, SUBSCRIPTION);
-    long sent = passMillis(3_000);
+    passMillis(3_000);
+    long sent = nowMillis();
     other.send(2, ORDER);
     passMillis(1_000);
     assertThat(other.passedAtMillis).containsExactly(sent + 60, sent + 120);
