@@ -1,7 +1,7 @@
 package io.understudy.node.driver.relay;
 
 import com.google.common.util.concurrent.AtomicLongMap;
-import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadEventLoop;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
@@ -23,7 +23,7 @@ final class RelayOrders implements OrderIntake {
    */
   private static final Duration SETTLING = Duration.ofMillis(250);
 
-  private final EventLoop loop;
+  private final SingleThreadEventLoop loop;
   private final ClientLog log;
   private final BooleanSupplier serving;
   private final AtomicLongMap<Undelivered> counts = AtomicLongMap.create();
@@ -39,7 +39,7 @@ final class RelayOrders implements OrderIntake {
   private Optional<CompletableFuture<Void>> drain = Optional.empty();
   private long lastOrderBy;
 
-  RelayOrders(EventLoop loop, ClientLog log, BooleanSupplier serving) {
+  RelayOrders(SingleThreadEventLoop loop, ClientLog log, BooleanSupplier serving) {
     this.loop = loop;
     this.log = log;
     this.serving = serving;
@@ -122,11 +122,15 @@ final class RelayOrders implements OrderIntake {
     onLoop(() -> log.undeliveredUnnamed(reason, requests));
   }
 
+  /**
+   * A reset leaves only with the loop's next selection, and until then a program goes on sending
+   * orders that nobody reads. So the log comes after that.
+   */
   private void onLoop(Runnable task) {
-    if (loop.inEventLoop()) {
+    if (!loop.isShuttingDown()) {
+      loop.executeAfterEventLoopIteration(() -> loop.execute(task));
+    } else if (loop.inEventLoop()) {
       task.run();
-    } else if (!loop.isShuttingDown()) {
-      loop.execute(task);
     }
   }
 
