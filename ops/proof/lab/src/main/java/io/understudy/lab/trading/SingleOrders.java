@@ -25,6 +25,7 @@ public final class SingleOrders {
   private static final int ANSWER_MILLIS = 15_000;
   private static final String NEXT_ORDER = "9\0";
   private static final String ORDER_STATUS = "3\0";
+  private static final String NOTICE = "4\0";
   private static final String OPEN_ORDERS_END = "53\0";
 
   private SingleOrders() {}
@@ -115,7 +116,9 @@ public final class SingleOrders {
         socket,
         "3,1,265598,AAPL,STK,,0,,,SMART,,USD,,,,,BUY,1,LMT,1,,GTC,,%s,,0,%s,1,"
             .formatted(account, number));
-    return await(socket, ORDER_STATUS).replace('\0', ' ');
+    String status = await(socket, ORDER_STATUS);
+    // The reason for a rejection follows its status.
+    return (status.contains("Inactive") ? await(socket, NOTICE) : status).replace('\0', ' ');
   }
 
   /** A comma ends each field. */
