@@ -45,8 +45,8 @@ final class LivenessMutantsTest {
                 Promise.LIVENESS,
                 15,
                 "core/rules/phases/ReachRules.java",
-                "if (!own.failed()) {",
-                "if (own != Reach.AWAY) {"),
+                "if (!own.failed() ||",
+                "if (own != Reach.AWAY ||"),
             "alone cannot reach IBKR"),
         arguments(
             new Mutant(
