@@ -322,6 +322,11 @@ compose_check() (
   local warnings found
   [ "$(id -u)" -eq 0 ] || { finding NotPermitted "Only root may inspect the engine's containers." "sudo understudy cluster doctor"; exit; }
   [ -f "$compose" ] || { finding EngineMissing "$compose is missing, so the engine cannot start here." "copy it to this host, or correct engine.compose"; exit; }
+  if is_snap; then
+    finding EngineMissing "Docker is installed as a snap, which cannot read the node's files in /run." \
+      "save your volumes, and replace the snap by Docker's or your system's packages"
+    exit
+  fi
   find_program >/dev/null || { finding EngineMissing "Neither docker compose nor podman-compose is installed." "sudo apt-get install docker.io docker-compose"; exit; }
   find_compose 2>/dev/null || { finding EngineMissing "Compose cannot read $FOLDER/.env, so the engine cannot start here." "cd $FOLDER && docker compose config"; exit; }
   if ! has jq; then

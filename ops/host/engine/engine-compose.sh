@@ -24,6 +24,7 @@ find_program() {
     return 1
   fi
 }
+is_snap() { [[ $(PATH=$PATH:/snap/bin command -v docker) == */snap/bin/docker ]]; }
 is_modern() { [ ${#NO_PULL[@]} -gt 0 ]; }
 
 # Prints who starts the project by hand, if that can be known: a user outside the group docker needs sudo, with or without their home folder.

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
  * <p>While the host has a firewall of its own, {@link OwnFirewall} puts its IP versions into the
  * set {@code own_firewall}, and this table then guards only the tunnel and the cluster's ports. The
  * set is empty when the rules are loaded.
+ *
+ * <p>A plain word may become a keyword, as "tunnel" did in nftables 1.1.6, so it makes a bad name.
  */
 final class NftablesRules {
   static final String TARGET = "/etc/understudy/firewall.nft";
@@ -53,13 +55,13 @@ final class NftablesRules {
             iifname "podman*" meta l4proto { tcp, udp } th dport 53 accept comment "names of containers"
             iifname "virbr*" meta l4proto { tcp, udp } th dport { 53, 67 } accept comment "names and addresses of virtual machines"
             include "/etc/understudy/firewall.d/*.nft"
-            iifname { %1$s } jump tunnel
+            iifname { %1$s } jump from_peers
             iifname { %1$s } drop
         %6$s    meta nfproto @own_firewall accept comment "left to the firewall of the host"
             include "/etc/understudy/firewall-own-ports*.nft"
           }
 
-          chain tunnel {
+          chain from_peers {
         %4$s  }
 
           chain forward {

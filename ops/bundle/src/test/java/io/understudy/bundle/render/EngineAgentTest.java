@@ -435,6 +435,18 @@ class EngineAgentTest {
   }
 
   @Test
+  void theCheckRefusesDockerAsASnap() throws IOException {
+    assertThat(
+            run(
+                COMPOSE,
+                """
+                id() { echo 0; }; export -f id; mkdir -p snap/bin; mv bin/docker snap/bin
+                PATH=$PWD/snap/bin:$PATH agent a preview | grep -v FormerGateway | cut -f 1,2 | cut -d, -f1
+                """))
+        .isEqualTo("EngineMissing\tDocker is installed as a snap\n");
+  }
+
+  @Test
   void aComposeProjectLosesItsRestartPoliciesAndAnotherOneIsLeftAlone() throws IOException {
     assertThat(
             run(

@@ -135,6 +135,37 @@ class FirewallTest {
     }
   }
 
+  /** An upgrade and the way back. Each change of the kernel's rules has a generation. */
+  @Test
+  @SystemTier
+  void rulesWithAnotherChainAreReplacedInOneTransaction() {
+    Tool.assumeInstalled("nft", "nftables");
+    Tool.assumeNamespaces();
+    Rendered.install(Rendered.bundle(Clusters.MAIN, Materials.STEADY, Clusters.ALPHA), root);
+    String script =
+        """
+        rules=%s%s; sed s/from_peers/former_name/ $rules >$rules.former
+        nft -f $rules.former
+        exec 3< <(exec nft monitor); monitor=$! tries=0
+        until nft add table ip mark$((++tries)) && read -r -t 0.1 -u 3 _; do :; done
+        nft add table ip begin; nft -f $rules; nft -f $rules.former; nft add table ip end
+        while read -r -u 3 line && [ "$line" != 'add table ip end' ]; do echo "$line"; done |
+          sed -n '/ip begin/,$p' | grep -oE '^# new generation|^add chain inet understudy f[a-z]*_[a-z]*'
+        kill $monitor
+        """
+            .formatted(root, NftablesRules.TARGET);
+
+    assertThat(Tool.runIsolated(script).output())
+        .isEqualTo(
+            """
+            # new generation
+            add chain inet understudy from_peers
+            # new generation
+            add chain inet understudy former_name
+            # new generation
+            """);
+  }
+
   /** What comes from the public side, and what a neighbour there pretends. */
   @Test
   @SystemTier
