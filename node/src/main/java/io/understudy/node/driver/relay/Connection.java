@@ -2,6 +2,8 @@ package io.understudy.node.driver.relay;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.SingleThreadEventLoop;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +21,11 @@ final class Connection {
   private final Channel client;
   private final Limits limits;
   private final Consumer<Connection> onEnd;
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
   private @Nullable Channel gateway;
   private Runnable beforeReset = () -> {};
   private int directionsEnded;
+  private boolean resetting;
   private boolean ended;
 
   Connection(Gate gate, Channel client, Limits limits, Consumer<Connection> onEnd) {
@@ -32,7 +36,7 @@ final class Connection {
   }
 
   boolean permitted() {
-    return gate.permits();
+    return !resetting && gate.permits();
   }
 
   /** The end of one side ends the other. */
@@ -40,8 +44,8 @@ final class Connection {
     gateway = gatewayChannel;
     // An answer that cannot be written must not discard the requests that are still unread.
     client.config().setAutoClose(false);
-    client.closeFuture().addListener(closed -> reset());
-    gatewayChannel.closeFuture().addListener(closed -> reset());
+    client.closeFuture().addListener(closed -> resetAtOnce());
+    gatewayChannel.closeFuture().addListener(closed -> resetAtOnce());
   }
 
   /**
@@ -54,11 +58,11 @@ final class Connection {
     if (!side.equals(client) || !permitted()) {
       reset();
     }
-    return !ended;
+    return !ended && !resetting;
   }
 
   void directionEnded() {
-    if (ended) {
+    if (ended || resetting) {
       return;
     }
     directionsEnded++;
@@ -83,8 +87,33 @@ final class Connection {
     beforeReset = task;
   }
 
-  /** Ends both sides at once. Their linger time is zero, so unsent data is lost. */
+  /** Completes when both sides are closed. */
+  CompletableFuture<Void> end() {
+    return end;
+  }
+
+  /**
+   * Ends both sides. Their linger time is zero, so unsent data is lost.
+   *
+   * <p>The JDK keeps a registered channel's socket open until the next selection, and the kernel
+   * would take orders that nobody reads or counts. So behind a shut gate, the channels first leave
+   * the selector. The reset then follows the last read immediately.
+   */
   void reset() {
+    if (ended || resetting) {
+      return;
+    }
+    SingleThreadEventLoop loop = (SingleThreadEventLoop) client.eventLoop();
+    if (permitted() || gateway == null || !gateway.isActive() || loop.isShuttingDown()) {
+      resetAtOnce();
+      return;
+    }
+    resetting = true;
+    var _ = gateway.deregister();
+    client.deregister().addListener(_ -> Selections.afterNext(loop, this::resetAtOnce));
+  }
+
+  private void resetAtOnce() {
     if (!ended) {
       beforeReset.run();
     }
@@ -101,6 +130,7 @@ final class Connection {
       close(gateway);
     }
     onEnd.accept(this);
+    end.complete(null);
   }
 
   /** On the event loop the channel is closed when this returns. */

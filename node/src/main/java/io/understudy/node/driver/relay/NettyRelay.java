@@ -97,6 +97,9 @@ final class NettyRelay implements TradingRelay {
   private @Nullable Future<?> timer;
   private @Nullable Future<?> nextBind;
 
+  /** Completes when the connections of all former openings have ended. */
+  private CompletableFuture<Void> formerConnections = CompletableFuture.completedFuture(null);
+
   private boolean loopbackTaken;
 
   NettyRelay(
@@ -274,8 +277,11 @@ final class NettyRelay implements TradingRelay {
     try {
       loop.execute(() -> {
         endCurrent();
-        orders.endDrain();
-        afterNextSelection(() -> done.setSuccess(true));
+        var _ =
+            formerConnections.thenRun(() -> {
+              orders.endDrain();
+              Selections.afterNext(loop, () -> done.setSuccess(true));
+            });
       });
     } catch (RejectedExecutionException e) {
       // The event loop is ending, and closes every channel by itself.
@@ -450,7 +456,7 @@ final class NettyRelay implements TradingRelay {
     cancel(nextBind);
     List.copyOf(servers).forEach(Connection::close);
     servers.clear();
-    current.end();
+    formerConnections = CompletableFuture.allOf(formerConnections, current.end());
     opening = null;
   }
 
@@ -458,14 +464,6 @@ final class NettyRelay implements TradingRelay {
     if (task != null) {
       task.cancel(false);
     }
-  }
-
-  /**
-   * An iteration of the loop selects, handles ready channels, runs tasks, then tail tasks. A task
-   * that a tail task submits therefore runs after a selection.
-   */
-  private void afterNextSelection(Runnable task) {
-    loop.executeAfterEventLoopIteration(() -> loop.execute(task));
   }
 
   // ---- set-up

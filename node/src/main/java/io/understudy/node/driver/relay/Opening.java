@@ -11,10 +11,11 @@ import io.netty.channel.socket.SocketChannel;
 import io.understudy.node.core.ports.Route;
 import io.understudy.node.spi.RelayTap;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -88,11 +89,14 @@ final class Opening {
     channel.read();
   }
 
-  /** Resets every connection. */
-  void end() {
+  /** Resets every connection, and completes when all have ended. */
+  CompletableFuture<Void> end() {
     waiting.clear();
     queue.clear();
-    new ArrayList<>(connections).forEach(Connection::reset);
+    List<Connection> open = List.copyOf(connections);
+    open.forEach(Connection::reset);
+    return CompletableFuture.allOf(
+        open.stream().map(Connection::end).toArray(CompletableFuture<?>[]::new));
   }
 
   private void admit(

@@ -122,13 +122,10 @@ final class RelayOrders implements OrderIntake {
     onLoop(() -> log.undeliveredUnnamed(reason, requests));
   }
 
-  /**
-   * A reset leaves only with the loop's next selection, and until then a program goes on sending
-   * orders that nobody reads. So the log comes after that.
-   */
+  /** Writing the log must not delay the resets of other connections, so it comes after them. */
   private void onLoop(Runnable task) {
     if (!loop.isShuttingDown()) {
-      loop.executeAfterEventLoopIteration(() -> loop.execute(task));
+      Selections.afterNext(loop, task);
     } else if (loop.inEventLoop()) {
       task.run();
     }

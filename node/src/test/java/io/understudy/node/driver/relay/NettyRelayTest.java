@@ -4,6 +4,7 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
@@ -170,6 +171,30 @@ final class NettyRelayTest {
 
     assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketException.class);
     SOON.until(() -> relay.traffic().openConnections() == 0);
+  }
+
+  /** Otherwise the kernel would take orders meanwhile, which nobody counts. */
+  @Test
+  void aClientIsResetBeforeTheTapReportsWhatAShutGateHasCutOff() throws Exception {
+    AtomicReference<Socket> client = new AtomicReference<>();
+    CompletableFuture<Throwable> seenDuringReport = new CompletableFuture<>();
+    tap =
+        () ->
+            new RelayTap.Conversation() {
+              @Override
+              public void end() {
+                seenDuringReport.complete(
+                    catchThrowable(() -> client.get().getInputStream().read()));
+              }
+            };
+    relay = relay(CHECK_NEVER);
+    relay.open(SEVEN);
+    client.set(greeting());
+    var _ = greeted();
+
+    relay.shut();
+
+    assertThat(seenDuringReport).isCompletedWithValueMatching(SocketException.class::isInstance);
   }
 
   /** Passes the client's bytes on in capitals. */
