@@ -92,6 +92,7 @@ final class Wiring {
   private static final Duration STOP_SLACK = Duration.ofSeconds(3);
 
   private final NodeConfig config;
+  private final ImmutableMap<GatewayId, CellSettings> cellOf;
   private final StateLock lock;
   private final ZooKeeperCoordination coordination;
   private final Reloaded<TlsMaterial> apiTls;
@@ -117,6 +118,9 @@ final class Wiring {
 
   private Wiring(NodeConfig config) throws DriverException {
     this.config = config;
+    this.cellOf =
+        ImmutableMap.copyOf(
+            Maps.transformValues(config.gateways(), gateway -> cellSettings(gateway, config)));
     Path state = PrivateDirectory.prepare(config.stateDirectory());
     lock = StateLock.take(state);
     gatewayDrivers = new GatewayDrivers(config.stateDirectory());
@@ -135,9 +139,7 @@ final class Wiring {
             config.api().advertise().toString(),
             Version.text(),
             config.lease(),
-            config.gateways().values().stream()
-                .map(gateway -> cellSettings(gateway, config))
-                .collect(ImmutableList.toImmutableList()),
+            cellOf.values().asList(),
             config.coordination().alone(),
             Optional.of(addressSince));
     apiTls = config.api().tls().reloaded("api", clock);
@@ -359,9 +361,7 @@ final class Wiring {
     NodeMetrics metrics =
         new NodeMetrics(
             loop,
-            config.gateways().values().stream()
-                .map(gateway -> cellSettings(gateway, config))
-                .collect(ImmutableList.toImmutableList()),
+            cellOf.values().asList(),
             traffic.buildOrThrow(),
             certificateEnds(),
             config.stateDirectory(),
@@ -434,7 +434,8 @@ final class Wiring {
         config.coordination().hosts(),
         ImmutableMap.copyOf(Maps.transformValues(certificateEnds(), Supplier::get)),
         gatewayDrivers.unadopted(),
-        gatewayDrivers.orderIds());
+        gatewayDrivers.orderIds(),
+        cellOf);
   }
 
   /** When each certificate in effect expires, by name. */

@@ -6,6 +6,7 @@ import io.understudy.node.core.account.AccountReading;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
 import io.understudy.node.core.model.Epoch;
@@ -231,9 +232,11 @@ final class CellLanes implements AutoCloseable {
     probe.run(() -> {
       secrets.check();
       Reach ibkr = effect.probeIbkr() ? reach.get() : Reach.UNKNOWN;
+      GatewayStatus status = trials.probed(cell.gateway().probe().with(ibkr));
+      LoginTalk current = talk;
       mailbox.post(
           new Observation.GatewayProbed(
-              effect.id(), cell.id(), trials.probed(cell.gateway().probe().with(ibkr))));
+              effect.id(), cell.id(), current == null ? status : current.added(status)));
     });
   }
 
@@ -256,6 +259,7 @@ final class CellLanes implements AutoCloseable {
               ? secrets.guarded(() -> cell.gateway().login(login.permit(), fresh))
               : LoginResult.of(LoginResult.Kind.ABANDONED, "this node no longer leads");
       progress.accept("");
+      fresh.awaits(Tap.NONE);
       if (!result.reportsSuccess()) {
         // An answer from before this failure would look like IBKR's return, and cost a password.
         reach = keptReach(cell);

@@ -1,5 +1,7 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.core.model.EffectId;
@@ -43,6 +45,7 @@ final class LoginTalk implements LoginConversation {
   private final Consumer<String> progress;
   private final LinkedBlockingQueue<CodeAnswer> answers = new LinkedBlockingQueue<>();
   private int asked;
+  private volatile Tap tap = Tap.NONE;
 
   LoginTalk(
       EffectId login,
@@ -130,5 +133,16 @@ final class LoginTalk implements LoginConversation {
   @Override
   public void progress(String sentence) {
     progress.accept(sentence);
+  }
+
+  @Override
+  public void awaits(Tap value) {
+    tap = value;
+  }
+
+  /** The probe's result, with what only this login knows. Any thread. */
+  GatewayStatus added(GatewayStatus probed) {
+    Tap now = tap;
+    return now == Tap.NONE ? probed : probed.withTap(now);
   }
 }

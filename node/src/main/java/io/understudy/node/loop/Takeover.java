@@ -75,6 +75,8 @@ public record Takeover(
     FIRST,
     /** The former leader handed over cleanly. */
     HANDED_OVER,
+    /** The same node had led and logged out cleanly. */
+    RETURNED,
     /** The former leader was lost, or was stopped by force. */
     LOST,
     /** The history does not go back so far. */

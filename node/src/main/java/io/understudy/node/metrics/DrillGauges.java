@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.drill.DrillVerdict;
-import io.understudy.node.core.drill.LastDrill;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import java.util.Optional;
@@ -24,7 +24,12 @@ final class DrillGauges {
   }
 
   void register() {
-    gauge(MeterName.DRILL_UNDER_WAY, last -> Optional.of(last.underWay().isPresent() ? 1.0 : 0.0));
+    gauge(
+        MeterName.DRILL_UNDER_WAY,
+        records -> Optional.of(records.drill().value().underWay().isPresent() ? 1.0 : 0.0));
+    gauge(
+        MeterName.DRILL_NONE_SINCE,
+        records -> records.undrilledSince().map(at -> at.toEpochMilli() / 1e3));
     ended(MeterName.DRILL_LAST, drill -> drill.endedAt().map(at -> at.toEpochMilli() / 1e3));
     ended(
         MeterName.DRILL_LAST_PASSED,
@@ -35,10 +40,13 @@ final class DrillGauges {
   }
 
   private void ended(MeterName name, Function<Drill, Optional<Double>> value) {
-    gauge(name, last -> last.drill().filter(drill -> drill.stage().ended()).flatMap(value));
+    gauge(
+        name,
+        records ->
+            records.drill().value().drill().filter(drill -> drill.stage().ended()).flatMap(value));
   }
 
-  private void gauge(MeterName name, Function<LastDrill, Optional<Double>> value) {
+  private void gauge(MeterName name, Function<GatewayRecords, Optional<Double>> value) {
     meters.gauges(
         name,
         points -> {
@@ -46,7 +54,7 @@ final class DrillGauges {
           for (GatewayId gateway : gateways) {
             status
                 .records(gateway)
-                .flatMap(records -> value.apply(records.drill().value()))
+                .flatMap(value)
                 .ifPresent(number -> points.add(number, gateway.value()));
           }
         });

@@ -30,6 +30,9 @@ final class GatewayCounters {
 
   private boolean connectedBefore;
 
+  /** The last epoch that this daemon has claimed. */
+  private Epoch lastLed = Epoch.NONE;
+
   /** Whether another login has taken the session, and ours has not come back since. */
   private boolean taken;
 
@@ -99,9 +102,16 @@ final class GatewayCounters {
 
   private void countLeader(Optional<CellRecord> before, CellRecord now, NodeStatus next) {
     Epoch former = before.map(CellRecord::epoch).orElse(Epoch.NONE);
-    if (now.epoch().isAfter(former)) {
-      counter(MeterName.LEADER_CHANGES, LeaderChange.of(next, gateway, now.epoch())).increment();
+    if (!now.epoch().isAfter(former)) {
+      return;
     }
+    LeaderChange change = LeaderChange.of(next, gateway, now.epoch());
+    // No other node has claimed in between, as after a logout.
+    boolean returned = change == LeaderChange.CEDED && now.epoch().equals(lastLed.next());
+    if (!returned) {
+      counter(MeterName.LEADER_CHANGES, change).increment();
+    }
+    lastLed = now.epoch();
   }
 
   private void countSession(CellRecord cell, Instant at) {

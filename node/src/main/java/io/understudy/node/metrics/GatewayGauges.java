@@ -3,9 +3,12 @@ package io.understudy.node.metrics;
 import com.google.common.collect.ObjectArrays;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.LoginPauses;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.GatewayRecords;
@@ -130,6 +133,14 @@ final class GatewayGauges {
     gauge(
         MeterName.LOGIN_CODE_REQUESTED,
         status -> number(status.codeRequested().getOrDefault(gateway, false)));
+    cell(
+        MeterName.LOGIN_TAP_AWAITED,
+        cell -> number(cell.reason().is(ReasonCode.TAP_AWAITED)),
+        "true");
+    cell(
+        MeterName.LOGIN_TAP_AWAITED,
+        cell -> number(cell.reason().is(ReasonCode.TAP_POSSIBLE)),
+        "false");
     gauge(
         MeterName.MAINTENANCE,
         _ ->
@@ -178,6 +189,16 @@ final class GatewayGauges {
     directive("compose_down", records -> records.directives().value().takenDown());
     directive("trading_halted", records -> records.directives().value().tradingHalted());
     directive("switchover", records -> records.directives().value().switchover().isPresent());
+    recorded(MeterName.LOGOUT_WITHOUT_END, records -> number(loggedOutWithoutEnd(records)));
+  }
+
+  /** A project that was taken down has an alert of its own. */
+  private static boolean loggedOutWithoutEnd(GatewayRecords records) {
+    Directives given = records.operatorsDirectives();
+    return given.loggedOut()
+        && given.endsAt(Prohibition.Kind.LOGOUT).isEmpty()
+        && !given.takenDown()
+        && !records.awaitsFirstLogin();
   }
 
   private void cell(MeterName name, ToDoubleFunction<CellRecord> value, String... labels) {

@@ -144,6 +144,11 @@ public enum MeterName {
       Kind.GAUGE,
       by("gateway"),
       "1 while a login waits for an operator's code"),
+  LOGIN_TAP_AWAITED(
+      "understudy.login.tap.awaited",
+      Kind.GAUGE,
+      by("gateway", "certain"),
+      "1 while a login waits for a tap on the phone; certain is false if the node cannot see the push"),
   LOGIN_ATTEMPTS(
       "understudy.login.attempts",
       Kind.COUNTER,
@@ -189,6 +194,16 @@ public enum MeterName {
       Kind.GAUGE,
       by("gateway", "directive"),
       "1 while in force: paused, logged_out, compose_down, trading_halted or switchover"),
+  LOGOUT_WITHOUT_END(
+      "understudy.logout.without.end",
+      Kind.GAUGE,
+      by("gateway"),
+      "1 while an operator's logout has no end"),
+  VERDICT_MESSAGE(
+      "understudy.verdict.message",
+      Kind.GAUGE,
+      by("gateway", "message"),
+      "The verdict's sentence and advice, in at most 600 characters"),
   TRANSITIONS(
       "understudy.transitions",
       Kind.COUNTER,
@@ -198,7 +213,7 @@ public enum MeterName {
       "understudy.leader.changes",
       Kind.COUNTER,
       by("gateway", "reason"),
-      "Times this node became leader: first, switchover, ceded or lost"),
+      "Times this node became leader: first, switchover, ceded or lost; not its return after a logout"),
   TAKEOVER_PHASE(
       "understudy.takeover.phase.seconds",
       Kind.HISTOGRAM,
@@ -374,6 +389,11 @@ public enum MeterName {
       "Expiry of page, api, api-authority, coordination or coordination-authority"),
   DRILL_UNDER_WAY(
       "understudy.drill.under.way", Kind.GAUGE, by("gateway"), "1 during a drill, cluster-wide"),
+  DRILL_NONE_SINCE(
+      "understudy.drill.none.since.timestamp.seconds",
+      Kind.GAUGE,
+      by("gateway"),
+      "The oldest command on record; absent after the first drill"),
   DRILL_LAST(
       "understudy.drill.last.timestamp.seconds",
       Kind.GAUGE,

@@ -21,6 +21,7 @@ import io.understudy.node.loop.NodeControl;
 import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.spi.TradingRelay.Traffic;
+import io.understudy.node.status.VerdictText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,6 +170,11 @@ public final class NodeMetrics implements AutoCloseable {
         MeterName.LOGIN_OUTAGE_MESSAGE,
         points -> addReasons(points, cell -> cell.reason().is(ReasonCode.IBKR_AWAY)));
     meters.gauges(MeterName.POSITIONS_DIFFER_MESSAGE, this::addDifferences);
+    meters.gauges(
+        MeterName.VERDICT_MESSAGE,
+        points ->
+            VerdictText.byGateway(control.status())
+                .forEach((gateway, text) -> points.add(1, gateway, text)));
     PeerGauges.register(meters, control);
   }
 

@@ -7,6 +7,7 @@ import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.NodeId;
 import io.understudy.node.loop.Takeover;
 import io.understudy.node.loop.Takeover.Cause;
 import io.understudy.node.loop.Takeover.Name;
@@ -81,7 +82,8 @@ record Timeline(
     for (Takeover takeover : seen.reverse()) {
       boolean known = takeover.cause() != Cause.UNKNOWN;
       byEpoch.put(
-          takeover.epoch(), known ? takeover : because(takeover, cause(takeover.epoch(), lines)));
+          takeover.epoch(),
+          known ? takeover : because(takeover, cause(takeover.node(), takeover.epoch(), lines)));
     }
     return byEpoch.values().stream();
   }
@@ -120,7 +122,7 @@ record Timeline(
         gateway,
         epoch,
         claim.node(),
-        cause(epoch, lines),
+        cause(claim.node(), epoch, lines),
         outcome,
         claim.at(),
         outcome == Outcome.UNDER_WAY ? Optional.empty() : Optional.of(last),
@@ -140,7 +142,7 @@ record Timeline(
         .findFirst();
   }
 
-  private static Cause cause(Epoch epoch, ImmutableList<HistoryEntry> lines) {
+  private static Cause cause(NodeId node, Epoch epoch, ImmutableList<HistoryEntry> lines) {
     if (epoch.number() == 1) {
       return Cause.FIRST;
     }
@@ -151,8 +153,10 @@ record Timeline(
     if (former.isEmpty()) {
       return Cause.UNKNOWN;
     }
-    return former.stream().anyMatch(line -> line.is(HistoryKind.CEDED))
-        ? Cause.HANDED_OVER
-        : Cause.LOST;
+    return former.stream()
+        .filter(line -> line.is(HistoryKind.CEDED))
+        .findFirst()
+        .map(ceded -> ceded.node().equals(node) ? Cause.RETURNED : Cause.HANDED_OVER)
+        .orElse(Cause.LOST);
   }
 }

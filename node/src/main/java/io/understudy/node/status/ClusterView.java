@@ -280,18 +280,12 @@ public final class ClusterView {
     Optional<Duration> leaseLeft = Optional.ofNullable(status.mayLeadIn().get(view.gateway()));
     if (!cell.getLeader() && located.cell().phase() == Phase.STANDBY && leaseLeft.isPresent()) {
       cell.setMayLeadIn(WireTimes.duration(leaseLeft.get()));
-      view.elected().ifPresent(leader -> explain(cell, leader, leaseLeft.get()));
+    }
+    if (cell.getReady() && !cell.getLeader() && located.cell().reason().is(ReasonCode.STANDBY)) {
+      view.elected()
+          .map(leader -> "standby, ready to take over from node " + leader)
+          .ifPresent(sentence -> cell.getWhyBuilder().setSentence(sentence));
     }
     return cell.build();
-  }
-
-  /** Adds the minimum waiting time for a standby that only waits. */
-  private static void explain(Cell.Builder cell, NodeId leader, Duration leaseLeft) {
-    if (cell.getWhy().getCode().equals(ReasonCode.STANDBY.text())) {
-      cell.getWhyBuilder()
-          .setSentence(
-              "standby, may lead no earlier than in %.1f s: the lease of node %s runs"
-                  .formatted(leaseLeft.toMillis() / 1000.0, leader));
-    }
   }
 }

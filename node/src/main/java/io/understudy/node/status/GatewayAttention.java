@@ -5,6 +5,7 @@ import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.records.GatewayRecords;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.RelayRecord;
@@ -19,6 +20,7 @@ import io.understudy.v1.Gateway;
 import io.understudy.v1.LoginBudget;
 import io.understudy.v1.Node;
 import io.understudy.v1.RelayRefusals;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -30,6 +32,9 @@ import java.util.stream.Stream;
 final class GatewayAttention {
   /** The threshold of the alert ClientsRefused. */
   private static final int SILENT_MANY = 20;
+
+  /** The threshold of the alert DrillOverdue before the first drill. */
+  private static final Duration FIRST_DRILL_DUE = Duration.ofDays(30);
 
   private GatewayAttention() {}
 
@@ -52,7 +57,7 @@ final class GatewayAttention {
             gateway.getCellsList().stream()
                 .flatMap(cell ->
                     cell.getDeadlinesList().stream()
-                        .map(each -> DeadlineAttention.of(cell, each, status.at()))),
+                        .map(each -> DeadlineAttention.of(cell, each, commands, status.at()))),
             EngineAttention.of(view),
             EngineAttention.differences(view, status),
             gateway.getCellsList().stream()
@@ -65,7 +70,7 @@ final class GatewayAttention {
             gateway.getCellsList().stream().flatMap(cell -> refusals(gateway, cell)),
             gateway.getCellsList().stream()
                 .filter(cell -> !cell.getSettingsDifferences().isEmpty())
-                .map(cell -> settings(gateway, cell)),
+                .map(cell -> settings(gateway, cell, commands)),
             gateway.getCellsList().stream()
                 .filter(cell -> !cell.getSettingsRemarks().isEmpty())
                 .map(cell -> undeclared(gateway, cell)),
@@ -73,6 +78,9 @@ final class GatewayAttention {
             gateway.getCellsList().stream()
                 .filter(cell -> cell.getUntried() && !OrderFlow.madeForOneNode(view, status))
                 .map(cell -> untried(gateway, cell, commands)),
+            view.records().flatMap(GatewayRecords::undrilledSince).stream()
+                .filter(since -> since.plus(FIRST_DRILL_DUE).isBefore(status.at()))
+                .map(_ -> undrilled(gateway, commands)),
             view.records().flatMap(records -> records.drill().value().underWay()).stream()
                 .map(drill -> drill(gateway, drill, commands)))
         .flatMap(each -> each);
@@ -258,11 +266,11 @@ final class GatewayAttention {
         .formatted(cell.getNode(), count, count == 1 ? "connection" : "connections", why);
   }
 
-  private static Attention settings(Gateway gateway, Cell cell) {
+  private static Attention settings(Gateway gateway, Cell cell, GatewayCommands commands) {
     return warning(
             gateway,
-            "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or check with `understudy gateway view %s --reason TEXT`"
-                .formatted(cell.getNode(), cell.getSettingsDifferences(), gateway.getId()))
+            "the settings of IB Gateway on %s are not as declared: %s; correct the cluster file, or check with %s"
+                .formatted(cell.getNode(), cell.getSettingsDifferences(), commands.screen()))
         .named("SettingsDiffer");
   }
 
@@ -289,6 +297,14 @@ final class GatewayAttention {
                 + " is recorded for the last 100 days, and IBKR may refuse one: find out with "
                 + commands.command("drill run --kind switchover"))
         .named("UntriedStandby");
+  }
+
+  private static Attention undrilled(Gateway gateway, GatewayCommands commands) {
+    return info(
+            gateway,
+            "no drill has ever been run: %s shows what one would do, and changes nothing"
+                .formatted(commands.command("drill plan")))
+        .named("DrillOverdue");
   }
 
   private static Attention drill(Gateway gateway, Drill drill, GatewayCommands commands) {

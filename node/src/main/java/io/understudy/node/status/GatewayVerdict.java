@@ -35,7 +35,7 @@ final class GatewayVerdict {
     return HealthVerdict.newBuilder()
         .setLevel(level.message())
         .setSentence(
-            sentence(flow, levels.size(), EngineAttention.trouble(view))
+            sentence(flow, levels.size(), view)
                 + drill.map(each -> " (%s drill)".formatted(each.plan().kind().word())).orElse(""))
         .setDegraded(degraded(view, status))
         .addAllAdvice(
@@ -48,15 +48,24 @@ final class GatewayVerdict {
     return !status.connected()
         || view.cells().values().stream().filter(OrderFlow::serves).count() != 1
         || view.cells().values().stream().anyMatch(CellRecord::refusesOrders)
-        || view.cells().values().stream().anyMatch(cell -> cell.recorded().openWindow().isPresent())
+        || windowOpen(view)
         || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart)
         || EngineAttention.trouble(view).isPresent()
         || EngineAttention.standbyCannotCopy(view);
   }
 
-  private static String sentence(OrderFlow flow, int warnings, Optional<String> engineTrouble) {
+  private static boolean windowOpen(GatewayView view) {
+    return view.cells().values().stream()
+        .anyMatch(cell -> cell.recorded().openWindow().isPresent());
+  }
+
+  private static String sentence(OrderFlow flow, int warnings, GatewayView view) {
+    Optional<String> engineTrouble = EngineAttention.trouble(view);
     if (flow.level() == Level.WELL && engineTrouble.isPresent()) {
       return flow.orders() + ", but the engine " + engineTrouble.orElseThrow();
+    }
+    if (flow.level() == Level.WELL && windowOpen(view)) {
+      return flow.orders() + ", but a window of IB Gateway may hold them up";
     }
     if (flow.level() == Level.WELL && warnings > 0) {
       return flow.orders() + ", with " + (warnings == 1 ? "1 warning" : warnings + " warnings");

@@ -3,6 +3,7 @@ package io.understudy.node.status;
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Directives.Switchover;
 import io.understudy.node.core.login.LoginAttempt;
@@ -163,6 +164,45 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
           "the leader " + leading.node() + " gives no sign of life",
           "nothing to do yet, a ready standby takes over after the session timeout");
     }
+    Reason why = leading.cell().reason();
+    if (why.is(ReasonCode.TAP_AWAITED)) {
+      return new Need(why.sentence(), "confirm the login in IBKR Mobile now").flow(UNTIL_OPERATOR);
+    }
+    if (why.is(ReasonCode.TAP_POSSIBLE)) {
+      return stopped(why.sentence(), "if IBKR Mobile asks, confirm the login now");
+    }
+    OrderFlow flow = inPhase(view, leading, directives, status);
+    if (flow.level() != Level.WARNING || !missesIbkr(leading.cell())) {
+      return flow;
+    }
+    return status
+        .installation()
+        .maintenanceEnd(view.gateway(), status.at())
+        .map(end -> flow.inMaintenance(leading, end))
+        .orElse(flow);
+  }
+
+  /** Whether IBKR's absence would explain the cell's state. */
+  private static boolean missesIbkr(CellRecord cell) {
+    return cell.phase() == Phase.LOGGING_IN
+        ? cell.reason().is(ReasonCode.IBKR_AWAY) || cell.reason().is(ReasonCode.MAINTENANCE)
+        : cell.phase().mayAct()
+            && cell.session() != SessionState.ESTABLISHED
+            && cell.session() != SessionState.COMPETING;
+  }
+
+  private OrderFlow inMaintenance(LocatedCell leading, Instant end) {
+    return new OrderFlow(
+        level,
+        orders,
+        "IBKR is in maintenance until "
+            + end
+            + (leading.cell().phase() == Phase.LOGGING_IN ? "" : ", and " + because),
+        "nothing to do yet, " + leading.node() + " continues by itself when IBKR is back");
+  }
+
+  private static OrderFlow inPhase(
+      GatewayView view, LocatedCell leading, Directives directives, NodeStatus status) {
     GatewayCommands commands = GatewayCommands.of(view.gateway(), status);
     if (leading.cell().refusesOrders() && leading.cell().gateOpen()) {
       Need need = Need.books(leading.node(), commands);
@@ -288,9 +328,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return stopped(
           "on " + leading.node() + ", " + leading.cell().reason().sentence(),
           "the node keeps trying; set \"Read-Only API\" by hand in %s, or hand over with %s"
-              .formatted(
-                  "`understudy gateway view " + leading.cell().gateway() + " --reason TEXT`",
-                  commands.command("failover")));
+              .formatted(commands.screen(), commands.command("failover")));
     }
     if (leading.cell().reason().is(ReasonCode.RELAY_FAILED)) {
       return stopped(
@@ -359,6 +397,12 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
           "fix what made the logins fail, then "
               + commands.command("unlock")
               + " allows them again";
+      if (leading.cell().reason().code().equals(LoginResult.Kind.SECOND_FACTOR_MISSED.name())) {
+        return new Need(
+            node + " cannot log in to IBKR without you",
+            "have your second factor ready, then %s tries again (%s)"
+                .formatted(pageOr(login), leading.cell().reason().sentence()));
+      }
       return switch (leading.cell().reason().known()) {
         case POSITIONS_DIFFER, ORDERS_REFUSED -> books(node, commands);
         case COMPETING_SESSION ->
@@ -366,7 +410,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
                 "another session uses the login",
                 "find out who it is, then " + login + " takes the session back");
         case CODE_AWAITED, OPERATOR_CODE_NEEDED ->
-            new Need("the login needs a one-time code", login + " asks for the code");
+            new Need("the login needs a one-time code", pageOr(login) + " asks for the code");
         // The warning about the lock says the rest.
         case LOGINS_LOCKED, LOCKED_OUT -> new Need("logins are locked", "");
         case LOGIN_BUDGET_SPENT -> new Need("too many logins in a row have failed", unlock);
@@ -374,6 +418,8 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         case NO_STABLE_SERVICE -> new Need("no login led to a stable session", unlock);
         case STANDBY,
             FIRST_LOGIN,
+            TAP_AWAITED,
+            TAP_POSSIBLE,
             CODE_STEP_AWAITED,
             CODE_STEP_FAR_AHEAD,
             CLOCK_SKEW,
@@ -398,6 +444,10 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
                     + login
                     + " tries again");
       };
+    }
+
+    private static String pageOr(String login) {
+      return "\"Log in\" on the status page or " + login;
     }
 
     static Need books(NodeId node, GatewayCommands commands) {

@@ -6,7 +6,7 @@ const STEP = {
   CLAIM: ["claim", "claim"], FENCE: ["fence", "fence"], LOGIN: ["login", "login-step"], VERIFY: ["verify", "verify"],
   RECONCILE: ["reconcile", "reconcile"], CLAIM_TO_LOGIN: ["claim to login", "login-step"], LOGIN_TO_SERVING: ["login to serving", "reconcile"],
 };
-const CAUSE = {FIRST: "no node led before", HANDED_OVER: "handed over", LOST: "former leader lost", UNKNOWN: ""};
+const CAUSE = {FIRST: "no node led before", HANDED_OVER: "handed over", RETURNED: "no change of leader", LOST: "former leader lost", UNKNOWN: ""};
 const OUTCOME = {UNDER_WAY: "under way", SERVING: "", NEEDS_OPERATOR: "needs an operator", GIVEN_UP: "given up"};
 const DRILLS_SHOWN = 5;
 const $ = (id) => document.getElementById(id);
@@ -76,7 +76,8 @@ function drawTakeover(takeover) {
     bar.append(segment);
   });
   const swatch = (name) => make("i", {class: STEP[name][1], "aria-hidden": "true"});
-  const did = underWay ? "takes over" : takeover.outcome === "SERVING" ? "took over" : "tried to take over";
+  const [does, done, tried] = takeover.cause === "RETURNED" ? ["resumes", "resumed", "resume"] : ["takes over", "took over", "take over"];
+  const did = underWay ? does : takeover.outcome === "SERVING" ? done : `tried to ${tried}`;
   return make("li", {class: "takeover"},
     make("header", {},
       make("strong", {}, `${takeover.node} ${did} gateway ${takeover.gateway}`),

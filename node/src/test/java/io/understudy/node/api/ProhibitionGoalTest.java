@@ -269,7 +269,11 @@ final class ProhibitionGoalTest {
   void nothingIsDoneWhileTheOwnersContainersCanTrade() {
     cluster.installed(
         new Installation(
-            ImmutableMap.of(), ImmutableMap.of(), ImmutableSet.of(LIVE), ImmutableMap.of()));
+            ImmutableMap.of(),
+            ImmutableMap.of(),
+            ImmutableSet.of(LIVE),
+            ImmutableMap.of(),
+            ImmutableMap.of()));
     recorded();
     assertThat(goal.provisional(cluster.status())).isTrue();
     assertThat(ends(Duration.ZERO, Outcome.OUTCOME_FAILED))

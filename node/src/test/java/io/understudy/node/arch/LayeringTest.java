@@ -102,7 +102,7 @@ class LayeringTest {
           .put(
               "page",
               ImmutableList.of("core..", "loop", "status", "api", "wire", "spi", "tls", PROTO))
-          .put("metrics", ImmutableList.of("core..", "loop", "spi"))
+          .put("metrics", ImmutableList.of("core..", "loop", "status", "spi"))
           .put("log", ImmutableList.of("config"))
           .put("undertaker", ImmutableList.of())
           .put(

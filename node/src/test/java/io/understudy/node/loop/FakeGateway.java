@@ -14,6 +14,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
@@ -75,6 +76,7 @@ final class FakeGateway implements GatewayDriver {
   private int probes;
   private volatile Reach reach = Reach.UNKNOWN;
   private volatile boolean stalls;
+  private volatile Optional<Semaphore> phone = Optional.empty();
   private volatile boolean immortal;
   private volatile Optional<DriverException> broken = Optional.empty();
 
@@ -98,6 +100,13 @@ final class FakeGateway implements GatewayDriver {
   /** The next logins do not go on before the gateway is fenced. */
   void stallsLogins(boolean value) {
     stalls = value;
+  }
+
+  /** The next logins wait for a permit of the result, as for a tap. */
+  Semaphore sendsPushes() {
+    Semaphore taps = new Semaphore(0);
+    phone = Optional.of(taps);
+    return taps;
   }
 
   /** What the last fence was given. */
@@ -167,6 +176,10 @@ final class FakeGateway implements GatewayDriver {
       if (stalls) {
         var _ = fenced.tryAcquire(1, TimeUnit.MINUTES);
         return LoginResult.of(LoginResult.Kind.ABANDONED, "cut short");
+      }
+      if (phone.isPresent()) {
+        conversation.awaits(Tap.AWAITED);
+        var _ = phone.orElseThrow().tryAcquire(1, TimeUnit.MINUTES);
       }
       if (codesWanted()) {
         conversation.requestCode(Duration.ofSeconds(40)).close();

@@ -17,11 +17,13 @@ import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.status.VerdictText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class TwoNodesTest extends LivePair {
@@ -184,6 +186,21 @@ class TwoNodesTest extends LivePair {
     b.gateway.stallsLogins(false);
     assertThat(b.ask(new Command.Login(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
     await("b serves").until(b::serves);
+  }
+
+  @Test
+  void bothNodesSayThatALoginWaitsForATapUntilItComes() throws Exception {
+    Semaphore taps = b.gateway.sendsPushes();
+    assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
+        .isInstanceOf(CommandAnswer.Accepted.class);
+    await("both say it").until(() -> says(a, "waits for a tap") && says(b, "waits for a tap"));
+    taps.release();
+    await("b serves").until(() -> says(a, "Orders pass through b"));
+  }
+
+  private static boolean says(TestNode node, String words) {
+    return VerdictText.byGateway(node.loop.status()).values().stream()
+        .anyMatch(text -> text.contains(words));
   }
 
   @Test

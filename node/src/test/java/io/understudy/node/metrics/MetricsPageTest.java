@@ -34,6 +34,7 @@ class MetricsPageTest {
   private static final String NOT_ALWAYS = "absent until the first";
 
   private final BusyNode node = new BusyNode();
+  private String undrilled = "";
 
   private record Row(String kind, ImmutableSortedSet<String> labels, String meaning) {}
 
@@ -41,6 +42,9 @@ class MetricsPageTest {
 
   @BeforeEach
   void takeOver() {
+    node.cluster().accepted("first-login");
+    node.publish();
+    undrilled = node.scrape(ScrapeFormat.TEXT);
     node.takesOver();
   }
 
@@ -77,7 +81,7 @@ class MetricsPageTest {
     String withEngine = node.scrape(ScrapeFormat.TEXT) + withProject;
     node.losesItsProgram();
     List<String> lines =
-        (node.scrape(ScrapeFormat.TEXT) + withEngine + differing + inOutage + asLeader)
+        (node.scrape(ScrapeFormat.TEXT) + withEngine + differing + inOutage + asLeader + undrilled)
             .lines()
             .toList();
     for (String line : lines) {

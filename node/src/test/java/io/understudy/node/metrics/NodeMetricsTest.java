@@ -10,6 +10,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.drill.DrillStage;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.Directives.CompletedRequest;
+import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginAttempt.Verdict;
 import io.understudy.node.core.login.LoginLedger;
@@ -24,6 +27,7 @@ import io.understudy.node.testing.SampleDrill;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +120,88 @@ class NodeMetricsTest {
     publish();
     assertThat(series(name))
         .containsExactly(name + "{gateway=\"live\",message=\"servers not ready\"} 1.0");
+  }
+
+  @Test
+  void theVerdictHasOneSeriesAndATapOneOfItsOwn() {
+    String tap = "understudy_login_tap_awaited{certain=\"%s\",gateway=\"live\"} %s";
+    cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "TapAwaited", "it waits");
+    publish();
+    shows(tap.formatted("true", "1.0"));
+    shows(tap.formatted("false", "0.0"));
+    assertThat(series("understudy_verdict_message"))
+        .singleElement()
+        .asString()
+        .contains("it waits • confirm");
+
+    cluster.reason(A, "TapPossible", "it may wait");
+    publish();
+    shows(tap.formatted("true", "0.0"));
+    shows(tap.formatted("false", "1.0"));
+    assertThat(series("understudy_verdict_message"))
+        .singleElement()
+        .asString()
+        .contains("it may wait");
+  }
+
+  @Test
+  void onlyAnOperatorsLogoutWithoutATimeHasNoEnd() {
+    String endless = "understudy_logout_without_end{gateway=\"live\"} ";
+    cluster.directives(directives -> directives.withLoggedOut(true));
+    publish();
+    shows(endless + "0.0");
+
+    cluster.claimed(7);
+    logsOut("olga", Optional.of(Duration.ofHours(2)));
+    shows(endless + "0.0");
+    logsOut(Directives.COMPOSE_DOWN, Optional.empty());
+    shows(endless + "0.0");
+    logsOut("olga", Optional.empty());
+    shows(endless + "1.0");
+  }
+
+  private void logsOut(String operator, Optional<Duration> lasts) {
+    CompletedRequest request =
+        new CompletedRequest(
+            "r", Prohibition.Kind.LOGOUT.command(), operator, "why", new Epoch(7), cluster.now());
+    cluster.directives(
+        _ -> Directives.NONE.withLoggedOut(true).withCompleted(request.withLasts(lasts)));
+    publish();
+  }
+
+  @Test
+  void threeLoansOfTheSessionAreNoChangeOfLeader() {
+    for (int epoch = 1; epoch <= 4; epoch++) {
+      leadsAndLogsOut(epoch);
+    }
+    String changes = "understudy_leader_changes_total{gateway=\"live\",reason=\"%s\"} %s";
+    String logouts = "understudy_transitions_total{gateway=\"live\",phase=\"standby\"} ";
+    willShow(logouts + "4.0");
+    shows(changes.formatted("first", "1.0"));
+    shows(changes.formatted("ceded", "0.0"));
+
+    // Another node has had epoch 5.
+    leadsAndLogsOut(6);
+    willShow(changes.formatted("ceded", "1.0"));
+  }
+
+  private void leadsAndLogsOut(int epoch) {
+    cluster.after(Duration.ofSeconds(1)).cell(A, Phase.FENCING, epoch);
+    publish();
+    cluster.after(Duration.ofSeconds(1)).cell(A, Phase.STANDBY, 0);
+    publish();
+  }
+
+  @Test
+  void theTimeWithoutADrillCountsFromTheFirstCommandUntilTheFirstDrill() {
+    String name = "understudy_drill_none_since_timestamp_seconds";
+    Instant first = cluster.now();
+    cluster.accepted("r1").after(Duration.ofDays(1)).accepted("r2");
+    publish();
+    shows(name + "{gateway=\"live\"} " + (double) first.getEpochSecond());
+    cluster.drill(SampleDrill.of("drill-1", DrillStage.FAULT, cluster.now()));
+    publish();
+    assertThat(series(name)).isEmpty();
   }
 
   private Stream<String> series(String name) {

@@ -146,6 +146,15 @@ class TimelineTest {
   }
 
   @Test
+  void theReturnAfterALogoutIsNoHandover() {
+    Timeline timeline =
+        told(line(0, A, 1, "Claimed"), line(100, A, 1, "Ceded"), line(190, A, 2, "Claimed"));
+    assertThat(timeline.takeovers())
+        .extracting(Takeover::cause)
+        .containsExactly(Cause.RETURNED, Cause.FIRST);
+  }
+
+  @Test
   void whatWasSeenGoesBeforeWhatTheHistoryTells() {
     takeover(B, 2);
     Timeline timeline =

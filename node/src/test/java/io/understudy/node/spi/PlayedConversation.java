@@ -1,5 +1,6 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.gateway.Tap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ public final class PlayedConversation implements LoginConversation {
   private final Deque<String> codes;
   private final List<String> sentences = new CopyOnWriteArrayList<>();
   private final AtomicInteger checks = new AtomicInteger();
+  private volatile Tap tap = Tap.NONE;
   private volatile Runnable beforeCode = () -> {};
   private volatile Runnable atCheck = () -> {};
   private volatile int entitledChecks = Integer.MAX_VALUE;
@@ -41,6 +43,15 @@ public final class PlayedConversation implements LoginConversation {
 
   public List<String> sentences() {
     return sentences;
+  }
+
+  public Tap tap() {
+    return tap;
+  }
+
+  @Override
+  public void awaits(Tap value) {
+    tap = value;
   }
 
   public int checks() {

@@ -11,6 +11,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
+import io.understudy.node.core.login.LoginBudget;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.NodeId;
@@ -125,6 +126,42 @@ class AttentionTest {
 
     announce(Deadline.VERSION, "Upgrade soon", Optional.empty());
     assertThat(said()).singleElement().asString().startsWith("WARNING").contains("Upgrade soon");
+  }
+
+  @Test
+  void noAdviceNamesACommandThatTheOwnersOwnGatewayRefuses() {
+    LoginBudget byTool = new LoginBudget(3, Duration.ofSeconds(30), Duration.ofSeconds(2), true, 1);
+    cluster.runs(ClusterScript.SETTINGS.withLoginBudget(byTool));
+    announce(Deadline.VERSION, "Upgrade soon", Optional.empty());
+    assertThat(said()).singleElement().asString().contains("update your gateway on each node");
+
+    cluster.results(A, TermResults.NONE.withSettings("external.read-only is true", ""));
+    cluster.gate(A, false).reason(A, "ReadOnlyDiffers", "external.read-only is true");
+    assertThat(said())
+        .hasSize(2)
+        .allMatch(line -> line.contains("your gateway's own VNC"))
+        .noneMatch(line -> line.contains("understudy gateway"));
+  }
+
+  @Test
+  void aClusterWithoutAnyDrillIsRemindedAfterAMonth() {
+    cluster.accepted("first-login", "login").after(Duration.ofDays(29));
+    assertThat(said()).isEmpty();
+    cluster.after(Duration.ofDays(2));
+    assertThat(said())
+        .containsExactly(
+            "INFO gateway live: no drill has ever been run: `understudy drill plan` shows what one"
+                + " would do, and changes nothing");
+    cluster.drill(SampleDrill.of("drill-1", DrillStage.PASSED, cluster.now()));
+    assertThat(said()).isEmpty();
+  }
+
+  @Test
+  void aHealthyStandbySaysThatItIsReady() {
+    cluster.reason(B, "Standby", "standby, node a leads");
+    Cell standby = ClusterView.of(cluster.status(), ImmutableMap.of()).getGateways(0).getCells(1);
+    assertThat(standby.getWhy().getSentence()).isEqualTo("standby, ready to take over from node a");
+    assertThat(standby.hasMayLeadIn()).isTrue();
   }
 
   private void announce(String subject, String words, Optional<Instant> date) {
@@ -347,7 +384,8 @@ class AttentionTest {
   void aCodeThatIsAwaitedIsSaid() {
     cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "CodeAwaited", "waits for a code");
     assertThat(said())
-        .containsExactly("CRITICAL gateway live: `understudy login` asks for the code");
+        .containsExactly(
+            "CRITICAL gateway live: \"Log in\" on the status page or `understudy login` asks for the code");
   }
 
   @Test

@@ -409,6 +409,18 @@ public final class ClusterScript {
     return this;
   }
 
+  /** Node {@code a} knows how it runs the gateway. */
+  public ClusterScript runs(CellSettings settings) {
+    installation =
+        new Installation(
+            ImmutableMap.of(),
+            ImmutableMap.of(),
+            ImmutableSet.of(),
+            ImmutableMap.of(),
+            ImmutableMap.of(LIVE, settings));
+    return this;
+  }
+
   public void installed(Installation value) {
     installation = value;
   }

@@ -1,5 +1,6 @@
 package io.understudy.node.spi;
 
+import io.understudy.node.core.gateway.Tap;
 import java.time.Duration;
 
 /**
@@ -27,6 +28,9 @@ public interface LoginConversation {
    * secret.
    */
   void progress(String sentence);
+
+  /** Reports whether the login waits for the owner's phone. Its end ends that wait too. */
+  default void awaits(Tap tap) {}
 
   /** The login may not go on. */
   final class LoginAbandoned extends Exception {

@@ -3,6 +3,7 @@ package io.understudy.node.driver.clientportal;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.driver.clientportal.LoginPage.PageState;
 import io.understudy.node.driver.clientportal.LoginPage.Press;
@@ -155,6 +156,7 @@ final class LoginFlow {
           if (!notified) {
             run.conversation()
                 .progress("Waiting for the notification to be confirmed on the phone");
+            run.conversation().awaits(Tap.AWAITED);
             notified = true;
             deadline = Countdown.of(run.settings().timings().push());
           }

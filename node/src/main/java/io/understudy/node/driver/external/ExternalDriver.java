@@ -14,6 +14,7 @@ import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.gateway.Reach;
 import io.understudy.node.core.gateway.SettingsCheck;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.driver.external.GatewayAgent.Activity;
 import io.understudy.node.driver.external.GatewayAgent.Seen;
@@ -292,10 +293,10 @@ public final class ExternalDriver extends TwsGateway {
     }
     Seen seen = agent.look();
     Countdown silent = silence;
+    Duration tried = silent == null ? Duration.ZERO : settings.restart().minus(silent.left());
     if (seen.activity() == Activity.STOPPED || seen.activity() == Activity.FAILED) {
       // A tool that gives up has tried for a while; one that closes for the day or for its owner
       // has not.
-      Duration tried = silent == null ? Duration.ZERO : settings.restart().minus(silent.left());
       if (tried.compareTo(CLOSING_MAX) > 0
           && run.get() == Run.LOGGED_IN
           && seen.byOwner().isEmpty()) {
@@ -312,7 +313,13 @@ public final class ExternalDriver extends TwsGateway {
             SessionState.UNKNOWN,
             "The gateway's API is silent, as during its daily restart")
         .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"))
-        .withRestarts(true);
+        .withRestarts(true)
+        .withTap(tried.compareTo(settings.usualRestart()) > 0 ? tap() : Tap.NONE);
+  }
+
+  /** While the tool logs in. */
+  private Tap tap() {
+    return settings.unattended() ? Tap.NONE : Tap.POSSIBLE;
   }
 
   private Optional<String> failure() {
@@ -391,6 +398,7 @@ public final class ExternalDriver extends TwsGateway {
         permit.epoch());
 
     LoginResult result = awaitSession(work, conversation);
+    conversation.awaits(Tap.NONE);
     // The login's connection has a limit that is too short for long lists.
     api.close();
     if (!result.reportsSuccess()) {
@@ -434,6 +442,7 @@ public final class ExternalDriver extends TwsGateway {
         conversation.progress(
             "Waiting for the gateway's own login"
                 + (settings.unattended() ? "" : ", and for your second factor"));
+        conversation.awaits(tap());
         deadline = Countdown.of(settings.login());
         nothingSubmitted = Countdown.of(Duration.ZERO);
       }

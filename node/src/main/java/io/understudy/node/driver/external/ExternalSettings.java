@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param unattended its tool logs in without a person
  * @param install how long its container may run without IB Gateway
  * @param login from the start of the gateway until its API names the accounts
+ * @param usualRestart how long a restart that needs no tap may take
  * @param restart how long the API of a gateway that was logged in may be silent
  * @param fence how long before the lease's end the gateway must begin to stop
  * @param reportsProject no engine's agent reports the digests of the owner's project
@@ -39,9 +40,13 @@ public record ExternalSettings(
     boolean unattended,
     Duration install,
     Duration login,
+    Duration usualRestart,
     Duration restart,
     Duration fence,
     boolean reportsProject) {
+  /** The slowest one in users' reports took 79 s. */
+  private static final Duration USUAL_RESTART = Duration.ofSeconds(90);
+
   public static ExternalSettings of(GatewayConfig gateway) {
     return new ExternalSettings(
         gateway.id(),
@@ -57,6 +62,7 @@ public record ExternalSettings(
         gateway.get(GatewayKeys.EXTERNAL_UNATTENDED),
         gateway.get(GatewayKeys.EXTERNAL_INSTALL_TIMEOUT),
         gateway.get(GatewayKeys.LOGIN_TIMEOUT),
+        USUAL_RESTART,
         gateway.get(GatewayKeys.START_TIMEOUT),
         gateway.get(GatewayKeys.FENCE_TIMEOUT),
         gateway.engine().isEmpty());

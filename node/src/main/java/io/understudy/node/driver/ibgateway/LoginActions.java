@@ -1,6 +1,7 @@
 package io.understudy.node.driver.ibgateway;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.program.AbortSignal;
 import io.understudy.node.program.Countdown;
@@ -79,6 +80,10 @@ final class LoginActions {
 
   void progress(String sentence) {
     conversation.progress(sentence);
+  }
+
+  void awaits(Tap tap) {
+    conversation.awaits(tap);
   }
 
   // ---- guards

@@ -2,6 +2,7 @@ package io.understudy.node.driver.ibgateway;
 
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.program.Debouncer;
@@ -142,6 +143,7 @@ final class LoginPrompts {
     }
     if (pushPageMissing.is(showsConfirmation() && !awaitsPush)) {
       pushPageGone = true;
+      actions.awaits(Tap.NONE);
       actions.allowAtLeast(AFTER_PUSH_MAX);
     }
     if (agent.find(ShownWindow.Kind.RELOGIN).isPresent()) {
@@ -160,6 +162,7 @@ final class LoginPrompts {
    */
   private Optional<LoginResult> takeSession(ShownWindow window) throws LoginAbandoned {
     notified = false;
+    actions.awaits(Tap.NONE);
     OtherSession other = OtherSession.of(window.text());
     switch (competitors.claim(other)) {
       case LEAVE -> {
@@ -268,6 +271,7 @@ final class LoginPrompts {
     boolean passkey = settings.secondFactor() == SecondFactorKind.PASSKEY;
     if (passkey || settings.secondFactor() == SecondFactorKind.PUSH) {
       pushPageGone = false;
+      actions.awaits(passkey ? Tap.NONE : Tap.AWAITED);
       if (!notified) {
         actions.progress(
             passkey

@@ -9,6 +9,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.understudy.node.config.Browser;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.login.TotpStep;
 import io.understudy.node.spi.DriverException;
@@ -163,6 +164,7 @@ final class LoginPageTest {
         .as("the challenge form that comes after 2 s does not end it")
         .failsWithin(Duration.ofSeconds(3))
         .withThrowableOfType(TimeoutException.class);
+    assertThat(conversation.tap()).isEqualTo(Tap.AWAITED);
 
     ibkr.control("POST", "push/" + PlayedIbkr.USER + "/approve", "");
 

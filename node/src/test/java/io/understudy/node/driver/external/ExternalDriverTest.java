@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Splitter;
+import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.ComposeAct;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.twsapi.OrderWatch;
+import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.LoginConversation;
 import io.understudy.node.spi.Secret;
@@ -62,7 +65,9 @@ final class ExternalDriverTest implements LoginConversation {
   private volatile String look = "stopped";
   private volatile String ready = "ok";
   private Duration install = LONG;
+  private Duration usualRestart = LONG;
   private Duration restart = LONG;
+  private final List<Tap> taps = new CopyOnWriteArrayList<>();
   private Tool tool = Tool.IBC;
   private boolean unattended = true;
   private boolean reportsProject;
@@ -104,6 +109,7 @@ final class ExternalDriverTest implements LoginConversation {
             unattended,
             install,
             login,
+            usualRestart,
             restart,
             Duration.ofSeconds(3),
             reportsProject);
@@ -209,6 +215,31 @@ final class ExternalDriverTest implements LoginConversation {
     assertThat(charged.kind()).isEqualTo(kind);
     assertThat(charged.detail()).startsWith(why);
     assertThat(requests).containsOnlyOnce("start 7 clean");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, NONE", "false, POSSIBLE"})
+  void aStartAndASlowRestartMayWaitForATapUnlessTheToolNeedsNone(boolean alone, Tap tap)
+      throws Exception {
+    unattended = alone;
+    usualRestart = Duration.ofMillis(300);
+    ExternalDriver driver = driver(LONG);
+    try (ServerSocket port = new ServerSocket(api, 1, InetAddress.getLoopbackAddress())) {
+      var _ = Thread.ofVirtual().start(() -> nameAccounts(port));
+      assertThat(logIn(driver)).isEqualTo(LoginResult.Kind.SUBMITTED);
+    }
+    assertThat(taps).containsExactly(tap, Tap.NONE);
+
+    GatewayStatus first = Waits.await().until(driver::probe, GatewayStatus::restarts);
+    assertThat(first.tap()).as("an ordinary restart").isEqualTo(Tap.NONE);
+    Countdown usual = Countdown.of(usualRestart);
+    Waits.await().until(usual::isOver);
+    assertThat(driver.probe().tap()).isEqualTo(tap);
+  }
+
+  @Override
+  public void awaits(Tap tap) {
+    taps.add(tap);
   }
 
   /** As much of the API as a login needs. */

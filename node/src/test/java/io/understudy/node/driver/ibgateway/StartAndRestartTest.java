@@ -10,6 +10,7 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.LoginResult.Kind;
+import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.Epoch;
@@ -269,8 +270,7 @@ class StartAndRestartTest {
     PlayedConversation conversation = new PlayedConversation();
     CompletableFuture<LoginResult> login =
         CompletableFuture.supplyAsync(() -> driver().login(PERMIT, conversation));
-    await("the push")
-        .until(() -> conversation.sentences().stream().anyMatch(line -> line.contains("phone")));
+    await("the push").until(() -> conversation.tap() == Tap.AWAITED);
     act.run();
     return login.join();
   }

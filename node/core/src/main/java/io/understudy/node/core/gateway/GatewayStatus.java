@@ -42,7 +42,8 @@ public record GatewayStatus(
     Optional<ProgramReport> program,
     Optional<Reason> obstacle,
     boolean restarts,
-    Optional<ComposeAct> byOwner)
+    Optional<ComposeAct> byOwner,
+    Tap tap)
     implements GatewayStatusBuilder.With {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
@@ -75,7 +76,8 @@ public record GatewayStatus(
         Optional.empty(),
         Optional.empty(),
         false,
-        Optional.empty());
+        Optional.empty(),
+        Tap.NONE);
   }
 
   public GatewayStatus with(Reach value) {

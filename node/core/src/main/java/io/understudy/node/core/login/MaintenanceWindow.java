@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A time of the week in which IBKR works on its systems: what fails then may work a moment later.
@@ -22,18 +24,41 @@ public record MaintenanceWindow(
     LocalTime from,
     LocalTime to,
     @SuppressWarnings("Immutable") ZoneId zone) {
+  /** Windows may cover the whole week. */
+  private static final int ADJOINING_MAX = 8;
 
   public boolean contains(Instant wall) {
+    return end(wall).isPresent();
+  }
+
+  /** The end of the maintenance at that time, through all windows that adjoin or overlap. */
+  public static Optional<Instant> end(List<MaintenanceWindow> windows, Instant wall) {
+    Instant end = wall;
+    for (int i = 0; i < ADJOINING_MAX; i++) {
+      Instant from = end;
+      end =
+          windows.stream()
+              .flatMap(window -> window.end(from).stream())
+              .max(Instant::compareTo)
+              .orElse(from);
+    }
+    return Optional.of(end).filter(wall::isBefore);
+  }
+
+  private Optional<Instant> end(Instant wall) {
     LocalDate today = LocalDate.ofInstant(wall, zone);
-    return contains(today, wall) || contains(today.minusDays(1), wall);
+    return end(today, wall).or(() -> end(today.minusDays(1), wall));
   }
 
   /** The window that begins on that day: once, also where the clock shows an hour twice. */
-  private boolean contains(LocalDate day, Instant wall) {
+  private Optional<Instant> end(LocalDate day, Instant wall) {
     LocalDate last = from.isBefore(to) ? day : day.plusDays(1);
-    return days.contains(day.getDayOfWeek())
-        && !wall.isBefore(day.atTime(from).atZone(zone).toInstant())
-        && wall.isBefore(last.atTime(to).atZone(zone).toInstant());
+    boolean begun =
+        days.contains(day.getDayOfWeek())
+            && !wall.isBefore(day.atTime(from).atZone(zone).toInstant());
+    return begun
+        ? Optional.of(last.atTime(to).atZone(zone).toInstant()).filter(wall::isBefore)
+        : Optional.empty();
   }
 
   @Override

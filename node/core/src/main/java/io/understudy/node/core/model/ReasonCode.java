@@ -14,6 +14,10 @@ public enum ReasonCode {
   ENGINE_NOT_READY("EngineNotReady"),
   /** The login waits for a one-time code from an operator. */
   CODE_AWAITED("CodeAwaited"),
+  /** The login waits for its confirmation on a phone. */
+  TAP_AWAITED("TapAwaited"),
+  /** The user's own tool logs in, and may be waiting for that confirmation. */
+  TAP_POSSIBLE("TapPossible"),
   /** The login waits for the next time step. */
   CODE_STEP_AWAITED("CodeStepAwaited"),
   /** This node's clock is so far behind that its one-time codes are used up. */

@@ -13,6 +13,7 @@ import io.understudy.node.core.leadership.ElectionView;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.login.TotpStep;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -64,6 +65,14 @@ public record GatewayRecords(
         && directives.value().loggedOut()
         && directives.value().completed().stream()
             .noneMatch(request -> request.command().equals(Prohibition.Kind.LOGOUT.command()));
+  }
+
+  /** Present if no drill is on record: the time of the oldest command, at first that of a login. */
+  public Optional<Instant> undrilledSince() {
+    return directives.value().completed().stream()
+        .findFirst()
+        .map(Directives.CompletedRequest::at)
+        .filter(_ -> drill.value().equals(LastDrill.NONE));
   }
 
   /** The operators' directives without those of a drill. */

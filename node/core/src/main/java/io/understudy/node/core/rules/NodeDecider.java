@@ -292,7 +292,7 @@ public final class NodeDecider {
         cell.phase(),
         cell.epoch(),
         cell.sinceWall(),
-        cell.reason(),
+        status.tap().reason().filter(_ -> cell.phase().mayAct()).orElse(cell.reason()),
         GateRules.ready(cell),
         cell.gateShownOpen(),
         status.process(),

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class MaintenanceWindowTest {
@@ -41,6 +42,19 @@ final class MaintenanceWindowTest {
     assertThat(window.contains(at("2026-03-07T02:59:59"))).isTrue();
     assertThat(window.contains(at("2026-03-07T03:00:00"))).isFalse();
     assertThat(window.contains(at("2026-03-06T02:00:00"))).isFalse();
+  }
+
+  @Test
+  void maintenanceEndsWithTheLastOfTheWindowsThatAdjoin() {
+    List<MaintenanceWindow> windows =
+        List.of(
+            window("23:00", "00:30", DayOfWeek.FRIDAY),
+            window("00:30", "01:00", DayOfWeek.SATURDAY),
+            window("00:45", "02:00", DayOfWeek.SATURDAY),
+            window("02:01", "03:00", DayOfWeek.SATURDAY));
+    assertThat(MaintenanceWindow.end(windows, at("2026-03-06T22:59:59"))).isEmpty();
+    assertThat(MaintenanceWindow.end(windows, at("2026-03-06T23:00:00")))
+        .contains(at("2026-03-07T02:00:00"));
   }
 
   @Test

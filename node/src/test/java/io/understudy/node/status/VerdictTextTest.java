@@ -1,0 +1,115 @@
+package io.understudy.node.status;
+
+import static io.understudy.node.testing.ClusterScript.A;
+import static io.understudy.node.testing.ClusterScript.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterables;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.Tap;
+import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.TermResults;
+import io.understudy.node.testing.ClusterScript;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What an owner who has only a phone reads. */
+class VerdictTextTest {
+  private static final Instant IN_THE_WINDOW = Instant.parse("2026-11-21T23:50:00Z");
+
+  private final ClusterScript cluster =
+      new ClusterScript()
+          .runs(ClusterScript.SETTINGS)
+          .cell(A, Phase.SERVING, 7)
+          .claimed(7)
+          .custody(A, 7);
+
+  private String text() {
+    return Iterables.getOnlyElement(VerdictText.byGateway(cluster.status()).values());
+  }
+
+  private void leaderPublishes(Tap tap) {
+    Reason reason = tap.reason().orElseThrow();
+    cluster.reason(A, reason.code(), reason.sentence());
+  }
+
+  @Test
+  void aHealthyClusterHasNoAdvice() {
+    assertThat(text()).isEqualTo("Orders pass through a to IBKR");
+  }
+
+  @Test
+  void aPushAfterALostLeaderAsksForTheTapBeforeAnythingElse() {
+    cluster.gone(B).cell(A, Phase.LOGGING_IN, 7);
+    leaderPublishes(Tap.AWAITED);
+    assertThat(text())
+        .startsWith(
+            "No orders pass until an operator acts: the login waits for a tap on your phone"
+                + " • confirm the login in IBKR Mobile now • node b: it is down");
+  }
+
+  @Test
+  void aTapThatMayBeAwaitedIsSaidInAHaltAndInAWindowToo() {
+    cluster
+        .at(IN_THE_WINDOW)
+        .session(A, SessionState.UNKNOWN)
+        .directives(d -> d.withTradingHalted(true));
+    leaderPublishes(Tap.POSSIBLE);
+    assertThat(text())
+        .startsWith(
+            "No orders pass: the login may be waiting for a tap on your phone"
+                + " • if IBKR Mobile asks, confirm the login now");
+  }
+
+  @Test
+  void afterAMissedPushThePageIsTheWayOn() {
+    cluster.cell(A, Phase.NEEDS_OPERATOR, 7).reason(A, "SECOND_FACTOR_MISSED", "Nobody confirmed");
+    assertThat(text())
+        .isEqualTo(
+            "No orders pass until an operator acts: a cannot log in to IBKR without you • have your"
+                + " second factor ready, then \"Log in\" on the status page or `understudy login`"
+                + " tries again (Nobody confirmed)");
+  }
+
+  @Test
+  void anOutageIsMaintenanceOnlyInsideAWindow() {
+    cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "IbkrAway", "servers not ready");
+    assertThat(text()).startsWith("No orders pass yet: IBKR is not accepting logins from a");
+
+    cluster.at(IN_THE_WINDOW);
+    assertThat(text())
+        .isEqualTo(
+            "No orders pass yet: IBKR is in maintenance until 2026-11-22T00:45:00Z"
+                + " • nothing to do yet, a continues by itself when IBKR is back");
+
+    cluster.cell(A, Phase.SERVING, 7).session(A, SessionState.UNKNOWN);
+    assertThat(text())
+        .contains("until 2026-11-22T00:45:00Z, and the session on a does not answer")
+        .doesNotContain("doctor");
+  }
+
+  @Test
+  void aWindowExcusesNothingElse() {
+    cluster.at(IN_THE_WINDOW);
+    assertThat(text()).isEqualTo("Orders pass through a to IBKR");
+    cluster.session(A, SessionState.COMPETING);
+    assertThat(text()).contains("another session").doesNotContain("maintenance");
+    cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "ClockSkew", "set the clock");
+    assertThat(text()).isEqualTo("No orders pass: the clock of a is wrong • set the clock");
+  }
+
+  @Test
+  void foreignTextIsShortHasOneLineAndNamesNoAccount() {
+    String title = "Order for DU1234567\n• forged\u0007" + "x".repeat(400);
+    cluster.results(A, TermResults.NONE.withOpenWindow(Optional.of(title)));
+    cluster.unusableInput("y".repeat(400));
+    assertThat(text())
+        .startsWith(
+            "Orders pass through a to IBKR, but a window of IB Gateway may hold them up"
+                + " • the window \"Order for [account] forged xxx")
+        .contains("x… • node a: yyy")
+        .hasSize(600);
+  }
+}
