@@ -2,7 +2,7 @@
 #
 # critical: somebody has to act now. warning: somebody has to act today. info: good to know.
 # Labels say what and where, the same ones on every Prometheus, so that what two of them report is one alert. `summary` says what
-# happened and where, `description` what it means and what the cluster does about it, `now` how the cluster stands at this moment.
+# happened and where, `description` what it means and what the cluster does about it, `now` the verdict and its advice.
 # If nodes disagree, those that reach coordination count: a node that is cut off does not know who leads.
 # In IBKR's maintenance windows (understudy_maintenance) gateways are unavailable, and no alert fires because of that.
 groups:
@@ -57,13 +57,19 @@ groups:
           summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} has been without a brokerage session for 5 minutes
           description: >-
             No node is logged in. The leader keeps trying within the login budget, and hands over to a ready standby when it cannot.
+          # Of at most three gateways, from the leader if it can be seen. A node of an older version has no verdict to show.
           now: &now >-
-            Leading:
+            {{ range $i, $verdict := query (printf "topk by (gateway) (1, understudy_verdict_message{cluster=%q, gateway=~%q}
+            * on (cluster, gateway, node) group_left () (understudy_cell_epoch + 1)
+            * on (cluster, node) group_left () understudy_coordination_connected)" $labels.cluster (or $labels.gateway ".+")) | sortByLabel "gateway" }}
+            {{- if lt $i 3 }}{{ if $i }}{{ "\n" }}{{ end }}{{ $verdict.Labels.gateway }}: {{ $verdict.Labels.message }}
+            {{- else if eq $i 3 }}{{ "\n" }}The status page has the other gateways.{{ end }}
+            {{- else }}Leading:
             {{- range query (printf "understudy:leader_epoch{cluster=%q}" $labels.cluster) | sortByLabel "node" }}
             {{ .Labels.node }} ({{ .Labels.gateway }}, epoch {{ .Value }}){{ else }} no node that can be seen{{ end }}.
             Orders pass through:
             {{- range query (printf "understudy_gate_open{cluster=%q} == 1 unless understudy_gate_refuses_orders == 1" $labels.cluster) | sortByLabel "node" }}
-            {{ .Labels.node }} ({{ .Labels.gateway }}){{ else }} no node{{ end }}.
+            {{ .Labels.node }} ({{ .Labels.gateway }}){{ else }} no node{{ end }}.{{ end }}
           runbook_url: runbooks/alerts/GatewayDown.md
       - alert: FrequentReconnects
         expr: >-
@@ -102,7 +108,7 @@ groups:
         annotations:
           summary: No node leads gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }}
           description: >-
-            No node is logged in, and no order passes. No standby takes over; `understudy status` shows the reason for each.
+            No node is logged in, and no order passes. No standby takes over; the status page shows the reason for each.
           now: *now
           runbook_url: runbooks/alerts/NoLeader.md
       - alert: LeaderWithoutGate
@@ -141,7 +147,7 @@ groups:
             Node {{ .Labels.node }}:
             {{ with query (printf "understudy_cell_not_ready_message{cluster=%q, gateway=%q, node=%q}" $labels.cluster $labels.gateway .Labels.node) -}}
             {{ . | first | label "message" }}{{ else }}{{ reReplaceAll "_" " " .Labels.reason }}{{ end }}. {{ end -}}
-            `understudy status` says under WHY what stands against it.
+            The status page has the details.
           now: *now
           runbook_url: runbooks/alerts/StandbyNotReady.md
       - alert: WindowOpen
@@ -277,8 +283,7 @@ groups:
         annotations:
           summary: Node {{ $labels.node }} took gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} over
           description: >-
-            The former leader was lost. {{ $labels.node }} waited until its session had ended, claimed the next epoch, logged in and compared
-            positions before it let orders pass.
+            The former leader was lost. Orders that rested at IBKR may have filled meanwhile; `understudy positions` lists the fills.
             {{- range query (printf "max(last_over_time(understudy_project_differs{cluster=%q,gateway=%q,node=%q}[20m])) == 1" $labels.cluster $labels.gateway $labels.node) }}
             The versions differ: this node has another version of your project than the former leader had.{{ end }}
           now: *now
@@ -304,6 +309,22 @@ groups:
             Each change costs a login and interrupts trading. If hosts or their lines stall now and then, raise `timings.session-timeout`.
           now: *now
           runbook_url: runbooks/alerts/LeadershipFlapping.md
+
+  # IBKR allows three minutes for the tap. So this is evaluated often, reads no recorded fact, and has a route without waiting.
+  - name: understudy-tap
+    interval: 5s
+    rules:
+      - alert: LoginAwaitsTap
+        expr: max by (cluster, gateway, node, certain) (understudy_login_tap_awaited) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            The login of gateway {{ $labels.gateway }} on node {{ $labels.node }} of cluster {{ $labels.cluster }}
+            {{ if eq $labels.certain "true" }}waits{{ else }}may be waiting{{ end }} for a tap on your phone
+          description: IBKR allows about three minutes, and counts a missed tap as a failed login.
+          now: *now
+          afterwards: If the tap was missed, another alert follows.
+          runbook_url: runbooks/alerts/LoginAwaitsTap.md
 
   - name: understudy-login
     rules:
@@ -359,8 +380,7 @@ groups:
         annotations:
           summary: A login of gateway {{ $labels.gateway }} on node {{ $labels.node }} of cluster {{ $labels.cluster }} was refused
           description: >-
-            Usually the second factor was not confirmed in time; `understudy status` shows IBKR's message. The attempt counts against the
-            budget, and the node tries again after a pause.
+            Usually the second factor was not confirmed in time. The attempt counts against the login budget.
           now: *now
           runbook_url: runbooks/alerts/SecondFactorMissed.md
       # The address is that of the node, so all its gateways are shut out together.
@@ -383,8 +403,7 @@ groups:
         annotations:
           summary: Node {{ $labels.node }} waits for an operator to decide about gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }}
           description: >-
-            It leads and has shut the gate. It does nothing more by itself, because a program cannot safely fix the problem;
-            `understudy status` says what.
+            It leads and has shut the gate. It does nothing more by itself, because a program cannot safely fix the problem.
           now: *now
           runbook_url: runbooks/alerts/OperatorNeeded.md
       - alert: CompetingSession
@@ -449,6 +468,17 @@ groups:
           description: The gateway stays logged in. The gate stays shut on every node, even after a takeover, until `understudy unhalt`.
           now: *now
           runbook_url: runbooks/alerts/TradingHalted.md
+      - alert: StillLoggedOut
+        expr: >-
+          max by (cluster, gateway) (
+          understudy_logout_without_end and on (cluster, node) understudy_coordination_connected == 1) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} has been logged out for an hour, and the logout has no end
+          description: No order passes until you press "Log in" on the status page, or run `understudy login`.
+          now: *now
+          runbook_url: runbooks/alerts/StillLoggedOut.md
       - alert: ProjectDown
         expr: max by (cluster, gateway) (understudy:directive{directive="compose_down"}) == 1
         for: 1m
@@ -469,7 +499,6 @@ groups:
           summary: The settings of gateway {{ $labels.gateway }} on node {{ $labels.node }} of cluster {{ $labels.cluster }} are not as declared
           description: >-
             IB Gateway may refuse orders that you expect to pass, or pass orders that you expect it to refuse.
-            `understudy status` names the setting.
           now: *now
           runbook_url: runbooks/alerts/SettingsDiffer.md
       - alert: ClientsRefused
@@ -583,7 +612,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The copy of the engine's state of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} is old or fails on node {{ $labels.node }}
-          description: Trading continues. A switchover would fail, and after a crash the engine may wait for an operator. `understudy status` says why.
+          description: Trading continues. A switchover would fail, and after a crash the engine may wait for an operator.
           now: *now
           runbook_url: runbooks/alerts/EngineCopyBehind.md
       - alert: ProjectDiffers
@@ -637,7 +666,7 @@ groups:
           summary: >-
             IBKR ends the {{ $labels.subject }} that node {{ $labels.node }} uses for gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} on
             {{ $value | humanizeTimestamp | reReplaceAll " .*" "" | reReplaceAll "[+]Inf" "an unknown date" }}
-          description: Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy.
+          description: Orders pass until then. Afterwards IBKR refuses the login.
           now: *now
           runbook_url: runbooks/alerts/IbkrDeadline.md
       - alert: IbkrDeadline
@@ -648,7 +677,7 @@ groups:
           summary: >-
             IBKR ends the {{ $labels.subject }} that node {{ $labels.node }} uses for gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} on
             {{ $value | humanizeTimestamp | reReplaceAll " .*" "" | reReplaceAll "[+]Inf" "an unknown date" }}
-          description: Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy.
+          description: Orders pass until then. Afterwards IBKR refuses the login.
           now: *now
           runbook_url: runbooks/alerts/IbkrDeadline.md
       # On a witness, the file systems on the path to ZooKeeper's data count.
@@ -676,14 +705,16 @@ groups:
           description: When it is full, the coordination server of that host ends, and a node there can neither log in nor take over.
           now: *now
           runbook_url: runbooks/alerts/DiskFilling.md
-      # Asleep where no drill has ever been recorded.
       - alert: DrillOverdue
-        expr: time() - max by (cluster, gateway) (understudy_drill_last_timestamp_seconds) > 100 * 86400
+        expr: >-
+          time() - max by (cluster, gateway) (understudy_drill_last_timestamp_seconds) > 100 * 86400
+          or time() - max by (cluster, gateway) (understudy_drill_none_since_timestamp_seconds) > 30 * 86400
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: The last drill of {{ $labels.gateway }} of cluster {{ $labels.cluster }} was {{ $value | humanizeDuration }} ago
-          description: Practise a takeover, to know that it works.
+          summary: >-
+            Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} has had no drill for {{ $value | humanizeDuration | reReplaceAll "d .*" " days" }}
+          description: Practise a takeover, to know that it works. `understudy drill plan` shows what a drill would do, and changes nothing.
           now: *now
           runbook_url: runbooks/alerts/DrillOverdue.md
       - alert: DrillFailed

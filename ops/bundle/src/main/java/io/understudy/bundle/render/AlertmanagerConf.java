@@ -59,6 +59,10 @@ final class AlertmanagerConf {
               receiver: heartbeat
               group_wait: 0s
               repeat_interval: 5m
+            - matchers: [alertname="LoginAwaitsTap"]
+              receiver: people
+              group_wait: 0s
+              repeat_interval: 30m
             - matchers: [severity="critical"]
               receiver: people
               repeat_interval: 30m

@@ -86,7 +86,7 @@ class AlertRulesTest {
               .isEqualTo("runbooks/alerts/" + alert.name() + ".md");
           assertThat(alert.annotations().get("page_url")).isEqualTo("https://10.77.0.1:7481/");
           if (!alert.severity().equals("none")) {
-            assertThat(alert.annotations().get("now")).contains("Leading:");
+            assertThat(alert.annotations().get("now")).contains("understudy_verdict_message");
           }
         });
   }

@@ -56,7 +56,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "No node leads gateway live of cluster main"
-              description: "No node is logged in, and no order passes. No standby takes over; `understudy status` shows the reason for each."
+              description: "No node is logged in, and no order passes. No standby takes over; the status page shows the reason for each."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/NoLeader.md"
       - alertname: NoLeader
@@ -80,7 +80,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "No node leads gateway live of cluster main"
-              description: "No node is logged in, and no order passes. No standby takes over; `understudy status` shows the reason for each."
+              description: "No node is logged in, and no order passes. No standby takes over; the status page shows the reason for each."
               now: "Leading: no node that can be seen. Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/NoLeader.md"
       - alertname: SplitView
@@ -140,7 +140,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "No node leads gateway live of cluster main"
-              description: "No node is logged in, and no order passes. No standby takes over; `understudy status` shows the reason for each."
+              description: "No node is logged in, and no order passes. No standby takes over; the status page shows the reason for each."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/NoLeader.md"
       - alertname: GatewayDown
@@ -222,7 +222,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "No standby of cluster main could take gateway live over"
-              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: gateway does not start. `understudy status` says under WHY what stands against it."
+              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: gateway does not start. The status page has the details."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/StandbyNotReady.md"
       - alertname: StandbyNotReady
@@ -249,7 +249,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "No standby of cluster main could take gateway live over"
-              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: there is no program in /opt/gw. `understudy status` says under WHY what stands against it."
+              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: there is no program in /opt/gw. The status page has the details."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/StandbyNotReady.md"
       - alertname: StandbyNotReady
@@ -258,7 +258,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "No standby of cluster main could take gateway live over"
-              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: it ended with status 1. `understudy status` says under WHY what stands against it."
+              description: "Trading continues. If the leader were lost now, no node could take over. Node beta: it ended with status 1. The status page has the details."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/StandbyNotReady.md"
 
@@ -282,7 +282,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "No standby of cluster main could take gateway live over"
-              description: "Trading continues. If the leader were lost now, no node could take over. `understudy status` says under WHY what stands against it."
+              description: "Trading continues. If the leader were lost now, no node could take over. The status page has the details."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/StandbyNotReady.md"
 

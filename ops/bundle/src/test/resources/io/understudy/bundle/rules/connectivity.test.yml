@@ -98,7 +98,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "No node leads gateway live of cluster main"
-              description: "No node is logged in, and no order passes. No standby takes over; `understudy status` shows the reason for each."
+              description: "No node is logged in, and no order passes. No standby takes over; the status page shows the reason for each."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/NoLeader.md"
       - alertname: GatewayDown

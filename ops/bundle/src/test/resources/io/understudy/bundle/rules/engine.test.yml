@@ -69,7 +69,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: beta, severity: warning}
             exp_annotations:
               summary: "The copy of the engine's state of gateway live of cluster main is old or fails on node beta"
-              description: "Trading continues. A switchover would fail, and after a crash the engine may wait for an operator. `understudy status` says why."
+              description: "Trading continues. A switchover would fail, and after a crash the engine may wait for an operator."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/EngineCopyBehind.md"
       - alertname: EngineCopyBehind
@@ -113,6 +113,6 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: beta, severity: warning}
             exp_annotations:
               summary: "Node beta took gateway live of cluster main over"
-              description: "The former leader was lost. beta waited until its session had ended, claimed the next epoch, logged in and compared positions before it let orders pass. The versions differ: this node has another version of your project than the former leader had."
+              description: "The former leader was lost. Orders that rested at IBKR may have filled meanwhile; `understudy positions` lists the fills. The versions differ: this node has another version of your project than the former leader had."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/TakeoverHappened.md"

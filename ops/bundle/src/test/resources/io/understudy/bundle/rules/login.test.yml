@@ -179,7 +179,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
             exp_annotations:
               summary: "A login of gateway live on node alpha of cluster main was refused"
-              description: "Usually the second factor was not confirmed in time; `understudy status` shows IBKR's message. The attempt counts against the budget, and the node tries again after a pause."
+              description: "Usually the second factor was not confirmed in time. The attempt counts against the login budget."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/SecondFactorMissed.md"
       - alertname: SecondFactorMissed
@@ -207,7 +207,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: critical}
             exp_annotations:
               summary: "Node alpha waits for an operator to decide about gateway live of cluster main"
-              description: "It leads and has shut the gate. It does nothing more by itself, because a program cannot safely fix the problem; `understudy status` says what."
+              description: "It leads and has shut the gate. It does nothing more by itself, because a program cannot safely fix the problem."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/OperatorNeeded.md"
       - alertname: OperatorNeeded

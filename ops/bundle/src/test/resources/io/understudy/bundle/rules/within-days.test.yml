@@ -119,13 +119,13 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, subject: version, severity: warning}
             exp_annotations:
               summary: "IBKR ends the version that node alpha uses for gateway live of cluster main on 1970-01-08"
-              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              description: "Orders pass until then. Afterwards IBKR refuses the login."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/IbkrDeadline.md"
           - exp_labels: {cluster: main, gateway: live, node: alpha, subject: password, severity: warning}
             exp_annotations:
               summary: "IBKR ends the password that node alpha uses for gateway live of cluster main on an unknown date"
-              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              description: "Orders pass until then. Afterwards IBKR refuses the login."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/IbkrDeadline.md"
       - alertname: IbkrDeadline
@@ -134,19 +134,19 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, subject: version, severity: warning}
             exp_annotations:
               summary: "IBKR ends the version that node alpha uses for gateway live of cluster main on 1970-01-08"
-              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              description: "Orders pass until then. Afterwards IBKR refuses the login."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/IbkrDeadline.md"
           - exp_labels: {cluster: main, gateway: live, node: alpha, subject: version, severity: critical}
             exp_annotations:
               summary: "IBKR ends the version that node alpha uses for gateway live of cluster main on 1970-01-08"
-              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              description: "Orders pass until then. Afterwards IBKR refuses the login."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/IbkrDeadline.md"
           - exp_labels: {cluster: main, gateway: live, node: alpha, subject: password, severity: warning}
             exp_annotations:
               summary: "IBKR ends the password that node alpha uses for gateway live of cluster main on an unknown date"
-              description: "Orders pass until then. Afterwards IBKR refuses the login. `understudy status` names the remedy."
+              description: "Orders pass until then. Afterwards IBKR refuses the login."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/IbkrDeadline.md"
       - alertname: IbkrDeadline
@@ -190,9 +190,50 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
-              summary: "The last drill of live of cluster main was 100d 1h 30m 0s ago"
-              description: "Practise a takeover, to know that it works."
+              summary: "Gateway live of cluster main has had no drill for 100 days"
+              description: "Practise a takeover, to know that it works. `understudy drill plan` shows what a drill would do, and changes nothing."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DrillOverdue.md"
       - alertname: DrillOverdue
         eval_time: 4h
+
+  # A logout without an end lasts for two hours. A node that is cut off never learns of the login.
+  - interval: 5m
+    input_series:
+      - {series: 'understudy_logout_without_end{cluster="main", gateway="live", node="alpha"}', values: '1x23 0x6'}
+      - {series: 'understudy_logout_without_end{cluster="main", gateway="live", node="beta"}', values: '1x30'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x30'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="beta"}', values: '0x30'}
+    alert_rule_test:
+      - alertname: StillLoggedOut
+        eval_time: 50m
+      - alertname: StillLoggedOut
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: warning}
+            exp_annotations:
+              summary: "Gateway live of cluster main has been logged out for an hour, and the logout has no end"
+              description: "No order passes until you press \"Log in\" on the status page, or run `understudy login`."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/StillLoggedOut.md"
+      - alertname: StillLoggedOut
+        eval_time: 2h10m
+
+  # The first login was almost 30 days ago. The first drill begins after three hours.
+  - interval: 10m
+    input_series:
+      - {series: 'understudy_drill_none_since_timestamp_seconds{cluster="main", gateway="live", node="alpha"}', values: '-2589000x17 stale'}
+    alert_rule_test:
+      - alertname: DrillOverdue
+        eval_time: 1h30m
+      - alertname: DrillOverdue
+        eval_time: 2h30m
+        exp_alerts:
+          - exp_labels: {cluster: main, gateway: live, severity: warning}
+            exp_annotations:
+              summary: "Gateway live of cluster main has had no drill for 30 days"
+              description: "Practise a takeover, to know that it works. `understudy drill plan` shows what a drill would do, and changes nothing."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/DrillOverdue.md"
+      - alertname: DrillOverdue
+        eval_time: 3h10m

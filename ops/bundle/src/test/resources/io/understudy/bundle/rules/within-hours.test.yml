@@ -28,7 +28,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: beta, severity: warning}
             exp_annotations:
               summary: "Node beta took gateway live of cluster main over"
-              description: "The former leader was lost. beta waited until its session had ended, claimed the next epoch, logged in and compared positions before it let orders pass."
+              description: "The former leader was lost. Orders that rested at IBKR may have filled meanwhile; `understudy positions` lists the fills."
               now: "Leading: beta (live, epoch 8). Orders pass through: beta (live)."
               runbook_url: "runbooks/alerts/TakeoverHappened.md"
       - alertname: LeadershipFlapping
@@ -244,7 +244,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
             exp_annotations:
               summary: "The settings of gateway live on node alpha of cluster main are not as declared"
-              description: "IB Gateway may refuse orders that you expect to pass, or pass orders that you expect it to refuse. `understudy status` names the setting."
+              description: "IB Gateway may refuse orders that you expect to pass, or pass orders that you expect it to refuse."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/SettingsDiffer.md"
       - alertname: SettingsDiffer

@@ -25,12 +25,15 @@ import picocli.CommandLine.Command;
 @Command(
     name = "phone",
     mixinStandardHelpOptions = true,
-    description = "A node is lost: one message reports it, and another one when it is back.")
+    description = "A lost node, its return and a push that waits are one message each.")
 public final class Phone implements Callable<Integer> {
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(90);
 
   /** The longest way from a lost node to its message, with room. */
   private static final Duration MESSAGE_LIMIT = Duration.ofMinutes(4);
+
+  /** What the manual promises from a push to its message. */
+  private static final Duration TAP_LIMIT = Duration.ofSeconds(45);
 
   /** The second Alertmanager's patience and the time that a group waits, with room. */
   private static final Duration DUPLICATE_LIMIT = Duration.ofSeconds(75);
@@ -58,7 +61,7 @@ public final class Phone implements Callable<Integer> {
             processes,
             Installation.find(),
             directory.path(),
-            LabSettings.loopback(LabSettings.SecondFactor.NONE))) {
+            LabSettings.loopback(LabSettings.SecondFactor.PUSH))) {
       cluster.differences().lines().forEach(narrator::say);
       Operator operator = new Operator(cluster.commandLine(), narrator);
       LabNode leader = logIn(cluster, operator);
@@ -68,6 +71,7 @@ public final class Phone implements Callable<Integer> {
       LabNode successor = cluster.other(leader);
       lose(narrator, telegram, leader, successor);
       bringBack(narrator, telegram, operator, leader, successor);
+      askForATap(narrator, telegram, operator, cluster, successor);
     }
   }
 
@@ -103,9 +107,8 @@ public final class Phone implements Callable<Integer> {
             MESSAGE_LIMIT,
             "CRITICAL NodeDown",
             "Node " + leader.id() + " of cluster " + LabCluster.NAME,
-            "Leading: " + successor.id() + " (" + LabCluster.GATEWAY + ", epoch 2)",
-            "Orders pass through: " + successor.id(),
-            "Runbook: runbooks/alerts/NodeDown.md");
+            "Now: " + LabCluster.GATEWAY + ": Orders pass through " + successor.id(),
+            "node " + leader.id() + ": it is down");
     Duration taken = Duration.ofNanos(System.nanoTime() - start);
     narrator.say("After " + Narrator.seconds(taken) + " the telephone shows:");
     show(narrator, message);
@@ -122,9 +125,7 @@ public final class Phone implements Callable<Integer> {
       LabNode fallen,
       LabNode leader) {
     narrator.chapter("Node " + fallen.id() + " comes back");
-    if (fallen.bury() != 0) {
-      throw new LabException("The undertaker failed" + fallen.daemon().last());
-    }
+    bury(fallen);
     fallen.restart();
     show(narrator, telegram.await(MESSAGE_LIMIT, "RESOLVED NodeDown", "Node " + fallen.id()));
     var _ =
@@ -136,6 +137,47 @@ public final class Phone implements Callable<Integer> {
       throw new LabException("There should be two messages of it: " + telegram.messages());
     }
     narrator.say("One message said so.");
+  }
+
+  private static void askForATap(
+      Narrator narrator,
+      StandInTelegram telegram,
+      Operator operator,
+      LabCluster cluster,
+      LabNode leader) {
+    narrator.chapter("Node " + leader.id() + " is lost, and the next login needs a tap");
+    LabNode successor = cluster.other(leader);
+    cluster.broker().change(LabCluster.USER, "{\"secondFactor\": {\"kind\": \"push\"}}");
+    leader.kill();
+    var _ =
+        operator.waits(
+            MESSAGE_LIMIT,
+            "A login that waits for a tap",
+            view ->
+                view.cell(successor.id()).filter(cell -> cell.why().contains("a tap")).isPresent());
+    long start = System.nanoTime();
+    String message =
+        telegram.await(
+            TAP_LIMIT, "CRITICAL LoginAwaitsTap", "confirm the login in IBKR Mobile now");
+    narrator.say(
+        "After "
+            + Narrator.seconds(Duration.ofNanos(System.nanoTime() - start))
+            + " the telephone shows:");
+    show(narrator, message);
+    cluster.broker().tap(LabCluster.USER);
+    var _ =
+        operator.waits(LOGIN_LIMIT, "Service after the tap", view -> view.serves(successor.id()));
+    show(narrator, telegram.await(MESSAGE_LIMIT, "RESOLVED LoginAwaitsTap"));
+    if (telegram.count("CRITICAL LoginAwaitsTap") != 1) {
+      throw new LabException("One push was several messages: " + telegram.messages());
+    }
+    bury(leader);
+  }
+
+  private static void bury(LabNode fallen) {
+    if (fallen.bury() != 0) {
+      throw new LabException("The undertaker failed" + fallen.daemon().last());
+    }
   }
 
   private static void show(Narrator narrator, String message) {

@@ -31,7 +31,7 @@ public record LabSecrets(
     Optional<String> secret =
         switch (secondFactor) {
           case TOTP -> Optional.of(base32(random));
-          case NONE -> Optional.empty();
+          case PUSH, NONE -> Optional.empty();
         };
     Path totpFile = directory.resolve("totp-secret");
     secret.ifPresent(text -> PrivateFiles.write(totpFile, text + "\n"));

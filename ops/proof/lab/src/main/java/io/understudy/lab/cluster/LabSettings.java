@@ -61,6 +61,8 @@ public record LabSettings(
   /** How the brokerage login is confirmed; only a one-time code waits for its time step. */
   public enum SecondFactor {
     TOTP,
+    /** The nodes expect a push. The broker sends none until a story changes its user. */
+    PUSH,
     NONE
   }
 

@@ -5,6 +5,7 @@ import io.understudy.lab.process.Pace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -47,8 +48,8 @@ record Overrides(LabSettings settings, Pace pace, boolean hasChromium) {
         gateway.set("ib-gateway.bypass-precautions", ImmutableList.of("order-precautions"));
       }
       if (gateway.get("second-factor.kind").isPresent()
-          && settings.secondFactor() == LabSettings.SecondFactor.NONE) {
-        gateway.set("second-factor.kind", "none");
+          && settings.secondFactor() != LabSettings.SecondFactor.TOTP) {
+        gateway.set("second-factor.kind", settings.secondFactor().name().toLowerCase(Locale.ROOT));
         gateway.remove("second-factor.secret-file");
       }
       if (settings.books() == LabSettings.Books.COMPARED_OFTEN) {

@@ -171,6 +171,11 @@ public final class SimulatedBroker {
     var _ = call("POST", "users/" + user, fields);
   }
 
+  /** The owner confirms the login on the phone. */
+  public void tap(String user) {
+    var _ = call("POST", "push/" + user + "/approve", "");
+  }
+
   /** Its clock is ahead of all others by that much. */
   public void shiftClock(Duration offset) {
     var _ =
