@@ -20,6 +20,7 @@ import io.understudy.node.driver.external.ExternalSettings;
 import io.understudy.node.driver.ibgateway.IbGatewayDriver;
 import io.understudy.node.driver.ibgateway.IbGatewaySettings;
 import io.understudy.node.driver.rest.IbkrLimits;
+import io.understudy.node.driver.twsapi.AdmissionWatch;
 import io.understudy.node.driver.twsapi.BacklogMemory;
 import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
@@ -63,6 +64,7 @@ final class GatewayDrivers implements AutoCloseable {
   private final Map<GatewayId, OrderWatch> orders = new HashMap<>();
   private final Map<GatewayId, OrderIdKeeper> orderIds = new HashMap<>();
   private final Map<GatewayId, RequestAllowance> allowances = new HashMap<>();
+  private final Map<GatewayId, AdmissionWatch> admissions = new HashMap<>();
   private final BacklogMemory backlogs = new BacklogMemory();
   private final Map<GatewayId, Path> unadopted = new ConcurrentHashMap<>();
 
@@ -135,7 +137,8 @@ final class GatewayDrivers implements AutoCloseable {
               () -> guard.refusesOrders(gateway.id()),
               hold,
               allowance(gateway),
-              backlogs);
+              backlogs,
+              admissions(gateway));
     };
   }
 
@@ -166,8 +169,13 @@ final class GatewayDrivers implements AutoCloseable {
         _ -> new RequestAllowance(gateway.get(GatewayKeys.RELAY_REQUESTS_PER_SECOND)));
   }
 
+  private AdmissionWatch admissions(GatewayConfig gateway) {
+    return admissions.computeIfAbsent(gateway.id(), _ -> new AdmissionWatch());
+  }
+
   private TwsGateway counted(GatewayConfig gateway, TwsGateway driver) {
     driver.countRequestsIn(allowance(gateway));
+    driver.watchAdmissionsWith(admissions(gateway));
     return driver;
   }
 

@@ -529,6 +529,9 @@ final class Wiring {
             .map(engine ->
                 new EngineDrivers(engine, Optional.ofNullable(stateOf.get(gateway.id())))),
         new CellDrivers.Standby(
-            gateway.cellSettings().warm(), () -> InputCheck.require(gateway, relay::listens)));
+            gateway.cellSettings().warm(), () -> {
+              InputCheck.require(gateway, relay::listens);
+              InputCheck.requireWritable(config.stateDirectory(), gateway.id());
+            }));
   }
 }

@@ -4,8 +4,12 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.config.GatewayConfig;
 import io.understudy.node.config.GatewayPrograms;
 import io.understudy.node.config.NodeConfig;
+import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.spi.DriverException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -14,6 +18,9 @@ import java.util.function.BooleanSupplier;
  * of positions. The rest is checked when the configuration is read.
  */
 public final class InputCheck {
+  /** A block: a smaller file may fit into its folder's entry on a full disk. */
+  private static final int TRIAL_BYTES = 4096;
+
   private InputCheck() {}
 
   /**
@@ -51,6 +58,19 @@ public final class InputCheck {
             .or(() -> RelayPorts.taken(gateway, relayListens).map(UnusableInput::sentence));
     if (problem.isPresent()) {
       throw DriverException.permanentError(problem.get());
+    }
+  }
+
+  /** For a standby's trial: a takeover writes its program's files, and a halt, to this disk. */
+  public static void requireWritable(Path stateDirectory, GatewayId gateway)
+      throws DriverException {
+    try {
+      Files.delete(Files.write(stateDirectory.resolve("trial-" + gateway), new byte[TRIAL_BYTES]));
+    } catch (IOException e) {
+      throw DriverException.transientError(
+          "no file can be written in %s (%s): make room on that disk, or repair it"
+              .formatted(stateDirectory, e.getMessage()),
+          e);
     }
   }
 }

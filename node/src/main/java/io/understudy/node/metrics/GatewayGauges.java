@@ -126,6 +126,8 @@ final class GatewayGauges {
     cell(MeterName.LAST_LOGIN_HERE, cell -> seconds(cell.access().lastLogin()));
     cell(MeterName.SETTINGS_DIFFER, cell -> number(!cell.recorded().settings().isEmpty()));
     cell(MeterName.WINDOW_OPEN, cell -> number(cell.recorded().openWindow().isPresent()));
+    cell(MeterName.NEW_CONNECTIONS_FAIL, cell -> number(cell.admitsNobody()));
+    cell(MeterName.PROGRAMS_TURNED_AWAY, cell -> number(cell.turnsProgramsAway()));
     for (String subject : new String[] {Deadline.VERSION, Deadline.PASSWORD}) {
       cell(MeterName.IBKR_DEADLINE, cell -> deadline(cell, subject), subject);
     }

@@ -129,6 +129,16 @@ public enum MeterName {
       Kind.GAUGE,
       by("gateway"),
       "1 while a window of IB Gateway may block orders"),
+  NEW_CONNECTIONS_FAIL(
+      "understudy.new.connections.fail",
+      Kind.GAUGE,
+      by("gateway"),
+      "1 while IB Gateway takes no new connection"),
+  PROGRAMS_TURNED_AWAY(
+      "understudy.programs.turned.away",
+      Kind.GAUGE,
+      by("gateway"),
+      "1 while trading programs try in vain to connect to it"),
   IBKR_DEADLINE(
       "understudy.ibkr.deadline.timestamp.seconds",
       Kind.GAUGE,

@@ -36,6 +36,7 @@ final class GatewayVerdict {
         .setLevel(level.message())
         .setSentence(
             sentence(flow, levels.size(), view)
+                + (flow.because().isEmpty() && isUnused(view) ? " (no program is connected)" : "")
                 + drill.map(each -> " (%s drill)".formatted(each.plan().kind().word())).orElse(""))
         .setDegraded(degraded(view, status))
         .addAllAdvice(
@@ -43,11 +44,19 @@ final class GatewayVerdict {
         .build();
   }
 
+  private static boolean isUnused(GatewayView view) {
+    return view.cells().values().stream()
+        .filter(OrderFlow::serves)
+        .flatMap(cell -> cell.relay().use().stream())
+        .anyMatch(use -> use.connections() == 0);
+  }
+
   /** The documented meaning of exit status 3 of {@code understudy status}; scripts rely on it. */
   private static boolean degraded(GatewayView view, NodeStatus status) {
     return !status.connected()
         || view.cells().values().stream().filter(OrderFlow::serves).count() != 1
         || view.cells().values().stream().anyMatch(CellRecord::refusesOrders)
+        || view.cells().values().stream().anyMatch(CellRecord::admitsNobody)
         || windowOpen(view)
         || view.cells().values().stream().anyMatch(GatewayAttention::doesNotStart)
         || EngineAttention.trouble(view).isPresent()

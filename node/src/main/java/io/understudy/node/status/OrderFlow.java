@@ -208,6 +208,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       Need need = Need.books(leading.node(), commands);
       return need.flow(STOPPED + ", and programs can only read");
     }
+    if (leading.cell().admitsNobody()) {
+      return noNewConnection(view, leading, commands);
+    }
     return switch (leading.cell().phase()) {
       case SERVING ->
           leading.cell().gateOpen()
@@ -232,6 +235,21 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
                   .orElse("%s logs out"));
       case SELF_FENCING -> automatic(leading, "%s stops its gateway program");
     };
+  }
+
+  private static OrderFlow noNewConnection(
+      GatewayView view, LocatedCell leading, GatewayCommands commands) {
+    boolean turnsAway = leading.cell().turnsProgramsAway();
+    String cure =
+        view.located().anyMatch(other -> other.cell().ready())
+            ? commands.command("failover")
+            : commands.command("logout") + " and then " + commands.command("login");
+    return new OrderFlow(
+        turnsAway ? Level.CRITICAL : Level.WARNING,
+        (turnsAway ? "Programs cannot connect through " : "No new program could connect through ")
+            + leading.node(),
+        leading.cell().reason().sentence(),
+        "replace the gateway with " + cure + ", which also cuts the programs that are connected");
   }
 
   /** The record of a lost host stays for the session timeout, and says that it serves. */
@@ -434,6 +452,8 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             SHUT_OUT,
             RELAY_FAILED,
             READ_ONLY_DIFFERS,
+            NO_NEW_CONNECTIONS,
+            PROGRAMS_TURNED_AWAY,
             UNUSABLE_INPUT,
             ENGINE_NOT_READY,
             OTHER ->

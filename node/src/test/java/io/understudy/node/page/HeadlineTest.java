@@ -92,6 +92,16 @@ class HeadlineTest {
   static Stream<Arguments> states() {
     return Stream.of(
         row("WELL Orders pass through a to IBKR", _ -> {}),
+        row("WELL Orders pass through a to IBKR", cluster -> cluster.programs(A, 1)),
+        row(
+            "WELL Orders pass through a to IBKR (no program is connected)",
+            cluster -> cluster.programs(A, 0)),
+        row(
+            "WARNING No new program could connect through a: no greeting",
+            cluster -> cluster.reason(A, "NoNewConnections", "no greeting")),
+        row(
+            "CRITICAL Programs cannot connect through a: no greeting",
+            cluster -> cluster.reason(A, "ProgramsTurnedAway", "no greeting")),
         row(
             "WARNING Orders pass through a to IBKR, but no other node could take over",
             cluster -> cluster.gone(B)),

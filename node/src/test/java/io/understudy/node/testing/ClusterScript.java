@@ -195,6 +195,14 @@ public final class ClusterScript {
         cellOf(node).recorded());
   }
 
+  public ClusterScript programs(NodeId node, int connected) {
+    Optional<RelayRecord.Use> use = Optional.of(new RelayRecord.Use(connected, Optional.empty()));
+    return with(
+        node,
+        new RelayRecord(Optional.empty(), true, RelayRecord.Refusals.NONE, false, false, use),
+        cellOf(node).recorded());
+  }
+
   private ClusterScript with(NodeId node, RelayRecord relay, TermResults results) {
     CellRecord c = cellOf(node);
     return cell(

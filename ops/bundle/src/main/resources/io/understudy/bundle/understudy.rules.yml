@@ -518,6 +518,30 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: *refused
+      - alert: NewConnectionsFail
+        expr: >-
+          max by (cluster, gateway, node) (understudy_new_connections_fail) == 1
+          unless on (cluster, gateway) understudy:resting
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} takes no new connection on node {{ $labels.node }}
+          description: Programs that are connected continue to trade. One that starts or reconnects could not.
+          now: *now
+          runbook_url: runbooks/alerts/NewConnectionsFail.md
+      - alert: NewConnectionsFail
+        expr: >-
+          max by (cluster, gateway, node) (understudy_programs_turned_away) == 1
+          unless on (cluster, gateway) understudy:resting
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: Trading programs cannot connect to gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} on node {{ $labels.node }}
+          description: >-
+            The leader replaces its gateway after 2 minutes, unless a connected program sends orders, the gateway may be full, or the login
+            needs a person.
+          now: *now
+          runbook_url: runbooks/alerts/NewConnectionsFail.md
       # The rules on risk are asleep where the account is not read: their metrics do not exist.
       - alert: Drawdown
         expr: max by (cluster, gateway, account) (strategy_drawdown_pct) >= 5

@@ -20,6 +20,9 @@ public interface RelayTap {
   /** A trading client was connected to the gateway. */
   Conversation begin();
 
+  /** The gateway's port took no connection for a client that began with these bytes. */
+  default void notConnected(ByteBuffer first) {}
+
   /** One connection. The buffers are valid only during the call. */
   interface Conversation {
     default Passage toGateway(ByteBuffer bytes) {

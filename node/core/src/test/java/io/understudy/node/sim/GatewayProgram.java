@@ -1,5 +1,6 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -30,6 +31,9 @@ final class GatewayProgram {
   boolean hung;
 
   Defect defect = Defect.NONE;
+
+  /** It takes no new connection, until it is ended. */
+  Optional<ConnectionTrouble> connectionTrouble = Optional.empty();
 
   /** It takes a submission and never answers it, until it is ended. */
   boolean wedged;
@@ -214,6 +218,7 @@ final class GatewayProgram {
     process = ProcessState.STOPPED;
     hung = false;
     wedged = false;
+    connectionTrouble = Optional.empty();
     if (defect == Defect.NO_LISTS_UNTIL_RESTART) {
       defect = Defect.NONE;
     }
@@ -235,6 +240,7 @@ final class GatewayProgram {
             seen, session, "simulated", Optional.of(clockOffset), machine.shutOutUntil())
         .with(wronglySet() ? new SettingsCheck("", "", "it is read-only") : SettingsCheck.AGREES)
         .withByOwner(byOwner)
+        .withConnectionTrouble(connectionTrouble.filter(_ -> session == SessionState.ESTABLISHED))
         .withObstacle(
             Optional.of(StandbyObstacle.TRIAL_FAILED.because("no browser"))
                 .filter(_ -> trialFails));

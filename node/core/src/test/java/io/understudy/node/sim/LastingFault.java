@@ -1,11 +1,14 @@
 package io.understudy.node.sim;
 
+import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.records.NodeRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -14,11 +17,13 @@ import java.util.stream.Stream;
 /**
  * At the end of a run, the leader gets a {@link Defect} that is never mended, or a person keeps the
  * session. Days pass, and each day orders must pass again in time, without an operator. In other
- * runs a defect lasts some minutes, among the other faults.
+ * runs a defect lasts some minutes, among the other faults, or the leader's gateway takes no new
+ * connection.
  */
 final class LastingFault {
   private static final double RUNS = 0.3;
   private static final double BRIEF_RUNS = 0.15;
+  private static final double CONNECTION_RUNS = 0.1;
   private static final int DAYS = 2;
   private static final int CUT_OFF_SECONDS_MAX = 60;
   private static final int LOGIN_SECONDS_MAX = 75;
@@ -27,7 +32,7 @@ final class LastingFault {
   private static final int MAKING_WAY_SECONDS_MAX = 120 + LOGIN_SECONDS_MAX + 60;
 
   /** Longer than a leader's patience. */
-  private static final int PERSON_STAYS_SECONDS = 200;
+  private static final int STAYS_SECONDS = 200;
 
   private final World world;
   private final Cluster cluster;
@@ -37,6 +42,7 @@ final class LastingFault {
   private final Username username;
   private final GatewayId gateway;
   private Optional<Defect> always = Optional.empty();
+  private boolean alwaysConnections;
 
   LastingFault(World world, Cluster cluster, Nemesis nemesis, LongConsumer runFor) {
     this.world = world;
@@ -51,6 +57,10 @@ final class LastingFault {
   /** Plays that one wherever the cluster allows it; {@link Defect#NONE} stands for the person. */
   void always(Defect defect) {
     always = Optional.of(defect);
+  }
+
+  void alwaysNoNewConnections() {
+    alwaysConnections = true;
   }
 
   /** The brief one, which is over before the faults end. */
@@ -89,12 +99,17 @@ final class LastingFault {
         username.secondFactor == SecondFactorKind.TOTP
             || username.secondFactor == SecondFactorKind.NONE;
     boolean isWell = trading().isPresent() && !cluster.passwords().mayChange();
-    if ((always.isEmpty() && !chance.of(RUNS)) || !unattended || !isWell) {
+    boolean lasts = !alwaysConnections && (always.isPresent() || chance.of(RUNS));
+    if (!(lasts || alwaysConnections || chance.of(CONNECTION_RUNS)) || !unattended || !isWell) {
       return;
     }
     for (Machine machine : cluster.machines()) {
       machine.beSteady();
       machine.program(gateway).wedged = false;
+    }
+    if (!lasts) {
+      takesNoNewConnection(trading().orElseThrow());
+      return;
     }
     Defect defect = always.orElseGet(this::anyDefect);
     Machine leader = trading().orElseThrow();
@@ -123,6 +138,32 @@ final class LastingFault {
     }
   }
 
+  /** Three cases in which the leader must stay, and then one in which it must make way. */
+  private void takesNoNewConnection(Machine sick) {
+    GatewayProgram program = sick.program(gateway);
+    Daemon leader = sick.daemon().orElseThrow();
+    int life = program.life();
+    Optional<Instant> admitted = Optional.of(Instant.MAX);
+    for (ConnectionTrouble harmless :
+        List.of(
+            new ConnectionTrouble("no program tries", false, false, false, admitted),
+            new ConnectionTrouble("a connected program trades", false, true, true, admitted),
+            new ConnectionTrouble("the gateway is full", true, true, false, admitted))) {
+      if (program.life() != life || !leader.alive()) {
+        // An earlier fault has struck late.
+        return;
+      }
+      world.note(() -> gateway + " takes no new connection, and " + harmless.sentence());
+      program.connectionTrouble = Optional.of(harmless);
+      if (runUntil(STAYS_SECONDS, () -> madeWay(leader))) {
+        throw broken("the leader has made way although " + harmless.sentence());
+      }
+    }
+    program.connectionTrouble =
+        Optional.of(new ConnectionTrouble("no greeting", false, true, false, admitted));
+    var _ = tradesWithin(MAKING_WAY_SECONDS_MAX, "programs were turned away");
+  }
+
   private void personStays() {
     for (int tries = 0; tries < 3 && !yields(); tries++) {
       username.takenByHuman();
@@ -138,7 +179,7 @@ final class LastingFault {
     Daemon leader = yielding().orElseThrow();
     for (int day = 0; day < DAYS; day++) {
       if (runUntil(
-          PERSON_STAYS_SECONDS / (day + 1), () -> !username.heldByHuman() || madeWay(leader))) {
+          STAYS_SECONDS / (day + 1), () -> !username.heldByHuman() || madeWay(leader))) {
         if (!leader.alive()) {
           // An earlier fault has struck late. A takeover is no retry.
           return;
@@ -220,6 +261,7 @@ final class LastingFault {
     return cluster.machines().stream()
         .filter(machine -> machine.daemon().filter(it -> it.edges().forwards(gateway)).isPresent())
         .filter(machine -> machine.program(gateway).lists())
+        .filter(machine -> machine.program(gateway).connectionTrouble.isEmpty())
         .findFirst();
   }
 

@@ -10,9 +10,18 @@ final class LivenessHunt {
   private LivenessHunt() {}
 
   static void play(long seed) {
-    Plan plan = Plan.of(seed).withNodes(2).withTroubled(TROUBLED);
-    Simulation simulation = new Simulation(plan, new Coverage());
+    Simulation simulation = simulation(seed);
     simulation.endsWith(Defect.ALL.get(Math.floorMod(seed, Defect.ALL.size())));
     var _ = simulation.run();
+  }
+
+  static void playWithoutNewConnections(long seed) {
+    Simulation simulation = simulation(seed);
+    simulation.endsWithoutNewConnections();
+    var _ = simulation.run();
+  }
+
+  private static Simulation simulation(long seed) {
+    return new Simulation(Plan.of(seed).withNodes(2).withTroubled(TROUBLED), new Coverage());
   }
 }

@@ -17,6 +17,7 @@ public enum Search {
   CROWD(3),
   COMPOSE(100),
   LIVENESS(60),
+  CONNECTIONS(20),
   LOGIN(90),
   LOST_WRITES(60),
   ORDER_IDS(300),
@@ -73,6 +74,7 @@ public enum Search {
       case CROWD -> CrowdHunt.play(seed);
       case COMPOSE -> ComposeHunt.play(seed);
       case LIVENESS -> LivenessHunt.play(seed);
+      case CONNECTIONS -> LivenessHunt.playWithoutNewConnections(seed);
       case LOGIN -> LoginHunt.play(seed);
       case LOST_WRITES -> LostWriteHunt.play(seed);
       case ORDER_IDS -> OrderIdHunt.play(seed);

@@ -118,6 +118,10 @@ final class Simulation {
     lasting.always(defect);
   }
 
+  void endsWithoutNewConnections() {
+    lasting.alwaysNoNewConnections();
+  }
+
   /** Runs to the end, or fails with a {@link Failure}. */
   Run run() {
     try {

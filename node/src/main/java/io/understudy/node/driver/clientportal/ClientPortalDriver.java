@@ -15,11 +15,13 @@ import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.holdings.WorkingOrder;
 import io.understudy.node.core.login.LoginPermit;
+import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.driver.clientportal.ClientPortalHost.Running;
 import io.understudy.node.driver.clientportal.ClientPortalSettings.Timings;
 import io.understudy.node.driver.endpoint.Endpoint;
 import io.understudy.node.driver.endpoint.Upstream;
 import io.understudy.node.driver.rest.Accounts;
+import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.Pace;
 import io.understudy.node.driver.rest.Reply;
@@ -225,6 +227,9 @@ public final class ClientPortalDriver implements GatewayDriver {
 
   @Override
   public void trial() throws DriverException {
+    if (settings.secondFactor() == SecondFactorKind.TOTP) {
+      BrokerClock.requireNone(session.brokerClock().objection(ibkr(), settings.clockSkewMax()));
+    }
     if (logins.needsTrial()) {
       AbortSignal.Work work = aborts.begin();
       logins.tryBrowser(host.certificate(work), work);
@@ -295,9 +300,12 @@ public final class ClientPortalDriver implements GatewayDriver {
     boolean pageFails =
         api == Reach.THERE
             && calls.awaitTurn(LoginPageLoader.PATH, () -> ending).isEmpty()
-            && new WebServer(settings.gateway(), URI.create(settings.upstream().host()), limits)
-                .fails(LoginPageLoader.PATH);
+            && ibkr().fails(LoginPageLoader.PATH);
     return pageFails ? Reach.AWAY : api;
+  }
+
+  private WebServer ibkr() {
+    return new WebServer(settings.gateway(), URI.create(settings.upstream().host()), limits);
   }
 
   @Override

@@ -218,7 +218,7 @@ public final class ExternalDriver extends TwsGateway {
       return loggingIn();
     }
     if (before == Run.LOGGED_IN) {
-      return session();
+      return withConnectionTrouble(session());
     }
     Seen seen = agent.look();
     if (run.get() == Run.LOGGING_IN || run.get() == Run.LOGGED_IN) {
@@ -383,6 +383,7 @@ public final class ExternalDriver extends TwsGateway {
         }
         silence = null;
         readOnlyAgrees = false;
+        api.forgetNotice();
         run.set(Run.LOGGING_IN);
         agent.start(permit.epoch());
       }
@@ -499,7 +500,7 @@ public final class ExternalDriver extends TwsGateway {
         failure.kind() == Kind.SECOND_FACTOR_MISSED
             ? ". Probably nobody confirmed the second factor"
             : "";
-    return LoginResult.of(failure.kind(), failure.detail() + cause + ": see " + agent.log());
+    return LoginResult.of(failure.kind(), failure.detail() + api.lastNotice().orElse(cause) + ": see " + agent.log());
   }
 
   private Optional<LoginResult> askForAccounts() {

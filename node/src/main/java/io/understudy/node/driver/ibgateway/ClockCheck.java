@@ -6,7 +6,6 @@ import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.WebServer;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -16,10 +15,7 @@ import java.util.Optional;
  * IBKR is asked. A login does not wait for a server that does not answer.
  */
 final class ClockCheck {
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
-
   private final IbGatewaySettings settings;
-  private final InstantSource clock;
   private final IbkrLimits limits;
   private final BrokerClock brokerClock;
 
@@ -28,7 +24,6 @@ final class ClockCheck {
    */
   ClockCheck(IbGatewaySettings settings, InstantSource clock, IbkrLimits limits) {
     this.settings = settings;
-    this.clock = clock;
     this.limits = limits;
     this.brokerClock = new BrokerClock(clock);
   }
@@ -39,17 +34,11 @@ final class ClockCheck {
         .clock()
         .filter(_ -> settings.secondFactor() == SecondFactorKind.TOTP)
         .flatMap(compared ->
-            ask(compared).flatMap(offset -> BrokerClock.objection(offset, compared.skewMax())));
+            brokerClock.objection(new WebServer(settings.gateway(), compared.source(), limits), compared.skewMax()));
   }
 
   /** IBKR's clock minus ours, if it was measured recently. */
   Optional<Duration> offset() {
     return brokerClock.offset();
-  }
-
-  private Optional<Duration> ask(IbGatewaySettings.Clock compared) {
-    WebServer server = new WebServer(settings.gateway(), compared.source(), limits);
-    Instant before = clock.instant();
-    return brokerClock.note(server.ask("HEAD", "", ANSWER_MAX), before);
   }
 }

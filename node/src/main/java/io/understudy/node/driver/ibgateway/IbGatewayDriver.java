@@ -13,6 +13,7 @@ import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.driver.ibgateway.IbGatewayHost.Running;
+import io.understudy.node.driver.rest.BrokerClock;
 import io.understudy.node.driver.rest.IbkrLimits;
 import io.understudy.node.driver.rest.WebServer;
 import io.understudy.node.driver.twsapi.ApiSession;
@@ -308,14 +309,19 @@ public final class IbGatewayDriver extends TwsGateway {
                 settings.program().display()));
   }
 
+  @Override
+  public void trial() throws DriverException {
+    BrokerClock.requireNone(clockCheck.objection());
+  }
+
   // ---- probing
 
   @Override
   public GatewayStatus probe() {
     GatewayStatus seen = probeProgram();
     api.versionWarning().ifPresent(words -> announcements.warn(Deadline.VERSION, words));
-    return new GatewayStatus(
-            seen.process(), seen.session(), seen.detail(), clockCheck.offset(), seen.shutOutUntil())
+    return withConnectionTrouble(seen)
+        .withBrokerClockOffset(clockCheck.offset())
         .with(checkSettings(seen))
         .with(announcements.report())
         .withOpenWindow(windows.holdingOrders());
@@ -514,6 +520,7 @@ public final class IbGatewayDriver extends TwsGateway {
         permit.attemptId(),
         permit.epoch());
     api.close();
+    api.forgetNotice();
     competitors.loggingIn(permit.epoch(), permit.yields());
     LoginResult result =
         new GatewayLogin(
@@ -561,6 +568,7 @@ public final class IbGatewayDriver extends TwsGateway {
           LoginResult.of(
               result.kind(),
               result.detail()
+                  + api.lastNotice().orElse("")
                   + diagnosis
                       .keep(program.agent(), result.detail(), clock.instant())
                       .map(kept -> "; diagnostics saved to " + kept)

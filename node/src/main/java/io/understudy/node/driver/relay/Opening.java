@@ -190,6 +190,7 @@ final class Opening {
     connect(
         client,
         connection,
+        () -> tap.notConnected(first.nioBuffer()),
         upstream -> {
           resetWhenLost(client, connection);
           resetWhenLost(upstream, connection);
@@ -232,7 +233,8 @@ final class Opening {
         });
   }
 
-  private void connect(Channel client, Connection connection, Consumer<Channel> onConnected) {
+  private void connect(
+      Channel client, Connection connection, Runnable onFailure, Consumer<Channel> onConnected) {
     ChannelFuture connecting =
         new Bootstrap()
             .group(client.eventLoop())
@@ -243,6 +245,9 @@ final class Opening {
     Channel upstream = connecting.channel();
     connection.leadsTo(upstream);
     connecting.addListener((ChannelFuture connected) -> {
+      if (!connected.isSuccess() && gate.permits()) {
+        onFailure.run();
+      }
       if (!connected.isSuccess() || !gate.permits()) {
         connection.reset();
         return;

@@ -2,6 +2,7 @@ package io.understudy.node.driver.rest;
 
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.program.Countdown;
+import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,6 +20,8 @@ public final class BrokerClock {
 
   /** The header has whole seconds: half a second is added on average. */
   private static final Duration HALF_SECOND = Duration.ofMillis(500);
+
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
 
   private record Reading(Duration offset, Countdown kept) {}
 
@@ -59,6 +62,20 @@ public final class BrokerClock {
                 "The clock of this machine is %d s %s IBKR's, so one-time codes would be refused: set the clock"
                     .formatted(
                         offset.abs().toSeconds(), offset.isNegative() ? "ahead of" : "behind")));
+  }
+
+  /** Asks that server for IBKR's clock. One that does not answer soon is no objection. */
+  public Optional<LoginResult> objection(WebServer server, Duration skewMax) {
+    Instant before = clock.instant();
+    return note(server.ask("HEAD", "", ANSWER_MAX), before)
+        .flatMap(offset -> objection(offset, skewMax));
+  }
+
+  /** A standby's trial fails for what would stop its login. */
+  public static void requireNone(Optional<LoginResult> objection) throws DriverException {
+    if (objection.isPresent()) {
+      throw DriverException.transientError(objection.get().detail());
+    }
   }
 
   /** IBKR's clock minus ours, where seen lately. */

@@ -1,7 +1,9 @@
 package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.holdings.Executions;
+import io.understudy.node.driver.twsapi.AdmissionWatch.Refusal;
 import io.understudy.node.program.Countdown;
 import io.understudy.node.spi.DriverException;
 import io.understudy.settings.gateway.Mode;
@@ -45,6 +47,11 @@ public final class ApiSession {
   private @Nullable TwsClient client;
   private volatile Runnable onRequest = () -> {};
   private volatile Runnable onLoss = () -> {};
+  private volatile AdmissionWatch admissions = new AdmissionWatch();
+  private volatile int checkId = newClientId();
+
+  /** What the gateway said to the last connection that it did not admit. */
+  private volatile Optional<Notice> lastNotice = Optional.empty();
 
   /**
    * @param call the wait for an answer
@@ -62,6 +69,10 @@ public final class ApiSession {
   /** For the connections that begin from now on, when the program ends one that has worked. */
   public void onLoss(Runnable listener) {
     onLoss = listener;
+  }
+
+  void watchedBy(AdmissionWatch watch) {
+    admissions = watch;
   }
 
   /**
@@ -114,12 +125,12 @@ public final class ApiSession {
   /** The program may not have noticed yet that the previous master client has disconnected. */
   private TwsClient masterClient(Duration limit) throws DriverException {
     try {
-      return TextClient.connect(address, MASTER_CLIENT_ID, limit, onRequest);
+      return connect(MASTER_CLIENT_ID, limit);
     } catch (DriverException e) {
       if (!Countdown.of(MASTER_PAUSE).pause(MASTER_PAUSE)) {
         throw e;
       }
-      return TextClient.connect(address, MASTER_CLIENT_ID, limit, onRequest);
+      return connect(MASTER_CLIENT_ID, limit);
     }
   }
 
@@ -133,8 +144,29 @@ public final class ApiSession {
               ? "IB Gateway is logged in and its API answers"
               : "IB Gateway has lost its connection to IBKR, and is reconnecting");
     } catch (DriverException e) {
+      admissions.reset();
       return new Health(false, false, e.getMessage());
     }
+  }
+
+  /** After a probe that found the gateway connected to IBKR. Does not wait. */
+  Optional<ConnectionTrouble> connectionTrouble(boolean withOrderId) {
+    return admissions.poll(() -> {
+      Optional<Refusal> refusal =
+          TextClient.checkAdmission(address, checkId, call, onRequest, withOrderId);
+      refusal.ifPresent(_ -> checkId = newClientId());
+      return refusal;
+    });
+  }
+
+  /** Ends the sentence of a failed login; empty if the gateway has refused no client in words. */
+  public Optional<String> lastNotice() {
+    return lastNotice.map(notice -> ". IB Gateway's last notice was " + notice.quoted());
+  }
+
+  /** A login begins. */
+  public void forgetNotice() {
+    lastNotice = Optional.empty();
   }
 
   /** Asks nothing: the program warns each new connection by itself. */
@@ -181,6 +213,7 @@ public final class ApiSession {
 
   /** Ends the connection and whatever waits for it. */
   public synchronized void close() {
+    admissions.reset();
     if (client != null) {
       client.close();
       client = null;
@@ -193,9 +226,9 @@ public final class ApiSession {
         return client;
       }
     }
-    int id = ThreadLocalRandom.current().nextInt(CLIENT_ID_MIN, CLIENT_ID_MAX);
-    TextClient fresh = TextClient.connect(address, id, limit, onRequest);
+    TextClient fresh = connect(newClientId(), limit);
     fresh.onLoss(onLoss);
+    forgetNotice();
     synchronized (this) {
       if (client == null) {
         client = fresh;
@@ -204,6 +237,15 @@ public final class ApiSession {
       fresh.close();
       return client;
     }
+  }
+
+  private TextClient connect(int id, Duration limit) throws DriverException {
+    return TextClient.connect(
+        address, id, limit, onRequest, notice -> lastNotice = Optional.of(notice));
+  }
+
+  private static int newClientId() {
+    return ThreadLocalRandom.current().nextInt(CLIENT_ID_MIN, CLIENT_ID_MAX);
   }
 
   private synchronized void drop(TwsClient failed) {

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import io.understudy.node.core.model.Sentence;
 import java.util.Locale;
 
 /**
@@ -14,6 +15,7 @@ public record Notice(long request, int code, String text) {
   static final int ORDER_REJECTED = 201;
   static final int REQUEST_REFUSED = 321;
   static final int ORDER_WARNING = 2109;
+  private static final int QUOTED_MAX = 160;
 
   /** What a code means for a driver. */
   public enum Kind {
@@ -44,6 +46,11 @@ public record Notice(long request, int code, String text) {
       case 2172 -> Kind.VERSION_WARNING;
       default -> code >= 2100 && code < 2200 ? Kind.INFORMATIONAL : Kind.ERROR;
     };
+  }
+
+  /** For a message to an operator. */
+  String quoted() {
+    return "%d \"%s\"".formatted(code, Sentence.cut(text, QUOTED_MAX));
   }
 
   /** Whether that request will get no answer. A refusal may come without the request's number. */

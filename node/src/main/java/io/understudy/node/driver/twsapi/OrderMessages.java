@@ -29,6 +29,7 @@ final class OrderMessages {
   static final int ORDER_STATUS = 3;
   static final int NOTICE = 4;
   static final int NEXT_ORDER_ID = 9;
+  static final int ACCOUNTS = 15;
 
   // Fields in protobuf. Each of these messages has its id in the first.
   private static final int ID = 1;

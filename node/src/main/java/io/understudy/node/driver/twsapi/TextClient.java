@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Bytes;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Position;
+import io.understudy.node.driver.twsapi.AdmissionWatch.Refusal;
 import io.understudy.node.spi.DriverException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** The client for the text form of the protocol, server versions 100 to 187. */
 public final class TextClient implements TwsClient {
@@ -37,6 +39,7 @@ public final class TextClient implements TwsClient {
   private final Semaphore turn = new Semaphore(1, true);
 
   private volatile Optional<String> versionWarning = Optional.empty();
+  private volatile Optional<Notice> lastError = Optional.empty();
   private volatile ImmutableSet<String> accounts = ImmutableSet.of();
   private volatile OptionalLong nextOrderId = OptionalLong.empty();
   private volatile boolean brokerConnected = true;
@@ -54,7 +57,7 @@ public final class TextClient implements TwsClient {
   /** The same on loopback. */
   public static TwsClient connect(int port, int clientId, Duration limit) throws DriverException {
     return connect(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), clientId, limit, () -> {});
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), clientId, limit, () -> {}, _ -> {});
   }
 
   /**
@@ -63,17 +66,19 @@ public final class TextClient implements TwsClient {
    *
    * @param address on this host: the API has no encryption and no password
    * @param clientId from 0; of no other client of that gateway, nor of one that has just ended
+   * @param onRefusal gets the gateway's last error, if it sent one and the start failed
    * @throws DriverException (permanent) if the gateway has a version that cannot be read
    */
   static TextClient connect(
-      InetSocketAddress address, int clientId, Duration limit, Runnable onRequest)
+      InetSocketAddress address, int clientId, Duration limit, Runnable onRequest, Consumer<Notice> onRefusal)
       throws DriverException {
     TextClient client = new TextClient(address, limit, onRequest);
     try {
-      client.start(clientId);
+      client.start(clientId, /* withOrderId= */ false);
       return client;
     } catch (DriverException | RuntimeException e) {
       client.close();
+      client.lastError.ifPresent(onRefusal);
       throw e;
     }
   }
@@ -82,13 +87,45 @@ public final class TextClient implements TwsClient {
     connection.onLoss(listener);
   }
 
-  private void start(int clientId) throws DriverException {
+  /** Begins as a trading program would, and leaves. Empty if the gateway has admitted it. */
+  static Optional<Refusal> checkAdmission(
+      InetSocketAddress address,
+      int clientId,
+      Duration limit,
+      Runnable onRequest,
+      boolean withOrderId) {
+    TextClient client;
+    try {
+      client = new TextClient(address, limit, onRequest);
+    } catch (DriverException _) {
+      return Optional.of(new Refusal("the gateway's port takes no new connection", false));
+    }
+    try (client) {
+      client.start(clientId, withOrderId);
+      return Optional.empty();
+    } catch (DriverException e) {
+      return Optional.of(client.refusal(e));
+    }
+  }
+
+  private Refusal refusal(DriverException failure) {
+    if (serverVersion == 0 && failure.kind() != DriverException.Kind.UNANSWERED) {
+      return new Refusal("the gateway closes a new connection at once, and may be full", true);
+    }
+    String lacking = serverVersion == 0 ? "greeting" : accounts.isEmpty() ? "accounts" : "order id";
+    return new Refusal(
+        "the gateway gives a new connection no "
+            + lacking
+            + lastError.map(notice -> ", and says " + notice.quoted()).orElse(""),
+        false);
+  }
+
+  private void start(int clientId, boolean withOrderId) throws DriverException {
     var _ =
         connection.ask(
             "its version",
             TwsRequest.hello(),
             answer -> Optional.of(answer).filter(TwsResponse.Greeting.class::isInstance));
-    // Whether a read-only gateway sends the next order id was not verified: it is not waited for.
     var _ =
         connection.ask(
             "the accounts",
@@ -101,7 +138,11 @@ public final class TextClient implements TwsClient {
                         + clientId
                         + ": connect with another one");
               }
-              return Optional.of(answer).filter(TwsResponse.Accounts.class::isInstance);
+              boolean begun =
+                  withOrderId
+                      ? !accounts.isEmpty() && nextOrderId.isPresent()
+                      : answer instanceof TwsResponse.Accounts;
+              return Optional.of(answer).filter(_ -> begun);
             });
   }
 
@@ -339,7 +380,8 @@ public final class TextClient implements TwsClient {
       case CONNECTION_LOST -> brokerConnected = false;
       case CONNECTION_RESTORED -> brokerConnected = true;
       case VERSION_WARNING -> versionWarning = Optional.of(notice.text());
-      case READ_ONLY, DUPLICATE_CLIENT_ID, INFORMATIONAL, ERROR -> {}
+      case ERROR -> lastError = Optional.of(notice);
+      case READ_ONLY, DUPLICATE_CLIENT_ID, INFORMATIONAL -> {}
     }
   }
 

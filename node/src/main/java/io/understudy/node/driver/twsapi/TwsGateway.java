@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.account.AccountFigures;
 import io.understudy.node.core.account.AccountReading;
+import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.holdings.Executions;
 import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
@@ -44,6 +45,18 @@ public abstract class TwsGateway implements GatewayDriver {
   /** Before the first call. The driver shares IBKR's limit with the relay's clients. */
   public final void countRequestsIn(RequestAllowance allowance) {
     api.onRequest(allowance::countOwn);
+  }
+
+  /** Before the first call. The relay shows that watch how trading programs fare. */
+  public final void watchAdmissionsWith(AdmissionWatch watch) {
+    api.watchedBy(watch);
+  }
+
+  /** Whether a read-only gateway gives a new client an order id was not verified. */
+  protected final GatewayStatus withConnectionTrouble(GatewayStatus status) {
+    return status.usable()
+        ? status.withConnectionTrouble(api.connectionTrouble(/* withOrderId= */ !readOnly))
+        : status;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import static io.understudy.node.driver.twsapi.OrderMessages.ACCOUNTS;
 import static io.understudy.node.driver.twsapi.OrderMessages.NEXT_ORDER_ID;
 import static io.understudy.node.driver.twsapi.OrderMessages.NOTICE;
 import static io.understudy.node.driver.twsapi.OrderMessages.ORDER_STATUS;
@@ -32,7 +33,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Follows the connections of trading clients: shows their orders to the {@link OrderWatch}, and
+ * Follows the connections of trading clients: shows their beginning to the {@link AdmissionWatch}
+ * and their orders to the {@link OrderWatch}, and
  * lets the {@link OrderIdKeeper} decide about order ids. The only message that it changes is the
  * gateway's next order id. What it cannot read passes unchanged.
  *
@@ -56,6 +58,7 @@ public final class TwsTap implements RelayTap {
   private static final Duration REJECTION_DELAY = Duration.ofMillis(100);
 
   private final OrderWatch orders;
+  private final AdmissionWatch admissions;
   private final OrderIdKeeper ids;
   private final BooleanSupplier refusesOrders;
   private final OrderHold hold;
@@ -69,7 +72,9 @@ public final class TwsTap implements RelayTap {
       BooleanSupplier refusesOrders,
       OrderHold hold,
       RequestAllowance allowance,
-      BacklogMemory memory) {
+      BacklogMemory memory,
+      AdmissionWatch admissions) {
+    this.admissions = admissions;
     this.allowance = allowance;
     this.memory = memory;
     this.hold = hold;
@@ -89,6 +94,14 @@ public final class TwsTap implements RelayTap {
     return new Talk();
   }
 
+  @Override
+  public void notConnected(ByteBuffer first) {
+    int length = Math.min(first.remaining(), PREAMBLE.length);
+    if (first.slice(first.position(), length).equals(ByteBuffer.wrap(PREAMBLE, 0, length))) {
+      admissions.begin().ended();
+    }
+  }
+
   private Optional<Undelivered> refusal() {
     return intake.readsOnly()
         ? Optional.of(Undelivered.HALT)
@@ -101,9 +114,12 @@ public final class TwsTap implements RelayTap {
             PREAMBLE.length, memory.share(), hold, intake, TwsTap.this::refusal, this::name);
     private final Frames requests = new Frames(PREAMBLE.length, new Requests());
     private final Frames answers = new Frames(0, new Answers());
+    private final AdmissionWatch.Program program = admissions.begin();
     private int preambleSeen;
     private boolean otherProtocol;
     private boolean greeted;
+    private boolean hasAccounts;
+    private boolean hasOrderId;
     private Optional<Dialect> dialect = Optional.empty();
     private OptionalInt client = OptionalInt.empty();
     private boolean orderWaits;
@@ -126,6 +142,7 @@ public final class TwsTap implements RelayTap {
       for (int at = bytes.position(); preambleSeen < PREAMBLE.length && at < bytes.limit(); at++) {
         if (bytes.get(at) != PREAMBLE[preambleSeen++]) {
           otherProtocol = true;
+          program.waits(false);
           orders.missed(this);
         }
       }
@@ -169,6 +186,7 @@ public final class TwsTap implements RelayTap {
 
     @Override
     public void end() {
+      program.ended();
       orders.ended(this);
       backlog.end();
     }
@@ -199,6 +217,7 @@ public final class TwsTap implements RelayTap {
         long id = OrderMessages.id(request);
         if (client.isEmpty() && id == (int) id) {
           client = OptionalInt.of((int) id);
+          program.waits(true);
         }
         return new Pass(request);
       }
@@ -255,6 +274,7 @@ public final class TwsTap implements RelayTap {
     private Verdict answer(Message answer) throws DriverException {
       if (!greeted) {
         greeted = true;
+        program.waits(client.isPresent());
         dialect = Dialect.spoken(answer.bytes());
         return dialect.isPresent() ? new Pass(answer) : unread(answer);
       }
@@ -262,10 +282,23 @@ public final class TwsTap implements RelayTap {
         return new Pass(answer);
       }
       int own = client.getAsInt();
+      hasAccounts |= answer.kind() == ACCOUNTS;
+      hasOrderId |= answer.kind() == NEXT_ORDER_ID;
+      if (hasAccounts && hasOrderId) {
+        program.admitted();
+      }
+      if (answer.kind() == ACCOUNTS) {
+        return new Pass(answer);
+      }
       if (answer.kind() == NEXT_ORDER_ID) {
         return nextOrderId(own, answer);
       }
-      orders.told(own, OrderMessages.answer(answer, dialect.get()));
+      TwsResponse told = OrderMessages.answer(answer, dialect.get());
+      if (told instanceof TwsResponse.Notified(Notice notice)
+          && notice.kind() == Notice.Kind.DUPLICATE_CLIENT_ID) {
+        program.waits(false);
+      }
+      orders.told(own, told);
       if (answer.kind() == ORDER_STATUS) {
         // The order may be older than the record, or have passed a node of an older version.
         long order = OrderMessages.ownOrder(answer, dialect.get(), own);
@@ -341,6 +374,9 @@ public final class TwsTap implements RelayTap {
         if (!mayTrade(message)) {
           return skip(message) instanceof Pause pause ? pause : request(message);
         }
+        if (OrderMessages.orders(message)) {
+          program.ordered();
+        }
         RequestBacklog.Entry entry = backlog.next();
         Optional<Undelivered> refused = entry.refusal().or(TwsTap.this::refusal);
         // Without a dialect there can be no answer, and the relay resets the connection.
@@ -379,7 +415,7 @@ public final class TwsTap implements RelayTap {
       @Override
       public boolean wants(Message start) {
         int kind = start.kind();
-        return !greeted || kind == NEXT_ORDER_ID || kind == ORDER_STATUS || kind == NOTICE;
+        return !greeted || kind == ACCOUNTS || kind == NEXT_ORDER_ID || kind == ORDER_STATUS || kind == NOTICE;
       }
 
       @Override

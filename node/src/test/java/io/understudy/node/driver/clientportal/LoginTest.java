@@ -2,6 +2,7 @@ package io.understudy.node.driver.clientportal;
 
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -99,7 +100,10 @@ final class LoginTest {
         ClientPortalDriver driver =
             ibkr.driver(change -> change.clockSkewMax(Duration.ofSeconds(10)))) {
       var _ = driver.start();
+      ibkr.control("POST", "clock", "{\"offset\": \"0s\"}");
+      driver.trial();
       ibkr.control("POST", "clock", "{\"offset\": \"90s\"}");
+      assertThatThrownBy(driver::trial).hasMessageEndingWith("set the clock");
 
       LoginResult result = driver.login(PERMIT, new PlayedConversation());
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -177,6 +178,20 @@ final class ExternalDriverTest implements LoginConversation {
   }
 
   @Test
+  void aFailedLoginKeepsTheGatewaysLastNotice() throws Exception {
+    ExternalDriver driver = driver(Duration.ofSeconds(1));
+    String words = "Paper trading disclaimer must first be accepted for API connection.";
+    try (ServerSocket port = new ServerSocket(api, 1, InetAddress.getLoopbackAddress())) {
+      var _ = Thread.ofVirtual().start(() -> answer(port, "4|2|-1|10141|" + words + "||"));
+
+      assertThat(driver.login(new LoginPermit("attempt", new Epoch(7), false), this).detail())
+          .contains("last notice was 10141 \"" + words);
+    }
+    assertThat(driver.login(new LoginPermit("next", new Epoch(7), false), this).detail())
+        .doesNotContain("notice");
+  }
+
+  @Test
   void aLoginThatWaitedForAPersonIsAMissedPush() throws Exception {
     tool = Tool.OTHER;
     unattended = false;
@@ -244,13 +259,16 @@ final class ExternalDriverTest implements LoginConversation {
 
   /** As much of the API as a login needs. */
   private static void nameAccounts(ServerSocket port) {
+    answer(port, "15|1|U1234567|;9|1|1|", "49|1|1798761600|");
+  }
+
+  private static void answer(ServerSocket port, String... afterGreeting) {
     while (!port.isClosed()) {
       try (Socket client = port.accept()) {
         DataInputStream in = new DataInputStream(client.getInputStream());
         DataOutputStream out = new DataOutputStream(client.getOutputStream());
         in.skipNBytes(4);
-        for (String answer :
-            List.of("187|20270101 00:00:00|", "15|1|U1234567|;9|1|1|", "49|1|1798761600|")) {
+        for (String answer : Lists.asList("187|20270101 00:00:00|", afterGreeting)) {
           in.skipNBytes(in.readInt());
           for (String message : Splitter.on(';').split(answer)) {
             out.writeInt(message.length());

@@ -242,6 +242,7 @@ class IbGatewayDriverTest {
     ibkr().comparesClocks(Duration.ofSeconds(10));
     IbGatewayDriver driver = start();
     ibkr().passes(Duration.ofSeconds(45));
+    assertThatThrownBy(driver::trial).hasMessageEndingWith("set the clock");
 
     LoginResult result = driver.login(PERMIT, new Codes(0));
     assertThat(result.kind()).as(result.detail()).isEqualTo(LoginResult.Kind.ABANDONED);
@@ -251,6 +252,7 @@ class IbGatewayDriverTest {
     assertThat(ibkr().report().path("logins").path("total").asInt()).isZero();
 
     ibkr().passes(Duration.ofSeconds(-45));
+    driver.trial();
     assertThat(driver.login(PERMIT, new Codes(0)).kind()).isEqualTo(LoginResult.Kind.SUBMITTED);
   }
 

@@ -562,10 +562,24 @@ final class NettyRelayTest {
     try (Socket holder = new Socket()) {
       holder.bind(new InetSocketAddress(target.getHost(), 0));
       target = HostAndPort.fromParts(target.getHost(), holder.getLocalPort());
+      AtomicLong notConnected = new AtomicLong();
+      tap =
+          new RelayTap() {
+            @Override
+            public Conversation begin() {
+              return RelayTap.NONE.begin();
+            }
+
+            @Override
+            public void notConnected(ByteBuffer first) {
+              notConnected.incrementAndGet();
+            }
+          };
       relay = relay(CHECK_SOON);
       relay.open(SEVEN);
 
       assertConnectionReset();
+      SOON.until(() -> notConnected.get() == 1);
       SOON.until(() -> relay.traffic().openConnections() == 0);
       assertThat(relay.traffic().connections()).isEqualTo(1);
     }

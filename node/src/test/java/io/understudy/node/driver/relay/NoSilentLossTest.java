@@ -12,6 +12,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Route;
 import io.understudy.node.driver.endpoint.PlayedEndpoint;
 import io.understudy.node.driver.rest.Turn;
+import io.understudy.node.driver.twsapi.AdmissionWatch;
 import io.understudy.node.driver.twsapi.BacklogMemory;
 import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
@@ -310,7 +311,7 @@ final class NoSilentLossTest {
             () -> false,
             traffic::copy,
             new RequestAllowance(PER_SECOND),
-            new BacklogMemory()));
+            new BacklogMemory(), new AdmissionWatch()));
   }
 
   private NettyRelay relay(int port, int target, RelayTap tap) {

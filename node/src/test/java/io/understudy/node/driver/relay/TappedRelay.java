@@ -10,6 +10,7 @@ import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.driver.twsapi.AdmissionWatch;
 import io.understudy.node.driver.twsapi.BacklogMemory;
 import io.understudy.node.driver.twsapi.OrderIdKeeper;
 import io.understudy.node.driver.twsapi.OrderWatch;
@@ -93,7 +94,7 @@ abstract class TappedRelay {
                 () -> refuses,
                 () -> hold.hold(),
                 new RequestAllowance(PER_SECOND),
-                new BacklogMemory()));
+                new BacklogMemory(), new AdmissionWatch()));
     relay.open(new Epoch(1));
   }
 

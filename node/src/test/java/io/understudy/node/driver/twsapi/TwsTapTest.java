@@ -71,7 +71,7 @@ final class TwsTapTest {
             () -> false,
             () -> copied,
             new RequestAllowance(Integer.MAX_VALUE),
-            new BacklogMemory());
+            new BacklogMemory(), new AdmissionWatch());
 
     Node() {
       nodes.add(this);

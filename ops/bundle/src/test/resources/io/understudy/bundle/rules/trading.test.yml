@@ -27,6 +27,40 @@ tests:
               runbook_url: "runbooks/alerts/WindowOpen.md"
       - alertname: WindowOpen
         eval_time: 6m
+  # The gateway takes no new connection. Later a program tries, and the leader replaces the gateway.
+  - interval: 15s
+    input_series:
+      - {series: 'understudy_cell_leader{cluster="main", gateway="live", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_cell_epoch{cluster="main", gateway="live", node="alpha"}', values: '7x50'}
+      - {series: 'understudy_coordination_connected{cluster="main", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_gate_open{cluster="main", gateway="live", node="alpha"}', values: '1x50'}
+      - {series: 'understudy_new_connections_fail{cluster="main", gateway="live", node="alpha"}', values: '1x35 0x14'}
+      - {series: 'understudy_programs_turned_away{cluster="main", gateway="live", node="alpha"}', values: '0x27 1x7 0x14'}
+    alert_rule_test:
+      - alertname: NewConnectionsFail
+        eval_time: 4m
+      - alertname: NewConnectionsFail
+        eval_time: 6m
+        exp_alerts:
+          - &closed
+            exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
+            exp_annotations:
+              summary: "Gateway live of cluster main takes no new connection on node alpha"
+              description: "Programs that are connected continue to trade. One that starts or reconnects could not."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/NewConnectionsFail.md"
+      - alertname: NewConnectionsFail
+        eval_time: 7m30s
+        exp_alerts:
+          - *closed
+          - exp_labels: {cluster: main, gateway: live, node: alpha, severity: critical}
+            exp_annotations:
+              summary: "Trading programs cannot connect to gateway live of cluster main on node alpha"
+              description: "The leader replaces its gateway after 2 minutes, unless a connected program sends orders, the gateway may be full, or the login needs a person."
+              now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
+              runbook_url: "runbooks/alerts/NewConnectionsFail.md"
+      - alertname: NewConnectionsFail
+        eval_time: 10m
   # Positions differ, until an operator accepts that. What a standby compared last is of no interest.
   - interval: 15s
     input_series:

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param restarts the program logs in again by itself, and the driver stops it at a limit of its
  *     own
  * @param byOwner only for a gateway in its owner's compose project
+ * @param connectionTrouble only with the TWS API
  */
 @Immutable
 @RecordBuilder
@@ -43,7 +44,8 @@ public record GatewayStatus(
     Optional<Reason> obstacle,
     boolean restarts,
     Optional<ComposeAct> byOwner,
-    Tap tap)
+    Tap tap,
+    Optional<ConnectionTrouble> connectionTrouble)
     implements GatewayStatusBuilder.With {
   public static final GatewayStatus UNSEEN =
       new GatewayStatus(
@@ -77,7 +79,8 @@ public record GatewayStatus(
         Optional.empty(),
         false,
         Optional.empty(),
-        Tap.NONE);
+        Tap.NONE,
+        Optional.empty());
   }
 
   public GatewayStatus with(Reach value) {

@@ -48,6 +48,10 @@ public enum ReasonCode {
   RELAY_FAILED("RelayDoesNotOpen"),
   /** The gateway program is not read-only as declared, or is although that is not declared. */
   READ_ONLY_DIFFERS("ReadOnlyDiffers"),
+  /** The gateway takes no new connection, and no trading program has tried lately. */
+  NO_NEW_CONNECTIONS("NoNewConnections"),
+  /** The gateway takes no new connection, and trading programs try in vain. */
+  PROGRAMS_TURNED_AWAY("ProgramsTurnedAway"),
   /** Positions are not what is expected. */
   POSITIONS_DIFFER("PositionsDiffer"),
   /** Positions are not what is expected, and programs can only read. */

@@ -82,6 +82,15 @@ public record NodeRecord(
       return phase == Phase.SERVING && relay.refusesOrders();
     }
 
+    /** Whether it serves, and its gateway takes no new connection. */
+    public boolean admitsNobody() {
+      return reason.is(ReasonCode.NO_NEW_CONNECTIONS) || turnsProgramsAway();
+    }
+
+    public boolean turnsProgramsAway() {
+      return reason.is(ReasonCode.PROGRAMS_TURNED_AWAY);
+    }
+
     /** Whether it lets orders pass although positions differ. */
     public boolean drifts() {
       return phase == Phase.SERVING

@@ -18,6 +18,7 @@ import io.understudy.node.core.engine.EngineRecord;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.engine.StateStatus;
+import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -561,6 +562,10 @@ final class OneNode implements CoordinationDriver.Listener {
   void gatewayRestarts() {
     gatewayIs(ProcessState.LISTENING, SessionState.UNKNOWN);
     gateway = gateway.withRestarts(true);
+  }
+
+  void connectionsFail(Optional<ConnectionTrouble> trouble) {
+    gateway = gateway.withConnectionTrouble(trouble);
   }
 
   void trialFails() {

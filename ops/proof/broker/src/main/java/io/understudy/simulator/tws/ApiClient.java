@@ -52,6 +52,7 @@ final class ApiClient {
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
       boolean silent =
           server.fault() == ApiFault.MUTE
+              || server.fault() == ApiFault.NO_NEW_CONNECTIONS
               || !server.settings().trusted().test(socket.getInetAddress());
       if (silent) {
         in.transferTo(OutputStream.nullOutputStream());

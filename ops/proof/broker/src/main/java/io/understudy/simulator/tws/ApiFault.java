@@ -9,6 +9,8 @@ public enum ApiFault {
   NONE,
   /** Connections are accepted, and nothing is ever answered. */
   MUTE,
+  /** The clients that are connected are served, and a new one gets no answer. */
+  NO_NEW_CONNECTIONS,
   /** The hello is answered, and nothing after it. */
   HELLO_ONLY,
   /** Everything but the question for the time is answered. */

@@ -197,6 +197,10 @@ final class ApiServerTest {
       assertThatThrownBy(client::read).isInstanceOf(SocketTimeoutException.class);
       client.send("17|1|");
       assertThat(client.read()).isEqualTo("15|1|U1234567|");
+      server.setFault(ApiFault.NO_NEW_CONNECTIONS);
+      assertSilent();
+      client.send("17|1|");
+      assertThat(client.read()).isEqualTo("15|1|U1234567|");
       server.setFault(ApiFault.HELLO_ONLY);
       client.send("17|1|");
       assertThatThrownBy(client::read).isInstanceOf(SocketTimeoutException.class);

@@ -23,6 +23,8 @@ record Blow(Duration at, Kind kind, Victim victim, Optional<Duration> lasts) {
     CUT_FROM_IBKR,
     /** The gateway answers the time and takes orders, but answers no list. */
     NO_LISTS,
+    /** IB Gateway serves its clients, and answers no new one. */
+    NO_NEW_CONNECTIONS,
     ODD_LOGIN_PAGE,
     /** A person takes the session, takes it again soon, and then leaves. */
     COMPETING_SESSION,
@@ -58,7 +60,7 @@ record Blow(Duration at, Kind kind, Victim victim, Optional<Duration> lasts) {
 
     /** Whether the node keeps its lease and cannot trade, so that it has to make way. */
     boolean lames() {
-      return this == CUT_FROM_IBKR || this == NO_LISTS || this == ODD_LOGIN_PAGE;
+      return this == CUT_FROM_IBKR || this == NO_LISTS || this == NO_NEW_CONNECTIONS || this == ODD_LOGIN_PAGE;
     }
 
     boolean isOutage() {

@@ -147,7 +147,7 @@ final class Damage implements AutoCloseable {
   /** Whether a fault keeps IBKR's lists from that node, whatever its status says. */
   boolean blinds(String node) {
     return has(EVERYBODY, _ -> true)
-        || has(node, kind -> kind == Blow.Kind.NO_LISTS || kind == Blow.Kind.CUT_FROM_IBKR);
+        || has(node, kind -> kind.lames() && kind != Blow.Kind.ODD_LOGIN_PAGE);
   }
 
   /** Whether every node that could lead is still starting its processes. */
@@ -175,6 +175,9 @@ final class Damage implements AutoCloseable {
   private Harm harm(Blow blow, String host, BooleanSupplier due) {
     if (driver.speaksTws() && blow.kind() == Blow.Kind.NO_LISTS) {
       return spoilProgram(blow.kind(), host, due, "api no-lists", "api none");
+    }
+    if (driver.speaksTws() && blow.kind() == Blow.Kind.NO_NEW_CONNECTIONS) {
+      return spoilProgram(blow.kind(), host, due, "api no-new-connections", "api none");
     }
     if (driver.speaksTws() && blow.kind() == Blow.Kind.ODD_LOGIN_PAGE) {
       return spoilProgram(blow.kind(), host, due, "at-login ask unknown-frame", "dismiss");
@@ -214,7 +217,8 @@ final class Damage implements AutoCloseable {
             add(fault("outage", Optional.empty()).put("unseen", blow.kind() != Blow.Kind.OUTAGE));
             yield () -> broker.removeFaults("outage");
           }
-          case HALT,
+          case NO_NEW_CONNECTIONS,
+              HALT,
               EXPIRY,
               ASSIGNMENT,
               SPLIT,
@@ -222,7 +226,7 @@ final class Damage implements AutoCloseable {
               PLANTED_LOTS,
               UNADOPTED_LOTS,
               UNADOPTED_SHARES ->
-              throw new IllegalArgumentException(blow.kind() + " is no fault");
+              throw new IllegalArgumentException(blow.kind() + " is no fault of " + driver);
         };
     return new Harm(blow.kind(), host, due, mend);
   }

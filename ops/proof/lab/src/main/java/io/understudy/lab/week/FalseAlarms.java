@@ -73,6 +73,9 @@ record FalseAlarms(List<Cause> causes) {
       case "GatewayDown" -> precedes(Cause::isFault, at, Duration.ofMinutes(5));
       case "LeaderWithoutGate" -> precedes(Cause::isFault, at, Duration.ofMinutes(3));
       case "ReconciliationMismatch" -> precedes(Cause::makesDifference, at, Duration.ofSeconds(30));
+      case "NewConnectionsFail" ->
+          count(there.and(cause -> cause.kind() == Blow.Kind.NO_NEW_CONNECTIONS), at, AFTER_A_NODE)
+              > 0;
       case "LeadershipFlapping" ->
           count(Cause::isFault, at, Duration.ofHours(1).plus(AFTER_A_SESSION)) >= FLAPS;
       default -> false;

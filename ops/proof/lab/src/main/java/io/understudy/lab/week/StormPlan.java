@@ -11,6 +11,7 @@ import static io.understudy.lab.week.Blow.Kind.HALT;
 import static io.understudy.lab.week.Blow.Kind.KILL;
 import static io.understudy.lab.week.Blow.Kind.LOST_HOST;
 import static io.understudy.lab.week.Blow.Kind.NO_LISTS;
+import static io.understudy.lab.week.Blow.Kind.NO_NEW_CONNECTIONS;
 import static io.understudy.lab.week.Blow.Kind.ODD_LOGIN_PAGE;
 import static io.understudy.lab.week.Blow.Kind.OUTAGE;
 import static io.understudy.lab.week.Blow.Kind.PLANTED_LOTS;
@@ -49,7 +50,7 @@ import java.util.SplittableRandom;
 record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
   static StormPlan of(int seed, Duration length, Driver driver) {
     return new StormPlan(
-        seed, length, new Draft(seed, (int) length.toSeconds(), driver == Driver.EXTERNAL).blows());
+        seed, length, new Draft(seed, (int) length.toSeconds(), driver).blows());
   }
 
   private enum Pattern {
@@ -116,14 +117,18 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
     /** A second failed start of the user's own tool costs 45 minutes, so the plan avoids it. */
     private final boolean byTool;
 
+    /** Whether the last fault is a gateway that takes no new connection. */
+    private final boolean endsClosed;
+
     private final List<Blow> blows = new ArrayList<>();
     private final Deck<Pattern> patterns;
     private final Deck<Blow.Kind> takeovers;
     private final Deck<Blow.Kind> outages;
     private final Deck<Blow.Kind> lamings;
 
-    Draft(int seed, int length, boolean byTool) {
-      this.byTool = byTool;
+    Draft(int seed, int length, Driver driver) {
+      this.byTool = driver == Driver.EXTERNAL;
+      this.endsClosed = driver.speaksTws() && seed % 4 == 0;
       // The first numbers of Random hardly differ between neighbouring seeds.
       this.random = new Random(new SplittableRandom(seed).nextLong());
       this.length = length;
@@ -134,7 +139,7 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
     }
 
     ImmutableList<Blow> blows() {
-      Blow.Kind last = pick(LOST_HOST, CUT_LINE, CUT_FROM_IBKR, NO_LISTS, ODD_LOGIN_PAGE);
+      Blow.Kind last = endsClosed ? NO_NEW_CONNECTIONS : pick(LOST_HOST, CUT_LINE, CUT_FROM_IBKR, NO_LISTS, ODD_LOGIN_PAGE);
       boolean goesOn = length >= 240 && (last.takesVote() || last == CUT_FROM_IBKR);
       int lastAt = length - (goesOn ? between(55, 70) : between(5, 15));
       int at = between(25, 35);
@@ -250,12 +255,14 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
       return timed(at, kind, LEADER, kind == KILL ? 0 : between(kind == FREEZE ? 3 : 10, 55));
     }
 
-    /** Some faults show only when their node takes over. */
+    /** Some faults show only when their node takes over, or when programs must reconnect. */
     private void neverMended(Blow.Kind kind, int at) {
       boolean waits = kind == NO_LISTS || kind == ODD_LOGIN_PAGE;
       blows.add(new Blow(Duration.ofSeconds(at), kind, waits ? STANDBY : LEADER, Optional.empty()));
       if (waits) {
         blows.add(timed(at + 2, KILL, LEADER, 0));
+      } else if (kind == NO_NEW_CONNECTIONS) {
+        blows.add(timed(at + 2, HALT, ALL, 2));
       }
     }
 

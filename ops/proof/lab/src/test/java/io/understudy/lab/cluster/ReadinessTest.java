@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -139,7 +140,12 @@ final class ReadinessTest {
           gateway.set("warm-standby", false);
         }
         List<Row> rows =
-            table(driver, gateway, standby.endpoints().gateways().get(index).program());
+            new ArrayList<>(
+                table(driver, gateway, standby.endpoints().gateways().get(index).program()));
+        rows.add(fullDisk(path(config, "state-directory"), index));
+        if (driver == Driver.CLIENT_PORTAL) {
+          rows.add(wrongClock(cluster));
+        }
         // A standby's relay keeps its port once it has it.
         ServerSocket relay = new ServerSocket(standby.endpoints().relay(index));
         tables.add(() -> {
@@ -170,6 +176,30 @@ final class ReadinessTest {
         assertThat(switched.exitCode()).as(switched.output()).isZero();
       }
     }
+  }
+
+  /** Only for this gateway, because the tables share the disk. */
+  private static Row fullDisk(Path state, int index) {
+    Path file = state.resolve("trial-" + LabCluster.gateway(index));
+    return new Row(
+        "no file can be written",
+        () -> {
+          // A trial's own file is there for a moment.
+          Waits.await()
+              .ignoreException(FileAlreadyExistsException.class)
+              .until(() -> Files.exists(Files.createSymbolicLink(file, Path.of("/dev/full"))));
+          return () -> Files.delete(file);
+        });
+  }
+
+  /** It hinders only the gateway with one-time codes. */
+  private static Row wrongClock(LabCluster cluster) {
+    return new Row(
+        "set the clock",
+        () -> {
+          cluster.broker().shiftClock(Duration.ofSeconds(-45));
+          return () -> cluster.broker().shiftClock(Duration.ZERO);
+        });
   }
 
   private void check(LabCluster cluster, int index, Row row) throws Exception {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -81,6 +82,17 @@ final class StormPlanTest {
                 .filter(blow -> blow.kind() == Blow.Kind.NO_LISTS)
                 .map(Blow::victim))
         .containsOnly(Blow.Victim.LEADER, Blow.Victim.STANDBY);
+  }
+
+  @Test
+  void onlyIbGatewayTakesNoNewConnectionAndAHaltThenCutsItsPrograms() {
+    Predicate<Blow> closes = blow -> blow.kind() == Blow.Kind.NO_NEW_CONNECTIONS;
+    assertThat(plans(10, Driver.WEB_API).flatMap(StormPlanTest::faultsAndHalts)).noneMatch(closes);
+    assertThat(plans(10).filter(plan -> plan.blows().stream().anyMatch(closes)))
+        .isNotEmpty()
+        .allSatisfy(plan ->
+            assertThat(faultsAndHalts(plan).map(Blow::kind))
+                .endsWith(Blow.Kind.NO_NEW_CONNECTIONS, Blow.Kind.HALT));
   }
 
   @Test

@@ -144,7 +144,7 @@ public final class MakeWayRules {
   private static boolean excused(CellPass cell) {
     boolean sessionAway = cell.phase() != Phase.LOGGING_IN && !cell.status().usable();
     return cell.phase() == Phase.NEEDS_OPERATOR
-        || cell.status().settings().objects()
+        || (cell.status().settings().objects() && ConnectionRules.stopsTrading(cell).isEmpty())
         || cell.status().restarts()
         || cell.settings.secondFactor().needsOperator()
         || cell.ibkrRoute().reach().failed()
@@ -174,6 +174,10 @@ public final class MakeWayRules {
     }
     if (cell.accountPoll().silent()) {
       return Optional.of(new Trouble("the gateway answers no request for positions", true));
+    }
+    Optional<String> noConnection = ConnectionRules.stopsTrading(cell);
+    if (noConnection.isPresent()) {
+      return Optional.of(new Trouble(noConnection.orElseThrow(), true));
     }
     return cell.gateOpen() || cell.directives().tradingHalted()
         ? Optional.empty()

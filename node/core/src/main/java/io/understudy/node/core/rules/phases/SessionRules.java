@@ -95,7 +95,10 @@ public final class SessionRules {
     Stage.Serving next = stage.with(loss.orElseThrow());
     cell.stay(next);
     cell.loginOrderDone();
-    if (cell.status().settings().objects()) {
+    Optional<Reason> noConnection = ConnectionRules.reason(cell);
+    if (noConnection.isPresent()) {
+      cell.explain(noConnection.orElseThrow());
+    } else if (cell.status().settings().objects()) {
       cell.explain(ReasonCode.READ_ONLY_DIFFERS, cell.status().settings().objection());
     } else if (!relayKeepsFailing(cell)) {
       cell.explain(

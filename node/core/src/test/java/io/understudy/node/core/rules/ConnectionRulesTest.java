@@ -1,0 +1,108 @@
+package io.understudy.node.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.core.engine.EngineSettings;
+import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.gateway.ConnectionTrouble;
+import io.understudy.node.core.gateway.SettingsCheck;
+import io.understudy.node.core.login.SecondFactorKind;
+import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.FakeEnsemble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A single leader whose gateway takes no new connection. The simulation has the handovers. */
+final class ConnectionRulesTest {
+  private static final int LONG = 300;
+
+  private final FakeEnsemble ensemble = new FakeEnsemble(ImmutableList.of(OneNode.LIVE));
+
+  private static Optional<ConnectionTrouble> trouble(
+      boolean full, boolean turnsAway, boolean othersTrade) {
+    return Optional.of(
+        new ConnectionTrouble("no greeting", full, turnsAway, othersTrade, Optional.empty()));
+  }
+
+  private static int secondsServed(OneNode node) {
+    int seconds = 0;
+    for (; seconds < LONG && node.phase() == Phase.SERVING; seconds++) {
+      node.waits(Duration.ofSeconds(1));
+    }
+    return seconds;
+  }
+
+  private OneNode serving() throws DriverException {
+    OneNode node = OneNode.begun(ensemble, SecondFactorKind.NONE);
+    node.serves();
+    return node;
+  }
+
+  @Test
+  void itRestartsItsGatewayIfProgramsAreTurnedAwayAndNoneTrades() throws DriverException {
+    OneNode node = serving();
+    node.connectionsFail(trouble(false, true, false));
+
+    assertThat(secondsServed(node)).isBetween(120, 123);
+    assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false, false", "false, true, true", "true, true, false"})
+  void otherwiseItOnlySaysSo(boolean full, boolean turnsAway, boolean othersTrade)
+      throws DriverException {
+    OneNode node = serving();
+    node.connectionsFail(trouble(full, turnsAway, othersTrade));
+
+    assertThat(secondsServed(node)).isEqualTo(LONG);
+    assertThat(node.record().gateOpen()).isTrue();
+    assertThat(node.record().admitsNobody()).isTrue();
+    assertThat(node.record().turnsProgramsAway()).isEqualTo(turnsAway);
+
+    node.connectionsFail(Optional.empty());
+    node.waits(Duration.ofSeconds(2));
+    assertThat(node.record().admitsNobody()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, true", "1, false"})
+  void besideAProgramThatTradesItMakesWayOnlyForAnEngineThatIsOutside(
+      int admittedAfterItsStart, boolean makesWay) throws DriverException {
+    OneNode node =
+        OneNode.begunWith(
+            ensemble, new EngineSettings(Duration.ofSeconds(2), false, 1, Optional.empty()));
+    node.serves();
+    node.engineIs(EngineStatus.Activity.RUNNING);
+    node.ends(Effect.StartEngine.class);
+    Instant started = node.record().engine().orElseThrow().startedAt().orElseThrow();
+    Optional<Instant> admitted = Optional.of(started.plusSeconds(admittedAfterItsStart));
+    node.connectionsFail(Optional.of(new ConnectionTrouble("none", false, true, true, admitted)));
+
+    assertThat(secondsServed(node) < LONG).isEqualTo(makesWay);
+  }
+
+  @Test
+  void aGatewayWithoutOrderIdsIsNotTakenForAWrongSetting() throws DriverException {
+    OneNode node = serving();
+    node.settingsAre(new SettingsCheck("", "", "read-only is not known yet"));
+    node.connectionsFail(trouble(false, false, false));
+
+    assertThat(secondsServed(node)).isBetween(120, 123);
+  }
+
+  @Test
+  void itKeepsTheSessionIfTheNextLoginNeedsAPerson() throws DriverException {
+    OneNode node = OneNode.begunWithTool(ensemble, SecondFactorKind.PUSH);
+    node.serves();
+    node.connectionsFail(trouble(false, true, false));
+
+    assertThat(secondsServed(node)).isEqualTo(LONG);
+  }
+}
