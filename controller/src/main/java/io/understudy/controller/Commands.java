@@ -36,6 +36,7 @@ import io.understudy.controller.verb.shell.HelpVerb;
 import io.understudy.controller.verb.shell.VersionVerb;
 import io.understudy.controller.verb.status.EventsVerb;
 import io.understudy.controller.verb.status.HistoryVerb;
+import io.understudy.controller.verb.status.InterruptionsVerb;
 import io.understudy.controller.verb.status.StatusVerb;
 import io.understudy.controller.verb.support.SupportBundleVerb;
 import java.io.OutputStreamWriter;
@@ -171,6 +172,7 @@ final class Commands {
     verbs.put("gateway", () -> GatewayVerb.line(root));
     verbs.put("engine", () -> EngineVerb.line(root));
     verbs.put("history", () -> new HistoryVerb(root));
+    verbs.put("interruptions", () -> new InterruptionsVerb(root));
     verbs.put("events", () -> new EventsVerb(root));
     verbs.put("drill", () -> DrillVerb.line(root));
     verbs.put("setup", () -> new SetupVerb(root));

@@ -21,10 +21,13 @@ import io.understudy.v1.GetHoldingsRequest;
 import io.understudy.v1.GetPictureRequest;
 import io.understudy.v1.HistoryEntry;
 import io.understudy.v1.Holdings;
+import io.understudy.v1.InterruptionReport;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
 import io.understudy.v1.ListHistoryResponse;
+import io.understudy.v1.ListInterruptionsRequest;
+import io.understudy.v1.ListInterruptionsResponse;
 import io.understudy.v1.LoginRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Picture;
@@ -60,6 +63,7 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
   public final List<Discrepancy> discrepancies = new CopyOnWriteArrayList<>();
 
   /** An empty one stands for an earlier version, which does not know the call. */
+  public final List<InterruptionReport> interruptions = new CopyOnWriteArrayList<>();
   public volatile byte[] picture = new byte[0];
 
   public volatile Function<RestartProgramRequest, RestartProgramResponse> restart =
@@ -248,6 +252,14 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
                     .limit(request.getLimit())
                     .toList())
             .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void listInterruptions(
+      ListInterruptionsRequest request, StreamObserver<ListInterruptionsResponse> observer) {
+    requests.add(request);
+    observer.onNext(ListInterruptionsResponse.newBuilder().addAllGateways(interruptions).build());
     observer.onCompleted();
   }
 

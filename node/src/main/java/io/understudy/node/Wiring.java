@@ -182,6 +182,7 @@ final class Wiring {
             new ProhibitionFiles(config.node(), state, clock),
             new FileJournal(journal),
             stopTimeout());
+    loop.recordInterruptionsIn(coordination::interruptions);
     madeLoop = Optional.of(loop);
   }
 

@@ -17,6 +17,8 @@ import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
+import io.understudy.v1.ListInterruptionsRequest;
+import io.understudy.v1.ListInterruptionsResponse;
 import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.RestartProgramResponse;
 import io.understudy.v1.WatchEventsRequest;
@@ -76,6 +78,11 @@ public final class ClusterClient implements AutoCloseable {
     ListHistoryRequest request =
         ListHistoryRequest.newBuilder().setGateway(gateway).setLimit(limit).build();
     return ask(snapshot.endpoint(), timeout, stub -> stub.listHistory(request)).getEntriesList();
+  }
+
+  public ListInterruptionsResponse interruptions(
+      ClusterSnapshot snapshot, ListInterruptionsRequest request) {
+    return ask(snapshot.endpoint(), timeout, stub -> stub.listInterruptions(request));
   }
 
   /**

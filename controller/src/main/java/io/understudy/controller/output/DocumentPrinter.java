@@ -14,6 +14,7 @@ import io.understudy.v1.Holdings;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListDrillsResponse;
 import io.understudy.v1.ListHistoryResponse;
+import io.understudy.v1.ListInterruptionsResponse;
 import io.understudy.v1.ListWindowsResponse;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
@@ -69,6 +70,11 @@ public final class DocumentPrinter implements Printer {
   @Override
   public void history(List<HistoryEntry> entries) {
     show(ListHistoryResponse.newBuilder().addAllEntries(entries).build(), lines);
+  }
+
+  @Override
+  public void interruptions(ListInterruptionsResponse response) {
+    show(response, false);
   }
 
   @Override

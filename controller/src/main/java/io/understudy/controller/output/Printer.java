@@ -7,6 +7,7 @@ import io.understudy.v1.Drill;
 import io.understudy.v1.DrillPlan;
 import io.understudy.v1.HistoryEntry;
 import io.understudy.v1.Holdings;
+import io.understudy.v1.ListInterruptionsResponse;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
@@ -19,6 +20,8 @@ public interface Printer {
 
   /** In the order given. */
   void history(List<HistoryEntry> entries);
+
+  void interruptions(ListInterruptionsResponse response);
 
   /** In the order given. */
   void discrepancies(String gateway, List<Discrepancy> discrepancies);

@@ -9,6 +9,7 @@ import io.understudy.v1.Drill;
 import io.understudy.v1.DrillPlan;
 import io.understudy.v1.HistoryEntry;
 import io.understudy.v1.Holdings;
+import io.understudy.v1.ListInterruptionsResponse;
 import io.understudy.v1.PreflightResponse;
 import io.understudy.v1.Progress;
 import io.understudy.v1.Result;
@@ -49,6 +50,11 @@ public final class TablePrinter implements Printer {
         .text("WHO", entry -> StatusTable.operator(entry).orElse(""))
         .text("WHAT", HistoryEntry::getSentence)
         .print(canvas);
+  }
+
+  @Override
+  public void interruptions(ListInterruptionsResponse response) {
+    InterruptionTables.print(canvas, response.getGatewaysList());
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.loop.NodeControl;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.wire.AccountMessages;
+import io.understudy.node.wire.InterruptionMessages;
 import io.understudy.node.wire.ShownMessages;
 import io.understudy.v1.CancelOrdersRequest;
 import io.understudy.v1.Cancellation;
@@ -26,6 +27,8 @@ import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
 import io.understudy.v1.ListHistoryResponse;
+import io.understudy.v1.ListInterruptionsRequest;
+import io.understudy.v1.ListInterruptionsResponse;
 import io.understudy.v1.LoginRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.Picture;
@@ -35,6 +38,8 @@ import io.understudy.v1.RestartProgramRequest;
 import io.understudy.v1.RestartProgramResponse;
 import io.understudy.v1.SetAutomationRequest;
 import io.understudy.v1.WatchEventsRequest;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Optional;
 
 /**
@@ -141,6 +146,31 @@ final class ControlPlaneService extends ControlPlaneGrpc.ControlPlaneImplBase {
     ImmutableList<HistoryEntry> entries = services.control().history(gateway, limit);
     ListHistoryResponse.Builder response = ListHistoryResponse.newBuilder();
     entries.forEach(entry -> response.addEntries(ShownMessages.historyEntry(gateway, entry)));
+    return response.build();
+  }
+
+  @Override
+  public void listInterruptions(
+      ListInterruptionsRequest request, StreamObserver<ListInterruptionsResponse> observer) {
+    UnaryCall.answer(
+        observer, () -> interruptions(request), UnaryCall.unreadable("The interruptions"));
+  }
+
+  private ListInterruptionsResponse interruptions(ListInterruptionsRequest request)
+      throws RefusedException, DriverException {
+    Instant since = Requests.time("since", request.getSince());
+    Instant until = request.hasUntil() ? Requests.time("until", request.getUntil()) : Instant.MAX;
+    Requests requests = services.requests();
+    Collection<GatewayId> gateways =
+        request.getGateway().isEmpty()
+            ? requests.gateways()
+            : ImmutableList.of(requests.gateway(request.getGateway()));
+    ListInterruptionsResponse.Builder response = ListInterruptionsResponse.newBuilder();
+    for (GatewayId gateway : gateways) {
+      response.addGateways(
+          InterruptionMessages.report(
+              gateway, services.control().interruptions(gateway).between(since, until)));
+    }
     return response.build();
   }
 

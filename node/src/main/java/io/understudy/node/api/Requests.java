@@ -4,17 +4,21 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.protobuf.Timestamp;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.Rejection;
 import io.understudy.node.wire.ProhibitionMessages;
+import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.FailoverRequest;
 import io.understudy.v1.MutationRequest;
 import io.understudy.v1.ReconcileRequest;
 import io.understudy.v1.SetAutomationRequest;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -209,6 +213,14 @@ record Requests(ImmutableSortedSet<GatewayId> gateways) {
   static void check(boolean holds, String field, String sentence) throws RefusedException {
     if (!holds) {
       throw new RefusedException(new Rejection.InvalidField(field, sentence));
+    }
+  }
+
+  static Instant time(String field, Timestamp time) throws RefusedException {
+    try {
+      return WireTimes.instant(time);
+    } catch (DateTimeException | ArithmeticException _) {
+      throw new RefusedException(new Rejection.InvalidField(field, field + ": not a valid time"));
     }
   }
 

@@ -10,6 +10,7 @@ import io.understudy.node.core.cell.Observations;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.holdings.Holdings;
+import io.understudy.node.core.interruptions.InterruptionRecord;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.HistoryKind;
 import io.understudy.node.core.leadership.Prohibition;
@@ -20,6 +21,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Now;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
+import io.understudy.node.core.ports.CellSettings;
 import io.understudy.node.core.ports.Command;
 import io.understudy.node.core.ports.CommandAnswer;
 import io.understudy.node.core.ports.Effect;
@@ -36,6 +38,7 @@ import io.understudy.node.desk.WindowDesk;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.CoordinationServers;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.InterruptionStore;
 import io.understudy.node.spi.Journal;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.PeerClient;
@@ -53,6 +56,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -96,6 +100,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final CopyOnWriteArrayList<Consumer<NodeStatus>> listeners = new CopyOnWriteArrayList<>();
   private final Map<GatewayId, WindowDesk> windows = new ConcurrentHashMap<>();
   private final Map<GatewayId, RestartDesk> restarts = new ConcurrentHashMap<>();
+  private final Map<GatewayId, InterruptionRecorder> recorders = new ConcurrentHashMap<>();
   private final Duration stopTimeout;
   private final Routine routine;
   private Observations seen;
@@ -224,6 +229,17 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     ServiceReports reporter = new ServiceReports(manager, clocks::monotonic, settings.lease());
     reports = Optional.of(reporter);
     listeners.add(reporter);
+  }
+
+  /** Keeps the record of each gateway's interruptions. Call before the loop's thread starts. */
+  public void recordInterruptionsIn(Function<GatewayId, InterruptionStore> stores) {
+    for (CellSettings cell : settings.cells()) {
+      InterruptionRecorder recorder =
+          new InterruptionRecorder(
+              cell, settings.lease().sessionTimeout(), stores.apply(cell.gateway()));
+      recorders.put(cell.gateway(), recorder);
+      listeners.add(recorder::handOver);
+    }
   }
 
   /**
@@ -599,12 +615,22 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   }
 
   @Override
+  public InterruptionRecord interruptions(GatewayId gateway) throws DriverException {
+    InterruptionRecorder recorder = recorders.get(gateway);
+    if (recorder == null) {
+      throw DriverException.permanentError("this node does not have the gateway " + gateway);
+    }
+    return recorder.record(status);
+  }
+
+  @Override
   public ImmutableList<Drill> pastDrills(GatewayId gateway, int limit) throws DriverException {
     return coordination.pastDrills(gateway, limit);
   }
 
   @Override
   public void close() {
+    recorders.values().forEach(InterruptionRecorder::close);
     servers.close();
     effects.close();
     journal.close();

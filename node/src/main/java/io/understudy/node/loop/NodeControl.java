@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.holdings.Holdings;
+import io.understudy.node.core.interruptions.InterruptionRecord;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
@@ -103,6 +104,13 @@ public interface NodeControl {
 
   /** Newest first. Blocks for a read of coordination. */
   ImmutableList<HistoryEntry> history(GatewayId gateway, int limit) throws DriverException;
+
+  /**
+   * The times in which orders could not pass, up to now. Never blocks.
+   *
+   * @throws DriverException before this node has read them
+   */
+  InterruptionRecord interruptions(GatewayId gateway) throws DriverException;
 
   /** The drills before the current or last one, newest first. Blocks for a read of coordination. */
   ImmutableList<Drill> pastDrills(GatewayId gateway, int limit) throws DriverException;

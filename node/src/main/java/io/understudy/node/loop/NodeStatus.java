@@ -20,7 +20,9 @@ import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What this node knows, published by the loop after each pass and each rest; immutable, read by any
@@ -115,6 +117,19 @@ public record NodeStatus(
     self.cells().forEach(cell -> gateways.add(cell.gateway()));
     cluster.ifPresent(snapshot -> gateways.addAll(snapshot.gateways().keySet()));
     return gateways.build();
+  }
+
+  /** The gateway's cells: this node's as of the pass, the others from their last records. */
+  NavigableMap<NodeId, NodeRecord.CellRecord> cells(GatewayId gateway) {
+    NavigableMap<NodeId, NodeRecord.CellRecord> cells = new TreeMap<>();
+    cluster
+        .map(CoordinationSnapshot::nodes)
+        .ifPresent(nodes ->
+            nodes.forEach(
+                (node, record) -> record.cell(gateway).ifPresent(cell -> cells.put(node, cell))));
+    cells.remove(self.node());
+    self.cell(gateway).ifPresent(cell -> cells.put(self.node(), cell));
+    return cells;
   }
 
   /** Empty before the first snapshot of coordination. */

@@ -7,7 +7,6 @@ import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
-import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.NodeRecord.CellRecord;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.loop.Takeover.Cause;
@@ -20,7 +19,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The phases through which a gateway's leading cell went, on whichever node, as this node has seen
@@ -53,17 +51,9 @@ public record PhaseTimeline(GatewayId gateway, ImmutableList<Stay> stays) {
 
   /** The same object unless the status shows something new. */
   PhaseTimeline after(NodeStatus status) {
-    NavigableMap<NodeId, CellRecord> cells = new TreeMap<>();
+    NavigableMap<NodeId, CellRecord> cells = status.cells(gateway);
     NodeId self = status.self().node();
-    status
-        .cluster()
-        .map(CoordinationSnapshot::nodes)
-        .ifPresent(nodes ->
-            nodes.forEach(
-                (node, record) -> record.cell(gateway).ifPresent(cell -> cells.put(node, cell))));
-    cells.remove(self);
     Optional<CellRecord> own = status.self().cell(gateway);
-    own.ifPresent(cell -> cells.put(self, cell));
     // A claim has no epoch yet, and the former leader's record may still show that it leads.
     Optional<NodeId> leading =
         own.filter(cell -> cell.phase() == Phase.CLAIMING).isPresent()

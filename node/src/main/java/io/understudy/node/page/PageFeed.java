@@ -110,6 +110,11 @@ final class PageFeed implements AutoCloseable {
         .toString();
   }
 
+  /** Any thread; never blocks. */
+  String interruptions() {
+    return InterruptionsJson.of(control).toString();
+  }
+
   /**
    * Reserves a slot for one more viewer, to be released when its stream ends. False if none is
    * free.

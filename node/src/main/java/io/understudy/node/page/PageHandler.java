@@ -186,11 +186,8 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       ChannelHandlerContext context, FullHttpRequest request, String path, BooleanSupplier stands) {
     switch (path) {
       case "/" -> send(context, request, resource(Resource.PAGE));
-      case "/status.json" ->
-          send(
-              context,
-              request,
-              response(HttpResponseStatus.OK, "application/json", feed.document().getBytes(UTF_8)));
+      case "/status.json" -> send(context, request, document(feed.document()));
+      case "/interruptions.json" -> send(context, request, document(feed.interruptions()));
       case "/events" -> {
         if (request.method().equals(HttpMethod.HEAD)) {
           send(context, request, text(HttpResponseStatus.OK, ""));
@@ -211,7 +208,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
           send(
               context,
               request,
-              text(HttpResponseStatus.NOT_FOUND, "known: / /events /status.json"));
+              text(HttpResponseStatus.NOT_FOUND, "known: / /events /status.json /interruptions.json"));
     }
   }
 
@@ -312,6 +309,10 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   /** A certificate's name may be part of a sentence. */
   private static String escaped(String text) {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+  }
+
+  private static FullHttpResponse document(String json) {
+    return response(HttpResponseStatus.OK, "application/json", json.getBytes(UTF_8));
   }
 
   private static FullHttpResponse resource(Resource resource) {

@@ -14,6 +14,7 @@ enum Resource {
   SCRIPT("page.js", "text/javascript; charset=utf-8"),
   CLUSTER("cluster.js", "text/javascript; charset=utf-8"),
   HISTORY("history.js", "text/javascript; charset=utf-8"),
+  DAYS("days.js", "text/javascript; charset=utf-8"),
   ACT("act.js", "text/javascript; charset=utf-8"),
   PASS("pass.js", "text/javascript; charset=utf-8"),
   TEXT("text.js", "text/javascript; charset=utf-8"),

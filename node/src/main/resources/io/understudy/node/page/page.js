@@ -1,10 +1,12 @@
 // Follows the cluster by server-sent events and keeps the page up to date.
 import {drawActions} from "./act.js";
 import {drawCluster, drawToDo, LEASE_SHOWN, TONE} from "./cluster.js";
+import {fetchDays} from "./days.js";
 import {drawHistory} from "./history.js";
 import {age, clock, make, mark, now, prose, set, span, wholeDay, zone} from "./text.js";
 
 const LOST_AFTER_MILLIS = 5000;
+const DAYS_EVERY_MILLIS = 60000;
 const LEASE_SHORT = 1.5;
 const SHAPE = {
   good: ["●", "17663f", "<circle cx='8' cy='8' r='7'"],
@@ -46,6 +48,7 @@ function drawAnswer() {
   const shown = headlines.map((h) => make("p", {class: `headline ${TONE[h.level]}`}, mark(), make("span", {}, which(h), ...prose(h.sentence))));
   $("verdict").replaceChildren(...shown);
   drawToDo(attention);
+  if (!lost()) fetchDays();
   $("gateways").classList.toggle("old", lost());
   const [sign, colour, shape] = SHAPE[TONE[headlines[0].level]];
   document.title = `${sign} ${shown.map((p) => p.textContent).join("; ")} (${picture.cluster})`;
@@ -152,4 +155,5 @@ phone.addEventListener("change", draw);
 narrow.addEventListener("change", place);
 place();
 setInterval(tick, 1000);
+setInterval(() => lost() || fetchDays(), DAYS_EVERY_MILLIS);
 follow();

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.ImmutableList;
 import io.grpc.Status;
 import io.understudy.node.core.gateway.GatewayStatus;
+import io.understudy.node.core.interruptions.Cause;
+import io.understudy.node.core.interruptions.Interruption;
+import io.understudy.node.core.interruptions.InterruptionRecord;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Epoch;
@@ -32,10 +35,12 @@ import io.understudy.v1.ControlPlaneGrpc;
 import io.understudy.v1.Event;
 import io.understudy.v1.Gateway;
 import io.understudy.v1.GetClusterRequest;
+import io.understudy.v1.InterruptionReport;
 import io.understudy.v1.ListDiscrepanciesRequest;
 import io.understudy.v1.ListDiscrepanciesResponse;
 import io.understudy.v1.ListHistoryRequest;
 import io.understudy.v1.ListHistoryResponse;
+import io.understudy.v1.ListInterruptionsRequest;
 import io.understudy.v1.Node;
 import io.understudy.v1.Reconciliation;
 import io.understudy.v1.WatchEventsRequest;
@@ -287,6 +292,31 @@ class ReadsTest {
     assertThat(response.getEntriesList())
         .singleElement()
         .satisfies(entry -> assertThat(entry.getSentence()).isEqualTo("2"));
+  }
+
+  @Test
+  void aViewerGetsThePeriodsInterruptionsWithTheirTotals() {
+    Instant begin = script.now();
+    control.interruptions(
+        new InterruptionRecord(
+            begin,
+            begin.plusSeconds(1000),
+            ImmutableList.of(
+                Interruption.of(begin.plusSeconds(90), begin.plusSeconds(120), Cause.HALTED, ""),
+                Interruption.of(begin.plusSeconds(200), begin.plusSeconds(270), Cause.UNSEEN, ""))));
+    var viewer = ControlPlaneGrpc.newBlockingStub(api.as(CallerRole.VIEWER, "vera"));
+    var request =
+        ListInterruptionsRequest.newBuilder().setSince(WireTimes.timestamp(begin.plusSeconds(100)));
+
+    InterruptionReport report = viewer.listInterruptions(request.build()).getGateways(0);
+    assertThat(report.getShareWithOrders()).isEqualTo(0.9);
+    assertThat(report.getTotalsList())
+        .map(total -> total.getKind() + " " + total.getLost().getSeconds())
+        .containsExactly("planned 0", "operator 20", "ibkr 0", "fault 0", "unknown 70");
+
+    request.getUntilBuilder().setSeconds(Long.MAX_VALUE);
+    assertThatThrownBy(() -> viewer.listInterruptions(request.build()))
+        .hasMessageContaining("until: not a valid time");
   }
 
   private ListDiscrepanciesResponse discrepancies(int size, String token) {

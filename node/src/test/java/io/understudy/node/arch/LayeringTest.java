@@ -70,6 +70,7 @@ class LayeringTest {
           .put("core.peers", ImmutableList.of("core.model", "core.leadership"))
           .put("core.engine", ImmutableList.of("core.model"))
           .put("core.account", ImmutableList.of("core.model"))
+          .put("core.interruptions", ImmutableList.of("core.model"))
           .put("core.drill", ImmutableList.of("core.model", "core.leadership", "core.login"))
           .put("core.gateway", ImmutableList.of("core.model", "core.login"))
           .put("core.records", concepts())

@@ -58,7 +58,7 @@ final class TestNode {
   final FakeRelay relay = new FakeRelay();
   final ControlLoop loop;
   final LeaseGuard guard;
-  private final CoordinationDriver coordination;
+  private final ZooKeeperCoordination coordination;
   private final Thread thread;
   private final AtomicReference<ImmutableList<Position>> expected =
       new AtomicReference<>(ImmutableList.of());
@@ -146,6 +146,7 @@ final class TestNode {
             new FakeProhibitionStore(),
             journal,
             Duration.ofSeconds(5));
+    loop.recordInterruptionsIn(coordination::interruptions);
     guard = Objects.requireNonNull(given.get());
     thread =
         Thread.ofPlatform()

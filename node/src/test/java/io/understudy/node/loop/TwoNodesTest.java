@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.holdings.Position;
+import io.understudy.node.core.interruptions.Interruption;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.SecondFactorKind;
@@ -20,6 +21,8 @@ import io.understudy.node.core.records.Phase;
 import io.understudy.node.status.VerdictText;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -74,6 +77,29 @@ class TwoNodesTest extends LivePair {
     assertThat(b.cell().epoch().isAfter(new Epoch(1))).isTrue();
     assertThat(broker.logins()).isEqualTo(2);
     await("the directive is gone").until(() -> directives(b).switchover().isEmpty());
+  }
+
+  @Test
+  void aNodeThatStartsAfterAllOthersHaveEndedFindsTheirInterruptions() throws Exception {
+    assertThat(a.ask(new Command.Failover(meta("test"), Optional.of(b.id), false)))
+        .isInstanceOf(CommandAnswer.Accepted.class);
+    await("a knows that b serves").until(() -> leadsTo(a, b));
+    await("a stands by").until(a::standsBy);
+    b.die();
+    await("a serves again").until(a::serves);
+    Instant served = Instant.now();
+    await("a has seen that").until(() -> a.loop.interruptions(TestNode.LIVE).to().isAfter(served));
+    a.stop();
+    TestNode c = node("c");
+    await("c serves").until(c::serves);
+
+    List<Interruption> all =
+        await("c has read them")
+            .until(() -> c.loop.interruptions(TestNode.LIVE).interruptions(), list -> list.size() > 4);
+    assertThat(all)
+        .extracting(Interruption::code)
+        .containsExactly("Switchover", "LeaderLost", "NodeStopped", "Unseen", "NodeStopped");
+    assertThat(all.subList(0, 2)).extracting(Interruption::logins).containsOnly(1);
   }
 
   @Test

@@ -447,11 +447,45 @@ class StatusPageInChromiumTest {
                         "Cluster",
                         "Nodes",
                         "Coordination servers",
+                        "Interruptions",
                         "Timeline",
                         "Takeovers",
                         "Drills")));
     browser.screen(1440, 900);
-    await("two columns").until(() -> found(titles).indexOf("Timeline") == 2);
+    await("two columns").until(() -> found(titles).indexOf("Timeline") == 3);
+  }
+
+  @Test
+  void onAPhoneAQuarterIsAStripOfDaysAndADayOpensItsInterruptions() throws Exception {
+    yesterday(A, B);
+    browser.screen(390, 900);
+    signIn();
+    await("no record").until(() -> browser.text("days").startsWith("Nothing is recorded yet"));
+    keep("days-empty");
+
+    control.interruptions(SampleQuarter.calm(cluster.now()));
+    browser.driver.navigate().refresh();
+    await("a calm one").until(() -> browser.text("days").contains("orders could pass 9"));
+    assertThat(browser.text("days")).doesNotContain("fault", "unknown");
+    assertThat(problems()).isEmpty();
+    keep("days-calm");
+
+    control.interruptions(SampleQuarter.bad(cluster.now()));
+    browser.driver.navigate().refresh();
+    await("a bad one").until(() -> browser.text("days").contains("fault"));
+    var days = browser.driver.findElements(By.cssSelector(".strip input"));
+    assertThat(days).hasSize(90);
+    assertThat(days.getFirst().getAccessibleName()).endsWith("not recorded");
+    days.get(87).click();
+    browser.driver.switchTo().activeElement().sendKeys(Keys.ARROW_LEFT);
+    assertThat(browser.text("days"))
+        .contains("18 Nov 2026", "62 s, fault the leader b died", "halted by anna: <b>test</b>");
+    assertThat(problems()).isEmpty();
+    keep("days-bad");
+    browser.prefers("dark", "reduce");
+    browser.screen(1440, 900);
+    assertThat(problems()).isEmpty();
+    keep("days-bad-wide");
   }
 
   @Test

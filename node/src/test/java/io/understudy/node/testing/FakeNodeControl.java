@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.drill.Drill;
 import io.understudy.node.core.holdings.Cancellation;
 import io.understudy.node.core.holdings.Holdings;
+import io.understudy.node.core.interruptions.InterruptionRecord;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.model.Epoch;
@@ -44,6 +45,7 @@ public final class FakeNodeControl implements NodeControl {
   private volatile ImmutableList<Discrepancy> discrepancies = ImmutableList.of();
   private volatile ImmutableList<Drill> pastDrills = ImmutableList.of();
   private volatile Optional<DriverException> historyError = Optional.empty();
+  private volatile InterruptionRecord interruptions = InterruptionRecord.EMPTY;
   private volatile byte[] picture = new byte[0];
   private volatile Function<Command, CompletableFuture<CommandAnswer>> answers =
       command ->
@@ -87,6 +89,10 @@ public final class FakeNodeControl implements NodeControl {
 
   public void history(ImmutableList<HistoryEntry> newestFirst) {
     history = newestFirst;
+  }
+
+  public void interruptions(InterruptionRecord record) {
+    interruptions = record;
   }
 
   public void discrepancies(ImmutableList<Discrepancy> all) {
@@ -208,6 +214,14 @@ public final class FakeNodeControl implements NodeControl {
       throw historyError.get();
     }
     return history.subList(0, Math.min(limit, history.size()));
+  }
+
+  @Override
+  public InterruptionRecord interruptions(GatewayId gateway) throws DriverException {
+    if (historyError.isPresent()) {
+      throw historyError.get();
+    }
+    return interruptions;
   }
 
   @Override

@@ -47,7 +47,7 @@ document.querySelectorAll("a, button, summary").forEach((e) => {
   if (!e.textContent.trim() && !e.getAttribute("aria-label")) problems.push(`a ${e.tagName} without a name`);
 });
 document.querySelectorAll("input").forEach((e) => {
-  if (seen(e) && !document.querySelector(`label[for="${e.id}"]`)) problems.push(`the field ${e.id} has no label`);
+  if (seen(e) && !e.getAttribute("aria-label") && !document.querySelector(`label[for="${e.id}"]`)) problems.push(`the field ${e.id} has no label`);
 });
 document.querySelectorAll("[role=meter], [role=region]").forEach((e) => {
   if (!e.getAttribute("aria-label")) problems.push(`a ${e.tagName} without a name`);

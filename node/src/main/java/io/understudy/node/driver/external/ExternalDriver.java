@@ -13,6 +13,7 @@ import io.understudy.node.core.gateway.LoginResult.Kind;
 import io.understudy.node.core.gateway.ProgramReport;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.gateway.Tap;
 import io.understudy.node.core.login.LoginPermit;
@@ -311,7 +312,7 @@ public final class ExternalDriver extends TwsGateway {
     return GatewayStatus.of(
             ProcessState.LISTENING,
             SessionState.UNKNOWN,
-            "The gateway's API is silent, as during its daily restart")
+            RestartDetail.SILENT)
         .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"))
         .withRestarts(true)
         .withTap(tried.compareTo(settings.usualRestart()) > 0 ? tap() : Tap.NONE);

@@ -8,6 +8,7 @@ import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.ProgramReport.Deadline;
 import io.understudy.node.core.gateway.Reach;
+import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.gateway.SettingsCheck;
 import io.understudy.node.core.login.LoginPermit;
 import io.understudy.node.core.model.Epoch;
@@ -366,13 +367,15 @@ public final class IbGatewayDriver extends TwsGateway {
       return GatewayStatus.of(
           ProcessState.STOPPED,
           SessionState.LOGGED_OUT,
-          "IB Gateway ended with "
-              + program.process().exitCode().orElse(-1)
-              + program.process().lastWords());
+          restartToken(epoch).isPresent()
+              ? RestartDetail.ENDED
+              : "IB Gateway ended with "
+                  + program.process().exitCode().orElse(-1)
+                  + program.process().lastWords());
     }
     if (closesToRestart(program)) {
       return GatewayStatus.of(
-          ProcessState.LISTENING, SessionState.UNKNOWN, "IB Gateway is closing for its restart");
+          ProcessState.LISTENING, SessionState.UNKNOWN, RestartDetail.CLOSING);
     }
     if (!program.agent().isAlive()) {
       return starting("IB Gateway is running, but its windows do not respond");

@@ -53,6 +53,11 @@ record ClusterPaths(String clusterName) {
     return gateway(gateway) + "/books";
   }
 
+  /** Created by its first write. */
+  String interruptions(GatewayId gateway) {
+    return gateway(gateway) + "/interruptions";
+  }
+
   String record(GatewayId gateway, RecordName name) {
     return gateway(gateway)
         + switch (name) {

@@ -14,6 +14,7 @@ import io.understudy.node.spi.BooksStore;
 import io.understudy.node.spi.ChoiceStore;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.InterruptionStore;
 import io.understudy.node.spi.OrderIdStore;
 import io.understudy.node.spi.RelayedOrderStore;
 import io.understudy.node.spi.Secret;
@@ -248,6 +249,13 @@ public final class ZooKeeperCoordination implements CoordinationDriver {
   public RelayedOrderStore relayedOrders(GatewayId gateway) {
     return new RelayedOrderRecord(
         paths.relayedOrders(known(gateway)),
+        () -> started().connection().session(),
+        settings.callTimeout());
+  }
+
+  public InterruptionStore interruptions(GatewayId gateway) {
+    return new InterruptionPaths(
+        paths.interruptions(known(gateway)),
         () -> started().connection().session(),
         settings.callTimeout());
   }

@@ -1,8 +1,11 @@
 package io.understudy.lab.upgrade;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.lab.cluster.BrokerJournal;
+import io.understudy.lab.cluster.Interruptions;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.Operator;
@@ -22,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,6 +47,9 @@ final class UpgradeSteps implements AutoCloseable {
    */
   private static final Duration PAUSE_MAX = Duration.ofSeconds(3);
 
+  /** Until a leader has saved what it has seen, another node's view may take its place. */
+  private static final Duration SAVED_AFTER = Duration.ofSeconds(12);
+
   private static final int ANSWERS_MIN = 20;
   private static final int NO_START = 2;
   private static final String LEDGER =
@@ -54,6 +61,7 @@ final class UpgradeSteps implements AutoCloseable {
   private final LabNode a;
   private final LabNode b;
   private final TradingClients clients;
+  private final KeptHistory history = new KeptHistory();
 
   /** One of the two versions, with the command line of it. */
   private record Build(String name, Installation installation, Operator operator) {
@@ -101,6 +109,7 @@ final class UpgradeSteps implements AutoCloseable {
     table.tell("former-leader-to-new", "likewise", () -> replace(a, b, present, Ending.RESTART));
     table.tell("skew-over", "the nodes agree again", this::skewOver);
     table.tell("switchover-back", "between two of the new", () -> switchover(b, a, present));
+    table.tell("interruptions", "the record has the switchovers", () -> interruptions(2));
     table.tell(
         "servers-to-old",
         "the old ones read the data of the new; orders pass",
@@ -113,14 +122,19 @@ final class UpgradeSteps implements AutoCloseable {
         "switchover-to-old",
         "by the old command line, with the records of the new",
         () -> switchover(a, b, former));
+    table.tell(
+        "rollback-complete", "both run the old one", () -> replace(a, b, former, Ending.RESTART));
+    table.tell("standby-forward", "one goes on again", () -> replace(a, b, present, Ending.RESTART));
     table.tell("switchover-forward", "from the old to the new", () -> switchover(b, a, present));
     table.tell(
         "forward-again", "the other one follows", () -> replace(b, a, present, Ending.CRASH));
+    table.tell("interruptions-kept", "the rollback has lost none", () -> interruptions(4));
     table.tell(
         "record-too-new",
         "a daemon refuses a record of the future in one sentence",
         this::recordTooNew);
     table.tell("record-restored", "and serves when it is gone", this::recordRestored);
+    table.tell("interruptions-restarted", "nor has the stop of all nodes", () -> interruptions(4));
   }
 
   @Override
@@ -208,6 +222,28 @@ final class UpgradeSteps implements AutoCloseable {
             Narrator.seconds(figures.total()),
             view(to).compared(),
             cluster.broker().report().path("logins").path("total").asInt());
+  }
+
+  /** Asks node a, which leads. In each switchover, at least one node runs this version. */
+  private String interruptions(int switchovers) {
+    Instant saved = Instant.now().plus(SAVED_AFTER);
+    if (!Waiting.until(LIMIT, POLL_PAUSE, () -> record().to().isAfter(saved))) {
+      throw new LabException("The record of interruptions does not go on: " + record());
+    }
+    Interruptions record = record();
+    history.expectInterruptions(record);
+    List<Interruptions.Interruption> planned =
+        record.entries().stream().filter(entry -> entry.cause().equals("Switchover")).toList();
+    if (planned.size() != switchovers || planned.stream().anyMatch(each -> each.logins() != 1)) {
+      throw new LabException(
+          "Expected %d switchovers with one login each: %s".formatted(switchovers, record));
+    }
+    return record.entries().stream().map(Interruptions.Interruption::cause).collect(joining(", "));
+  }
+
+  private Interruptions record() {
+    return Interruptions.of(
+        present.operator().types(0, LIMIT, "--context", "node-a", "interruptions", "-o", "json"));
   }
 
   private String recordTooNew() {
@@ -303,6 +339,8 @@ final class UpgradeSteps implements AutoCloseable {
 
   private void judge() {
     judgeBroker();
+    history.expectLines(
+        former.operator().types(0, LIMIT, "history", "--limit", "200", "-o", "json").output());
     UpgradeView view = view(a);
     if (view.sessions() != 1 || view.compared() == 0) {
       throw new LabException("Expected one session and compared positions: " + view);

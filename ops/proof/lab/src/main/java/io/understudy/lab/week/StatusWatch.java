@@ -4,6 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.process.Probe;
@@ -11,6 +15,7 @@ import io.understudy.lab.process.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +37,9 @@ final class StatusWatch implements AutoCloseable {
   private static final int METRICS_EVERY = 5;
 
   private final Map<String, Status> statuses = new ConcurrentHashMap<>();
+  private final Map<String, Instant> openSince = new HashMap<>();
+  private final RangeSet<Instant> openTimes = TreeRangeSet.create();
+  private final Instant begin = Instant.now();
   private final Timeline timeline;
   private volatile Optional<String> operatorNeeded = Optional.empty();
   private volatile boolean closed;
@@ -118,6 +126,15 @@ final class StatusWatch implements AutoCloseable {
     return Optional.ofNullable(statuses.get(node));
   }
 
+  Instant begin() {
+    return begin;
+  }
+
+  /** When some node let orders pass, in two answers in a row. */
+  synchronized ImmutableRangeSet<Instant> openTimes() {
+    return ImmutableRangeSet.copyOf(openTimes);
+  }
+
   /** The first need for an operator that a node has shown. */
   Optional<String> operatorNeeded() {
     return operatorNeeded;
@@ -143,10 +160,20 @@ final class StatusWatch implements AutoCloseable {
         Probe.read(node.host(), node.endpoints().http(), "/health")
             .flatMap(text -> parse(node.id(), text));
     status.ifPresentOrElse(now -> statuses.put(node.id(), now), () -> statuses.remove(node.id()));
+    noteGate(node.id(), status.filter(now -> now.open() && !now.refuses()).isPresent());
     timeline.status(node.id(), status.map(Status::toString).orElse("no answer"));
     status
         .filter(now -> now.phase().equals("NEEDS_OPERATOR"))
         .ifPresent(now -> need("Node " + node.id() + " needs an operator: " + now.why()));
+  }
+
+  private synchronized void noteGate(String node, boolean open) {
+    if (open) {
+      Instant now = Instant.now();
+      openTimes.add(Range.closed(openSince.computeIfAbsent(node, _ -> now), now));
+    } else {
+      openSince.remove(node);
+    }
   }
 
   private synchronized void need(String sentence) {

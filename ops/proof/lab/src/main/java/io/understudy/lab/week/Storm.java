@@ -6,6 +6,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.RangeSet;
+import com.google.common.collect.Streams;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
@@ -71,6 +72,7 @@ final class Storm {
   private final Pauses pauses;
   private final List<Span> spans = new ArrayList<>();
   private final List<Instant> lostAnswers = new ArrayList<>();
+  private final List<FalseAlarms.Cause> halts = new ArrayList<>();
   private Optional<Halt> halt = Optional.empty();
   private Instant nextLostAnswer;
   private Instant nextBooking = Instant.EPOCH;
@@ -138,7 +140,7 @@ final class Storm {
 
   private void runAndReport(Alerts alerts, Narrator narrator) {
     try {
-      run();
+      run(narrator);
       Trading.expectNone(
           new FalseAlarms(Stream.concat(damage.causes(), changes.causes()).toList())
               .among(alerts.critical()));
@@ -161,7 +163,7 @@ final class Storm {
     report(alerts, narrator);
   }
 
-  private void run() {
+  private void run(Narrator narrator) {
     while (Instant.now().isBefore(end) || !blows.isEmpty()) {
       step();
     }
@@ -179,7 +181,14 @@ final class Storm {
       step();
     }
     judge();
+    RecordedGaps.judge(cluster, watch, programs.log(), disturbances(), narrator);
     compareViews();
+  }
+
+  private List<Disturbance> disturbances() {
+    return Streams.concat(damage.causes(), changes.causes(), halts.stream())
+        .map(blow -> Disturbance.of(blow, cluster.sessionTimeout()))
+        .toList();
   }
 
   private void step() {
@@ -189,6 +198,9 @@ final class Storm {
     halt =
         halt.filter(running ->
             !running.goOn(watch.leader(), damage::isCalmSince, this::checkHalt, this::probeHalt));
+    if (halt.isEmpty() && !halts.isEmpty() && halts.getLast().until().equals(Instant.MAX)) {
+      halts.add(halts.removeLast().ended());
+    }
     market.move();
     Instant now = Instant.now();
     if (now.isAfter(nextBooking)) {
@@ -236,6 +248,7 @@ final class Storm {
         hit = Comparators.max(hit, damage.deal(blow));
         blows.remove(blow);
       } else if (halt.isEmpty()) {
+        halts.add(new FalseAlarms.Cause(blow.kind(), ""));
         halt = Optional.of(new Halt(cluster.commandLine(), timeline, blow.lasts().orElseThrow()));
         blows.remove(blow);
       } else if (Instant.now().isAfter(end)) {

@@ -77,6 +77,10 @@ final class Trading implements AutoCloseable {
     await("the first fill", Waiting.PATIENCE, () -> !engine.log().of("booked").isEmpty());
   }
 
+  EngineLog log() {
+    return engine.log();
+  }
+
   Pager pager() {
     return pager;
   }

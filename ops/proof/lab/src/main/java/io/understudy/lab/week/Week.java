@@ -2,6 +2,7 @@ package io.understudy.lab.week;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Range;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabSettings;
@@ -16,6 +17,7 @@ import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -178,13 +180,16 @@ public final class Week implements Callable<Integer> {
 
   private void live(ImmutableList<Event> events, LabCluster cluster, SupervisedHosts hosts) {
     Savings savings = Savings.accepted(cluster, narrator);
-    try (Trading trading = new Trading(cluster, seed, narrator, Trading.Load.LIGHT)) {
+    try (Trading trading = new Trading(cluster, seed, narrator, Trading.Load.LIGHT);
+        StatusWatch watch = new StatusWatch(cluster, new Timeline(narrator))) {
       cluster.differences().lines().forEach(narrator::say);
       EventRunner.shortened().forEach(narrator::say);
       EventRunner happenings = new EventRunner(cluster, hosts, trading, narrator);
       List<String> table = new ArrayList<>();
+      List<Disturbance> disturbances = new ArrayList<>();
       for (Event event : events) {
         narrator.chapter(event.toString());
+        Instant begun = Instant.now();
         try {
           savings.reinvestDividend();
           table.add("%-20s %s".formatted(event, happenings.play(event)));
@@ -194,7 +199,11 @@ public final class Week implements Callable<Integer> {
           }
           throw new LabException(event + ", seed " + seed + ": " + e.getMessage(), e);
         }
+        disturbances.add(
+            Disturbance.of(
+                event, Range.closed(begun, Instant.now()), cluster.settings().speaksTws()));
       }
+      RecordedGaps.judge(cluster, watch, trading.log(), disturbances, narrator);
       narrator.chapter("Time without trading");
       table.forEach(narrator::say);
       narrator.say(trading.summary());

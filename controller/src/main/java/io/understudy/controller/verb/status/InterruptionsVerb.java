@@ -1,0 +1,85 @@
+package io.understudy.controller.verb.status;
+
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import io.understudy.controller.client.ClusterClient;
+import io.understudy.controller.client.ClusterSnapshot;
+import io.understudy.controller.client.ExitCode;
+import io.understudy.controller.client.Failure;
+import io.understudy.controller.verb.Understudy;
+import io.understudy.v1.ListInterruptionsRequest;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows for how long orders could not pass, and why. */
+@Command(
+    name = "interruptions",
+    description = "Show when orders could not pass and why, with the share of the time in which they could.")
+public final class InterruptionsVerb implements Callable<Integer> {
+  private final Understudy root;
+
+  @Option(
+      names = "--since",
+      paramLabel = "WHEN",
+      description =
+          "The period's beginning: 60d, 12h or 30m ago, 2027-01-04 (at 00:00) or 2027-01-04T09:00 in this machine's time zone, or with an offset (default: 7d).")
+  private String since = "7d";
+
+  @Option(names = "--until", paramLabel = "WHEN", description = "Its end (default: now).")
+  private @Nullable String until;
+
+  public InterruptionsVerb(Understudy root) {
+    this.root = root;
+  }
+
+  @Override
+  public Integer call() {
+    ListInterruptionsRequest.Builder request =
+        ListInterruptionsRequest.newBuilder().setSince(time("--since", since));
+    if (until != null) {
+      request.setUntil(time("--until", until));
+      if (Timestamps.compare(request.getSince(), request.getUntil()) >= 0) {
+        throw Failure.usage(
+            "--since %s is not before --until %s: give an earlier --since.".formatted(since, until));
+      }
+    }
+    try (ClusterClient client = root.connect()) {
+      ClusterSnapshot snapshot = client.snapshot();
+      if (root.gatewayName().isPresent()) {
+        request.setGateway(root.gatewayOf(snapshot.cluster()).getId());
+      }
+      root.printer().interruptions(client.interruptions(snapshot, request.build()));
+      return ExitCode.DONE.number();
+    }
+  }
+
+  private Timestamp time(String option, String text) {
+    try {
+      return Timestamps.fromMillis(instant(text).toEpochMilli());
+    } catch (DateTimeException | ArithmeticException | IllegalArgumentException _) {
+      throw Failure.usage(
+          "%s %s is not a time: write 60d, 12h, 2027-01-04 or 2027-01-04T09:00."
+              .formatted(option, text));
+    }
+  }
+
+  private Instant instant(String text) {
+    if (text.matches("[0-9]{1,5}[dhm]")) {
+      Duration ago = Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
+      return root.environment().clock().instant().minus(ago);
+    }
+    if (text.matches(".*T.*[Z+-].*")) {
+      return OffsetDateTime.parse(text).toInstant();
+    }
+    return LocalDateTime.parse(text.contains("T") ? text : text + "T00:00")
+        .atZone(root.environment().zone())
+        .toInstant();
+  }
+}

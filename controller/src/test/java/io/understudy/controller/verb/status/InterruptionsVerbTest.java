@@ -1,0 +1,106 @@
+package io.understudy.controller.verb.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.util.Durations;
+import com.google.protobuf.util.Timestamps;
+import io.understudy.controller.Clusters;
+import io.understudy.controller.FakeControlPlane;
+import io.understudy.controller.Harness;
+import io.understudy.v1.Interruption;
+import io.understudy.v1.InterruptionReport;
+import io.understudy.v1.InterruptionTotal;
+import io.understudy.v1.ListInterruptionsRequest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class InterruptionsVerbTest {
+  private Harness harness;
+  private FakeControlPlane node;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    harness = new Harness(folder);
+    node = harness.node("127.0.0.1:7101", Clusters.twoGateways());
+  }
+
+  @AfterEach
+  void stop() {
+    harness.close();
+  }
+
+  @Test
+  void theListIsFollowedByTotalsAndAShareThatIsNeverRoundedUp() {
+    node.interruptions.add(
+        InterruptionReport.newBuilder()
+            .setGateway("live")
+            .setFrom(Clusters.at(Clusters.NOW.minusSeconds(86_400)))
+            .setTo(Clusters.at(Clusters.NOW))
+            .setShareWithOrders(0.9999999)
+            .addInterruptions(
+                Interruption.newBuilder()
+                    .setFrom(Clusters.at(Clusters.NOW.minusSeconds(65)))
+                    .setTo(Clusters.at(Clusters.NOW.minusSeconds(5)))
+                    .setLost(Durations.fromSeconds(60))
+                    .setKind("fault")
+                    .setCause("LeaderLost")
+                    .setLogins(1)
+                    .setSentence("the leader a died\n"))
+            .addTotals(InterruptionTotal.newBuilder().setKind("planned"))
+            .addTotals(
+                InterruptionTotal.newBuilder()
+                    .setKind("fault")
+                    .setCount(1)
+                    .setLogins(1)
+                    .setLost(Durations.fromSeconds(60)))
+            .build());
+    node.interruptions.add(InterruptionReport.newBuilder().setGateway("paper").build());
+
+    assertThat(harness.run("interruptions").out())
+        .isEqualTo(
+            """
+            FROM                  TO                    LOST  KIND   CAUSE       LOGINS  WHAT
+            2026-11-20T11:59:00Z  2026-11-20T12:00:00Z   60s  fault  LeaderLost       1  the leader a died\\n
+
+            KIND   COUNT  LOST  LOGINS
+            fault      1   60s       1
+
+            live: orders could pass 99.999 % of the 24 h 0 min from 2026-11-19 12:00:05 to 2026-11-20 12:00:05
+
+            paper: nothing is recorded in that period; the record begins when orders can first pass
+            """);
+    assertThat(harness.run("interruptions", "-o", "json").out())
+        .contains("\"shareWithOrders\": 0.9999999", "\"lost\": \"60s\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "60d, 2026-09-21T12:00:05Z",
+    "90m, 2026-11-20T10:30:05Z",
+    "2026-11-02, 2026-11-02T00:00:00Z",
+    "2026-11-02T09:30-05:00, 2026-11-02T14:30:00Z"
+  })
+  void thePeriodBeginsSomeTimeAgoOrAtADate(String since, String expected) {
+    assertThat(harness.run("interruptions", "-g", "paper", "--since", since).exitCode()).isZero();
+    assertThat(node.requests)
+        .contains(
+            ListInterruptionsRequest.newBuilder()
+                .setGateway("paper")
+                .setSince(Timestamps.parseUnchecked(expected))
+                .build());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--since=week", "--since=2026-02-30", "--until=+999999999-01-01", "--until=8d"})
+  void aWrongPeriodIsRefused(String option) {
+    Harness.Run run = harness.run("interruptions", option);
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains(option.replace('=', ' '));
+  }
+}

@@ -1,0 +1,109 @@
+package io.understudy.node.core.interruptions;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CaseFormat;
+
+/**
+ * Why orders could not pass. Many states are only a symptom or a step of a recovery, so an
+ * interruption takes its name from the strongest evidence in it.
+ */
+public enum Cause {
+  DRILL(Kind.PLANNED, Evidence.CERTAIN),
+  SWITCHOVER(Kind.PLANNED, Evidence.CERTAIN),
+  NODE_STOPPED(Kind.PLANNED, Evidence.CERTAIN),
+  RESTART(Kind.PLANNED, Evidence.CERTAIN),
+  TOOL_RESTART(Kind.PLANNED, Evidence.GUESS),
+  HALTED(Kind.OPERATOR, Evidence.CERTAIN),
+  LOGGED_OUT(Kind.OPERATOR, Evidence.CERTAIN),
+  PAUSED(Kind.OPERATOR, Evidence.CERTAIN),
+  MAINTENANCE(Kind.IBKR, Evidence.CERTAIN),
+  IBKR_AWAY(Kind.IBKR, Evidence.CERTAIN),
+  IBKR_UNREACHABLE(Kind.IBKR, Evidence.SYMPTOM),
+  SESSION_ENDED(Kind.IBKR, Evidence.SYMPTOM),
+  LEADER_LOST(Kind.FAULT, Evidence.CERTAIN),
+  NO_QUORUM(Kind.FAULT, Evidence.CERTAIN),
+  CUT_OFF(Kind.FAULT, Evidence.CERTAIN),
+  SHUT_OUT(Kind.FAULT, Evidence.CERTAIN),
+  COMPETING_SESSION(Kind.FAULT, Evidence.CERTAIN),
+  POSITIONS_DIFFER(Kind.FAULT, Evidence.CERTAIN),
+  OPERATOR_NEEDED(Kind.FAULT, Evidence.CERTAIN),
+  GATEWAY_STOPPED(Kind.FAULT, Evidence.SYMPTOM),
+  TAKEOVER(Kind.FAULT, Evidence.SYMPTOM),
+  STALLED(Kind.FAULT, Evidence.SYMPTOM),
+  GATE_SHUT(Kind.FAULT, Evidence.HINT),
+  NO_ANSWER(Kind.UNKNOWN, Evidence.NONE),
+  UNSEEN(Kind.UNKNOWN, Evidence.CERTAIN),
+  /** One that only a later version knows, or a sum. */
+  OTHER(Kind.UNKNOWN, Evidence.CERTAIN);
+
+  /** Whose doing an interruption is. */
+  public enum Kind {
+    PLANNED,
+    OPERATOR,
+    IBKR,
+    FAULT,
+    /** Orders may have passed. */
+    UNKNOWN;
+
+    /** As it is stored and shown. */
+    public String word() {
+      return Ascii.toLowerCase(name());
+    }
+  }
+
+  /** How much a state says about the cause, the weakest first. */
+  private enum Evidence {
+    NONE,
+    HINT,
+    GUESS,
+    SYMPTOM,
+    CERTAIN
+  }
+
+  private final Kind kind;
+  private final Evidence evidence;
+  private final String code = CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
+
+  Cause(Kind kind, Evidence evidence) {
+    this.kind = kind;
+    this.evidence = evidence;
+  }
+
+  static Cause of(String code) {
+    for (Cause cause : values()) {
+      if (cause.code.equals(code)) {
+        return cause;
+      }
+    }
+    return OTHER;
+  }
+
+  /** As it is stored and shown, so a constant keeps its name. */
+  public String code() {
+    return code;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  public boolean isCertain() {
+    return evidence == Evidence.CERTAIN;
+  }
+
+  boolean outweighs(Cause other) {
+    return evidence.compareTo(other.evidence) > 0;
+  }
+
+  /** Whether this state goes on with an interruption of that cause, or begins another one. */
+  boolean continues(Cause earlier) {
+    if (this == UNSEEN || earlier == UNSEEN) {
+      return this == earlier;
+    }
+    if (!earlier.isCertain()) {
+      return kind != Kind.OPERATOR;
+    }
+    boolean intended = earlier.kind == Kind.PLANNED || earlier.kind == Kind.OPERATOR;
+    return isCertain() ? this == earlier : !(this == STALLED && intended);
+  }
+}

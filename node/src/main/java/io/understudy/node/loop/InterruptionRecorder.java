@@ -1,0 +1,119 @@
+package io.understudy.node.loop;
+
+import com.google.common.collect.Range;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.understudy.node.core.interruptions.InterruptionRecord;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.ports.CellSettings;
+import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.InterruptionStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the published status on a thread of its own, and keeps one gateway's record of
+ * interruptions. Nothing here can delay or stop the loop.
+ */
+final class InterruptionRecorder implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(InterruptionRecorder.class);
+
+  /** At most this much becomes unknown when all nodes die at once. */
+  private static final Duration SAVE_EVERY = Duration.ofSeconds(10);
+
+  private static final Duration LAST_SAVE_MAX = Duration.ofSeconds(1);
+  private static final int STATUSES_WAITING_MAX = 1_024;
+
+  private final GatewayId gateway;
+  private final InterruptionStore store;
+  private final Sightings sightings;
+  private final ThreadPoolExecutor lane;
+  private Optional<InterruptionRecord> saved = Optional.empty();
+  private long nextSave = System.nanoTime();
+  private boolean led;
+
+  InterruptionRecorder(CellSettings cell, Duration sessionTimeout, InterruptionStore store) {
+    this.gateway = cell.gateway();
+    this.store = store;
+    sightings = new Sightings(gateway, cell.maintenance(), sessionTimeout);
+    lane =
+        new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(STATUSES_WAITING_MAX),
+            Thread.ofPlatform().name("interruptions-" + gateway).daemon().factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+  }
+
+  /** On the loop's thread. */
+  void handOver(NodeStatus status) {
+    run(() -> follow(status));
+  }
+
+  private void run(Runnable task) {
+    lane.execute(() -> {
+      try {
+        task.run();
+      } catch (RuntimeException bug) {
+        log.error("Stopped recording interruptions because of a bug gateway={}", gateway, bug);
+        var _ = lane.shutdownNow();
+      }
+    });
+  }
+
+  private void follow(NodeStatus status) {
+    sightings.add(status);
+    boolean leads = status.self().cell(gateway).filter(cell -> cell.phase().entitled()).isPresent();
+    // The successor would fill the last seconds in from what it has seen from afar.
+    boolean gaveUp = led && !leads;
+    led = leads;
+    if (status.connected() && (gaveUp || System.nanoTime() - nextSave >= 0)) {
+      save(sightings.due());
+      nextSave = System.nanoTime() + SAVE_EVERY.toNanos();
+    }
+  }
+
+  private void save(Instant due) {
+    try {
+      saved(store.update(record -> sightings.fill(record, due)), due);
+    } catch (DriverException e) {
+      log.info("Put off saving interruptions gateway={} reason=\"{}\"", gateway, e.getMessage());
+    }
+  }
+
+  private synchronized void saved(InterruptionRecord record, Instant until) {
+    saved = Optional.of(record);
+    sightings.savedUntil(until);
+  }
+
+  /**
+   * The record as last read, with all that this node has seen since. Without a quorum it cannot
+   * tell what the others do, so that time is unknown. Any thread; never blocks.
+   */
+  synchronized InterruptionRecord record(NodeStatus status) throws DriverException {
+    InterruptionRecord stored =
+        saved.orElseThrow(() ->
+            DriverException.transientError("this node has not read them from coordination yet"));
+    InterruptionRecord known = status.connected() ? sightings.fill(stored, Instant.MAX) : stored;
+    Instant now = status.at();
+    boolean current = Range.closed(now.minus(Sightings.SILENCE_MAX), now).contains(known.to());
+    return current ? known : known.unseenUntil(now).between(Instant.MIN, now);
+  }
+
+  /** Saves all that this node has seen, unless coordination is slow. */
+  @Override
+  public void close() {
+    run(() -> save(Instant.MAX));
+    lane.shutdown();
+    if (!Uninterruptibles.awaitTerminationUninterruptibly(lane, LAST_SAVE_MAX)) {
+      var _ = lane.shutdownNow();
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.understudy.node.loop;
+
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.RestartDetail;
+import io.understudy.node.core.interruptions.Cause;
+import io.understudy.node.core.leadership.Directives;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.model.Reason;
+import io.understudy.node.core.model.ReasonCode;
+import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.core.records.StandbyObstacle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+/**
+ * What one status says about a gateway's orders. Pure.
+ *
+ * @param asOf by this node's clock; for another node's cell, its last sign of life
+ * @param cause empty if orders pass
+ * @param servesSince when the leader began to serve, if orders pass
+ */
+record Sighting(
+    Instant asOf, Optional<Cause> cause, String sentence, Optional<Instant> servesSince) {
+
+  private record Why(Cause cause, String sentence) {}
+
+  /**
+   * @param maintenance whether one of IBKR's windows is open
+   */
+  static Sighting of(
+      NodeStatus status,
+      GatewayId gateway,
+      GatewayRecords records,
+      Duration sessionTimeout,
+      boolean maintenance) {
+    NavigableMap<NodeId, CellRecord> cells = status.cells(gateway);
+    Optional<NodeId> leader = LeadingCell.among(cells, records.election().elected());
+    Duration silence =
+        leader
+            .filter(node -> !node.equals(status.self().node()))
+            .map(status.lastContact()::get)
+            .orElse(Duration.ZERO);
+    Optional<CellRecord> leading = leader.map(cells::get);
+    boolean blind =
+        !status.connected()
+            && (silence.compareTo(sessionTimeout) > 0
+                || leading.filter(cell -> cell.phase().entitled()).isEmpty());
+    Instant asOf = blind ? status.at() : status.at().minus(silence);
+    if (!blind && leading.filter(Sighting::passesOrders).isPresent()) {
+      return new Sighting(asOf, Optional.empty(), "", leading.map(CellRecord::phaseSince));
+    }
+    Why why =
+        ordered(records)
+            .or(() -> blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells))
+            .or(() -> handedOver(records.directives().value(), leading))
+            .or(() -> leader.flatMap(node -> leading.map(cell -> ofLeader(node, cell, maintenance))))
+            .orElse(new Why(Cause.TAKEOVER, "no node led"));
+    return new Sighting(asOf, Optional.of(why.cause()), why.sentence(), Optional.empty());
+  }
+
+  private static boolean passesOrders(CellRecord cell) {
+    return cell.phase() == Phase.SERVING
+        && cell.gateOpen()
+        && !cell.refusesOrders()
+        && cell.session() == SessionState.ESTABLISHED;
+  }
+
+  /** An operator's request stops orders, whatever else happens meanwhile. */
+  private static Optional<Why> ordered(GatewayRecords records) {
+    Directives directives = records.operatorsDirectives();
+    if (directives.loggedOut()) {
+      return why(Cause.LOGGED_OUT, "logged out" + by(directives, Prohibition.Kind.LOGOUT));
+    }
+    if (directives.tradingHalted()) {
+      return why(Cause.HALTED, "halted" + by(directives, Prohibition.Kind.HALT));
+    }
+    return records
+        .drill()
+        .value()
+        .underWay()
+        .map(drill -> new Why(Cause.DRILL, drill.plan().kind().word() + " drill"));
+  }
+
+  private static String by(Directives directives, Prohibition.Kind kind) {
+    return directives
+        .inForce(kind)
+        .findFirst()
+        .map(given -> " by " + given.operator() + (given.reason().isEmpty() ? "" : ": ") + given.reason())
+        .orElse(" by an operator");
+  }
+
+  /** A leader that gives up cleanly clears its custody first. */
+  private static Optional<Why> lost(
+      GatewayRecords records, NavigableMap<NodeId, CellRecord> cells) {
+    return records
+        .custody()
+        .value()
+        .filter(custody -> {
+          CellRecord cell = cells.get(custody.node());
+          return cell == null
+              || (!cell.phase().entitled() && !cell.phaseSince().isBefore(custody.since()));
+        })
+        .map(custody ->
+            new Why(Cause.LEADER_LOST, "the leader " + custody.node() + " died, or lost its lease"));
+  }
+
+  /** The directive outlasts the former leader's own words, which another node may miss. */
+  private static Optional<Why> handedOver(Directives directives, Optional<CellRecord> leading) {
+    Phase phase = leading.map(CellRecord::phase).orElse(Phase.STANDBY);
+    if (phase == Phase.STANDBY && directives.paused()) {
+      return why(Cause.PAUSED, "paused" + by(directives, Prohibition.Kind.PAUSE));
+    }
+    return directives
+        .switchover()
+        .filter(_ -> !phase.mayAct() && phase != Phase.NEEDS_OPERATOR)
+        .map(order ->
+            new Why(Cause.SWITCHOVER, "switchover from " + order.from() + " to " + order.target()));
+  }
+
+  private static Why ofLeader(NodeId node, CellRecord cell, boolean maintenance) {
+    Cause cause = certain(cell).orElseGet(() -> symptom(cell));
+    if (maintenance && (cause == Cause.IBKR_AWAY || cause == Cause.IBKR_UNREACHABLE || cause == Cause.NO_ANSWER)) {
+      return new Why(Cause.MAINTENANCE, "IBKR was away in a maintenance window");
+    }
+    boolean detailSaysMore =
+        cause == Cause.RESTART
+            || (cell.phase() == Phase.SERVING && cell.session() != SessionState.ESTABLISHED);
+    String words = detailSaysMore ? cell.gatewayDetail() : cell.reason().sentence();
+    return new Why(cause, "node " + node + ": " + words);
+  }
+
+  private static Optional<Cause> certain(CellRecord cell) {
+    Reason reason = cell.reason();
+    if (cell.phase() == Phase.CEDING) {
+      return StandbyObstacle.STOPPING.matches(reason)
+          ? Optional.of(Cause.NODE_STOPPED)
+          : Optional.of(Cause.CUT_OFF).filter(_ -> StandbyObstacle.IBKR_UNREACHABLE.matches(reason));
+    }
+    if (cell.refusesOrders() || reason.is(ReasonCode.POSITIONS_DIFFER)) {
+      return Optional.of(Cause.POSITIONS_DIFFER);
+    }
+    if (reason.is(ReasonCode.COMPETING_SESSION)) {
+      return Optional.of(Cause.COMPETING_SESSION);
+    }
+    if (cell.phase() == Phase.NEEDS_OPERATOR) {
+      return Optional.of(Cause.OPERATOR_NEEDED);
+    }
+    if (reason.is(ReasonCode.AUTOMATION_PAUSED)) {
+      return Optional.of(Cause.PAUSED);
+    }
+    if (cell.access().shutOutUntil().isPresent()) {
+      return Optional.of(Cause.SHUT_OUT);
+    }
+    if (reason.is(ReasonCode.IBKR_AWAY) || reason.is(ReasonCode.MAINTENANCE)) {
+      return Optional.of(Cause.IBKR_AWAY);
+    }
+    String detail = cell.gatewayDetail();
+    return Optional.of(Cause.RESTART)
+        .filter(_ -> detail.equals(RestartDetail.CLOSING) || detail.equals(RestartDetail.ENDED));
+  }
+
+  private static Cause symptom(CellRecord cell) {
+    if (!cell.phase().mayAct()) {
+      return Cause.TAKEOVER;
+    }
+    if (!cell.access().reachesIbkr().orElse(true)) {
+      return Cause.IBKR_UNREACHABLE;
+    }
+    if (cell.gatewayDetail().equals(RestartDetail.SILENT)) {
+      return Cause.TOOL_RESTART;
+    }
+    if (cell.process() == ProcessState.STOPPED || cell.process() == ProcessState.STARTING) {
+      return cell.phase() == Phase.SERVING ? Cause.NO_ANSWER : Cause.GATEWAY_STOPPED;
+    }
+    return switch (cell.session()) {
+      case ESTABLISHED -> Cause.GATE_SHUT;
+      case UNKNOWN -> cell.phase() == Phase.SERVING ? Cause.NO_ANSWER : Cause.GATE_SHUT;
+      case LOGGED_OUT, NOT_ESTABLISHED, COMPETING -> Cause.SESSION_ENDED;
+    };
+  }
+
+  private static Optional<Why> why(Cause cause, String sentence) {
+    return Optional.of(new Why(cause, sentence));
+  }
+}

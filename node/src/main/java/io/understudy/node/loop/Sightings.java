@@ -1,0 +1,141 @@
+package io.understudy.node.loop;
+
+import com.google.common.collect.Comparators;
+import io.understudy.node.core.interruptions.Cause;
+import io.understudy.node.core.interruptions.InterruptionRecord;
+import io.understudy.node.core.interruptions.RecordBound;
+import io.understudy.node.core.interruptions.Stretch;
+import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.MaintenanceWindow;
+import io.understudy.node.core.model.GatewayId;
+import io.understudy.node.core.records.GatewayRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What this node has seen of a gateway's orders, and has not saved yet. Thread-safe. */
+final class Sightings {
+  /** The loop publishes each second, and nodes probe each other as often. */
+  static final Duration SILENCE_MAX = Duration.ofSeconds(5);
+
+  /** A node that does not lead leaves this much to the leader, which knows better. */
+  private static final Duration LEFT_TO_LEADER = Duration.ofMinutes(1);
+
+  /** A longer recovery is a fault of its own, even after a planned step. */
+  private static final Duration RECOVERY_MAX = Duration.ofMinutes(3);
+
+  private static final int STRETCHES_MAX = 1_000;
+
+  private final GatewayId gateway;
+  private final List<MaintenanceWindow> windows;
+  private final Duration sessionTimeout;
+  private final List<Stretch> stretches = new ArrayList<>();
+
+  /** The present state, which has no length yet. */
+  private Optional<Stretch> present = Optional.empty();
+
+  private List<Instant> logins = List.of();
+  private Instant now = Instant.EPOCH;
+  private Instant ledUntil = Instant.EPOCH;
+  private Instant recoveryBegan = Instant.EPOCH;
+
+  Sightings(GatewayId gateway, List<MaintenanceWindow> windows, Duration sessionTimeout) {
+    this.gateway = gateway;
+    this.windows = windows;
+    this.sessionTimeout = sessionTimeout;
+  }
+
+  synchronized void add(NodeStatus status) {
+    Optional<GatewayRecords> records = status.records(gateway);
+    if (records.isEmpty()) {
+      return;
+    }
+    if (Duration.between(now, status.at()).abs().compareTo(SILENCE_MAX) > 0) {
+      // This node was frozen, or its clock was set.
+      present = Optional.empty();
+      recoveryBegan = status.at();
+      ledUntil = Comparators.min(ledUntil, status.at());
+    }
+    now = status.at();
+    if (status.self().cell(gateway).filter(cell -> cell.phase().entitled()).isPresent()) {
+      ledUntil = now;
+    }
+    logins = submitted(records.get().ledger().value().attempts());
+    boolean maintenance = windows.stream().anyMatch(window -> window.contains(status.at()));
+    add(Sighting.of(status, gateway, records.get(), sessionTimeout, maintenance));
+  }
+
+  private void add(Sighting seen) {
+    Instant asOf = seen.asOf().truncatedTo(ChronoUnit.MILLIS);
+    Optional<Cause> cause = seen.cause();
+    if (cause.map(each -> each.isCertain() && each != Cause.RESTART).orElse(true)) {
+      recoveryBegan = now;
+    } else if (now.isAfter(recoveryBegan.plus(RECOVERY_MAX))) {
+      cause = Optional.of(Cause.STALLED);
+    }
+    Instant from = present.map(Stretch::from).orElse(asOf);
+    if (asOf.isAfter(from)) {
+      boolean silent = Duration.between(from, asOf).compareTo(SILENCE_MAX) > 0;
+      if (cause.equals(Optional.of(Cause.LEADER_LOST)) || (silent && cause.isPresent())) {
+        append(new Stretch(from, asOf, cause, seen.sentence()));
+      } else if (!silent) {
+        append(present.orElseThrow().until(asOf));
+      }
+      seen.servesSince().ifPresent(this::forgetGuessesAfter);
+    }
+    Instant reached = Comparators.max(from, asOf);
+    present = Optional.of(new Stretch(reached, reached, cause, seen.sentence()));
+  }
+
+  private void append(Stretch next) {
+    if (!stretches.isEmpty()
+        && stretches.getLast().to().equals(next.from())
+        && stretches.getLast().cause().equals(next.cause())) {
+      stretches.add(stretches.removeLast().until(next.to()));
+    } else if (stretches.size() < STRETCHES_MAX) {
+      stretches.add(next);
+    }
+  }
+
+  /** A node that was cut off itself learns only now that another one has served meanwhile. */
+  private void forgetGuessesAfter(Instant served) {
+    stretches.removeIf(each ->
+        each.to().isAfter(served.plus(SILENCE_MAX))
+            && each.cause()
+                .filter(cause -> cause == Cause.NO_QUORUM || cause == Cause.LEADER_LOST)
+                .isPresent());
+  }
+
+  /** The newest attempt may still turn out to have submitted nothing. */
+  private static List<Instant> submitted(List<LoginAttempt> attempts) {
+    return attempts.stream()
+        .filter(each -> each.verdict() != LoginAttempt.Verdict.NOT_SUBMITTED)
+        .filter(each ->
+            each.verdict() != LoginAttempt.Verdict.OPEN || !each.equals(attempts.getLast()))
+        .map(LoginAttempt::at)
+        .toList();
+  }
+
+  /** Up to when this node may save what it has seen. */
+  synchronized Instant due() {
+    return Comparators.max(ledUntil, now.minus(LEFT_TO_LEADER)).truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** The record with what this node has seen up to that moment. */
+  synchronized InterruptionRecord fill(InterruptionRecord record, Instant end) {
+    InterruptionRecord filled = record;
+    for (Stretch each : stretches) {
+      if (each.from().isBefore(end)) {
+        filled = filled.with(each.until(Comparators.min(each.to(), end)));
+      }
+    }
+    return RecordBound.apply(filled.withLogins(logins), now);
+  }
+
+  synchronized void savedUntil(Instant end) {
+    stretches.removeIf(each -> each.to().isBefore(end));
+  }
+}

@@ -1,0 +1,225 @@
+package io.understudy.node.loop;
+
+import static io.understudy.node.testing.ClusterScript.A;
+import static io.understudy.node.testing.ClusterScript.B;
+import static io.understudy.node.testing.ClusterScript.LIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.RestartDetail;
+import io.understudy.node.core.interruptions.Interruption;
+import io.understudy.node.core.interruptions.InterruptionRecord;
+import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.login.LoginAttempt;
+import io.understudy.node.core.login.LoginAttempt.Verdict;
+import io.understudy.node.core.model.Epoch;
+import io.understudy.node.core.model.NodeId;
+import io.understudy.node.core.records.Phase;
+import io.understudy.node.testing.ClusterScript;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What node a makes of the statuses of some minutes. It saves after each step. */
+class SightingsTest {
+  private final ClusterScript cluster = new ClusterScript().lastContact(Duration.ZERO);
+  private final Sightings sightings =
+      new Sightings(LIVE, ClusterScript.SETTINGS.maintenance(), Duration.ofSeconds(30));
+  private Instant begin = cluster.now();
+  private InterruptionRecord saved = InterruptionRecord.EMPTY;
+
+  private void goOn(int seconds) {
+    sightings.add(cluster.status());
+    for (int i = 0; i < seconds; i++) {
+      sightings.add(cluster.after(Duration.ofSeconds(1)).status());
+    }
+    saved = sightings.fill(saved, sightings.due());
+    sightings.savedUntil(sightings.due());
+  }
+
+  private void bIsSilent(int seconds) {
+    for (int i = 1; i <= seconds; i++) {
+      sightings.add(
+          cluster.after(Duration.ofSeconds(1)).lastContact(Duration.ofSeconds(i)).status());
+    }
+  }
+
+  private void serves(NodeId node, long epoch) {
+    cluster.elected(node).claimed(epoch).custody(node, epoch).cell(node, Phase.SERVING, epoch);
+    goOn(10);
+  }
+
+  private void aLogsIn(int seconds, Verdict verdict) {
+    cluster.elected(A).custody(A, 2).cell(A, Phase.LOGGING_IN, 2);
+    LoginAttempt attempt = new LoginAttempt("" + cluster.now(), A, new Epoch(2), cluster.now(), verdict);
+    cluster.ledger(cluster.ledger().withAttempt(attempt));
+    goOn(seconds);
+  }
+
+  private void aSays(SessionState session, String detail) {
+    cluster.cell(
+        A, cluster.status().self().cells().getFirst().withSession(session).withGatewayDetail(detail));
+  }
+
+  private List<Interruption> all() {
+    return sightings.fill(saved, Instant.MAX).interruptions();
+  }
+
+  /** Seconds, kind, cause and logins. */
+  private List<String> lines() {
+    return all().stream()
+        .map(each ->
+            "%d-%d %s %s %d"
+                .formatted(
+                    Duration.between(begin, each.from()).toSeconds(),
+                    Duration.between(begin, each.to()).toSeconds(),
+                    each.kind().word(),
+                    each.code(),
+                    each.logins()))
+        .toList();
+  }
+
+  @Test
+  void theRecordBeginsWhenOrdersFirstPass() {
+    goOn(100);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    assertThat(saved.isEmpty()).isTrue();
+    serves(A, 2);
+    assertThat(saved.from()).isEqualTo(begin.plusSeconds(120));
+    assertThat(saved.withOrders()).hasSeconds(10);
+  }
+
+  @Test
+  void aDeadLeadersGapBeginsAtItsLastSignOfLife() {
+    serves(B, 1);
+    bIsSilent(30);
+    cluster.gone(B);
+    goOn(1);
+    aLogsIn(5, Verdict.NOT_SUBMITTED);
+    aLogsIn(15, Verdict.SUCCEEDED);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-61 fault LeaderLost 1");
+    assertThat(all().getFirst().sentence()).isEqualTo("the leader b died, or lost its lease");
+  }
+
+  @Test
+  void aSwitchoverIsPlannedUntilItsLoginTakesTooLong() {
+    serves(B, 1);
+    cluster.switchover(B, A, 1, "r").cell(B, Phase.CEDING, 1);
+    goOn(2);
+    cluster.noCustody().cell(B, Phase.STANDBY, 0);
+    aLogsIn(300, Verdict.SUCCEEDED);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-193 planned Switchover 1", "193-312 fault Stalled 0");
+  }
+
+  @Test
+  void aHaltIsTheOperatorsEvenWhileTheLeaderDies() {
+    serves(B, 1);
+    cluster
+        .prohibited(
+            new Prohibition(LIVE, Prohibition.Kind.HALT, "r", "anna", "news", cluster.now()))
+        .gate(B, false);
+    goOn(400);
+    bIsSilent(30);
+    cluster.gone(B);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    cluster.directives(all -> all.withTradingHalted(false));
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-460 operator Halted 1");
+    assertThat(all().getFirst().sentence()).isEqualTo("halted by anna: news");
+  }
+
+  @Test
+  void aSilentSessionIsUnknownUntilItsCauseShows() {
+    serves(A, 1);
+    aSays(SessionState.UNKNOWN, "no answer");
+    goOn(4);
+    serves(A, 1);
+    aSays(SessionState.UNKNOWN, "no answer");
+    goOn(20);
+    cluster.cell(A, Phase.LOGGING_IN, 1).reason(A, "IbkrAway", "IBKR is away");
+    goOn(600);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-14 unknown NoAnswer 0", "24-664 ibkr IbkrAway 1");
+  }
+
+  @Test
+  void inAWindowASilentSessionIsMaintenance() {
+    begin = cluster.at(Instant.parse("2026-11-21T23:50:00Z")).now();
+    serves(A, 1);
+    aSays(SessionState.UNKNOWN, "no answer");
+    goOn(300);
+    serves(A, 1);
+    assertThat(lines()).containsExactly("10-310 ibkr Maintenance 0");
+  }
+
+  @Test
+  void aDailyRestartIsPlannedAndAToolThatHangsIsNot() {
+    serves(A, 1);
+    aSays(SessionState.UNKNOWN, RestartDetail.CLOSING);
+    goOn(7);
+    aLogsIn(13, Verdict.SUCCEEDED);
+    serves(A, 2);
+    aSays(SessionState.UNKNOWN, RestartDetail.SILENT);
+    goOn(30);
+    serves(A, 2);
+    aSays(SessionState.UNKNOWN, RestartDetail.SILENT);
+    goOn(200);
+    serves(A, 2);
+    assertThat(lines())
+        .containsExactly(
+            "10-30 planned Restart 1", "40-70 planned ToolRestart 0", "80-280 fault Stalled 0");
+  }
+
+  @Test
+  void aNodeThatWasFrozenOrWhoseClockWasSetHasSeenNothing() {
+    serves(A, 1);
+    cluster.after(Duration.ofSeconds(20));
+    goOn(10);
+    assertThat(lines()).containsExactly("10-30 unknown Unseen 0");
+
+    cluster.at(Instant.EPOCH.plusSeconds(100));
+    goOn(10);
+    cluster.at(begin.plus(Duration.ofDays(3650)));
+    goOn(10);
+    cluster.at(begin.plusSeconds(60));
+    goOn(10);
+    saved = saved.between(begin, cluster.now());
+    assertThat(saved.interruptions()).extracting(Interruption::code).containsOnly("Unseen");
+    assertThat(saved.withOrders()).hasSeconds(30);
+  }
+
+  @Test
+  void aLeaderWithoutAQuorumTradesUntilItFencesItself() {
+    serves(A, 1);
+    cluster.connected(false);
+    goOn(15);
+    cluster.cell(A, Phase.SELF_FENCING, 1);
+    goOn(100);
+    cluster.connected(true);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("25-145 fault NoQuorum 1");
+  }
+
+  @Test
+  void aStandbyThatWasCutOffInventsNoInterruption() {
+    serves(B, 1);
+    cluster.connected(false);
+    bIsSilent(100);
+    cluster.connected(true).lastContact(Duration.ZERO);
+    goOn(10);
+    assertThat(lines()).containsExactly("10-110 unknown Unseen 0");
+  }
+
+  @Test
+  void aStandbyLeavesTheLastMinuteToTheLeader() {
+    serves(B, 1);
+    goOn(90);
+    assertThat(saved.to()).isEqualTo(begin.plusSeconds(40));
+    assertThat(sightings.fill(saved, Instant.MAX).to()).isEqualTo(cluster.now());
+  }
+}
