@@ -69,6 +69,7 @@ record Sighting(
     return cell.phase() == Phase.SERVING
         && cell.gateOpen()
         && !cell.refusesOrders()
+        && !cell.turnsProgramsAway()
         && cell.session() == SessionState.ESTABLISHED;
   }
 
@@ -145,6 +146,9 @@ record Sighting(
     }
     if (cell.refusesOrders() || reason.is(ReasonCode.POSITIONS_DIFFER)) {
       return Optional.of(Cause.POSITIONS_DIFFER);
+    }
+    if (cell.turnsProgramsAway()) {
+      return Optional.of(Cause.TURNED_AWAY);
     }
     if (reason.is(ReasonCode.COMPETING_SESSION)) {
       return Optional.of(Cause.COMPETING_SESSION);

@@ -147,6 +147,17 @@ class SightingsTest {
   }
 
   @Test
+  void aGatewayWithoutNewConnectionsInterruptsOnlyIfProgramsTry() {
+    serves(A, 1);
+    cluster.reason(A, "NoNewConnections", "no greeting");
+    goOn(20);
+    cluster.reason(A, "ProgramsTurnedAway", "no greeting");
+    goOn(30);
+    serves(A, 1);
+    assertThat(lines()).containsExactly("30-60 fault TurnedAway 0");
+  }
+
+  @Test
   void inAWindowASilentSessionIsMaintenance() {
     begin = cluster.at(Instant.parse("2026-11-21T23:50:00Z")).now();
     serves(A, 1);

@@ -34,6 +34,7 @@ record Disturbance(
           case LOST_HOST, CUT_LINE -> DEATH + "NoQuorum Stalled";
           case CUT_FROM_IBKR -> IBKR + "CutOff " + AFTERMATH;
           case NO_LISTS -> "Takeover GatewayStopped NoAnswer " + AFTERMATH;
+          case NO_NEW_CONNECTIONS -> "TurnedAway Takeover GatewayStopped " + AFTERMATH;
           case ODD_LOGIN_PAGE -> "IbkrAway Maintenance Stalled";
           case COMPETING_SESSION -> "CompetingSession SessionEnded NoAnswer " + AFTERMATH;
           case OUTAGE, UNSEEN_OUTAGE -> IBKR + AFTERMATH;

@@ -112,7 +112,8 @@ record RecordedGaps(
   private Optional<String> invented(Interruption entry) {
     return inner(time(entry), entry.isUnknown() ? _ -> sessionTimeout : this::tolerance)
         .filter(core ->
-            open.intersects(core)
+            // Programs are turned away behind an open gate.
+            (open.intersects(core) && !entry.cause().equals("TurnedAway"))
                 || !trades.subSet(core.lowerEndpoint(), core.upperEndpoint()).isEmpty())
         .map(_ -> "orders could pass during " + entry);
   }
