@@ -19,6 +19,13 @@ take_secret() { # NAME: asked for in a terminal, else read from standard input
   keep "$1" "$value"
 }
 
+# check_secret NAME: for `understudy cluster apply`, before it changes the first host.
+check_secret() {
+  describe "$1"
+  verify "$1"
+  [ -z "$OBJECTION" ] || { echo "$OBJECTION"; exit 1; }
+}
+
 # set_in_folder FOLDER NAME: for containers, whose first process notices the new file.
 set_in_folder() {
   CREDENTIALS=$1
@@ -49,7 +56,7 @@ set_on_host() {
   echo "Stored $(stored_file "$name")."
   STATUS=3 STEP="activating $name"
   case $name in
-    alerts-telegram-token | alerts-smtp-password) activate_for_alerts ;;
+    alerts-telegram-token | alerts-smtp-password | alerts-receiver) activate_for_alerts ;;
     *) activate_for_daemon "$name" ;;
   esac
 }

@@ -2,7 +2,7 @@
 # For install.sh beside it, and for `understudy secret set`. Sourced, not run. Secrets of gateways and of channels for alerts: only those that a unit of the bundle needs.
 
 declare -A SECRET_VALUES=()
-READER='' UNPACKED=''
+READER='' UNPACKED='' AMTOOL=/usr/bin/amtool RECEIVER_BYTES_MAX=16384
 # The daemon may see when a secret was changed, but cannot read it.
 CREDENTIALS_MODE=0710 CREDENTIALS_OWNER=root:understudy
 
@@ -52,6 +52,7 @@ describe() {
   case $1 in
     alerts-telegram-token) KIND=telegram-token WANTED="the Telegram bot's token, as @BotFather gave it" ;;
     alerts-smtp-password) WANTED="the password for the mail server" ;;
+    alerts-receiver) KIND=receiver WANTED="the file with your Alertmanager receiver" ;;
     *-positions-user) WANTED="the PostgreSQL user that reads the positions" ;;
     *-positions-password) WANTED="the password of the PostgreSQL user" ;;
     *-username) KIND=username WANTED="the user name at IBKR" ;;
@@ -65,12 +66,45 @@ describe() {
 # keep NAME SECRET: without what editors and Windows add around a text. The daemon ignores that, but other programs do not.
 keep() {
   local value=${2#$'\xef\xbb\xbf'}
-  [ "$KIND" = totp ] || [ "$KIND" = web-api-keys ] || value=${value%%[$'\r\n']*}
+  case $KIND in
+    totp | web-api-keys) ;;
+    receiver) value=$(printf '%s' "$value" | plain_yaml) ;;
+    *) value=${value%%[$'\r\n']*} ;;
+  esac
   SECRET_VALUES[$1]=$value
 }
+plain_yaml() { sed '1s/^\xef\xbb\xbf//; s/\r$//; s/^--- *$//'; }
+# fetch_amtool FOLDER: before the first alerts, a host lacks Alertmanager, and no package may be installed before all checks have passed.
+fetch_amtool() {
+  quietly apt-get update -q || true
+  quietly env -C "$1" apt-get download -q prometheus-alertmanager && dpkg-deb -x "$1"/*.deb "$1/files" && AMTOOL=$1/files/usr/bin/amtool
+}
+# check_receiver: like the daemon's program, it reads standard input, and fails with a sentence that does not repeat the secret.
+check_receiver() (
+  refuse() { echo "$1; see docs/operate/alerts.md"; exit 1; }
+  text=$(head -c $((64 * RECEIVER_BYTES_MAX)) | tr '\0' '\1' | plain_yaml)
+  ((${#text} <= RECEIVER_BYTES_MAX)) || refuse "has more than $RECEIVER_BYTES_MAX bytes"
+  keys=$'\n'$(printf '%s\n' "$text" | sed '/^ *#/d')
+  [[ $keys =~ $'\n'[a-z0-9]+_configs:.*[-{] ]] || refuse "names no channel (expected: a line like discord_configs:, and an entry below it)"
+  [[ $keys != *$'\n'name:* ]] || refuse "has a name; remove that line"
+  # amtool does not open such a file, and without it Alertmanager may not start.
+  [[ ! $keys =~ [a-z_]+_file: ]] || refuse "has ${BASH_REMATCH[0]%:}, but the nodes get no other file; write the value itself"
+  if [ ! -x "$AMTOOL" ]; then
+    folder=$(mktemp -d -p /var/tmp) || exit
+    trap 'rm -rf "$folder"' EXIT
+    fetch_amtool "$folder" >&2 || refuse "could not be checked, because apt-get cannot fetch prometheus-alertmanager; check the network"
+  fi
+  said=$({ printf 'route: {receiver: own}\nreceivers:\n  - name: own\n'; printf '%s\n' "$text" | sed 's/^/    /'; } |
+    "$AMTOOL" check-config 2>&1) && exit
+  # amtool quotes values, and also counts the three lines above.
+  said=$(printf '%s' "${said#*FAILED: }" | sed -E '/^amtool: /d; s/".*"|`.*`/.../' | tr -s ' \n' ' ')
+  [[ ! $said =~ line\ ([0-9]+):\ (.*) ]] || said="line $((BASH_REMATCH[1] - 3)): ${BASH_REMATCH[2]%% line [0-9]*}"
+  said=${said:0:200}
+  refuse "amtool refuses it (${said% })"
+)
 # verify NAME: sets OBJECTION to what is wrong with the secret on standard input, or to nothing; reports possible mistakes.
 verify() {
-  if OBJECTION=$("$READER" secret verify "$KIND"); then
+  if OBJECTION=$(if [ "$KIND" = receiver ]; then check_receiver; else "$READER" secret verify "$KIND"; fi); then
     [ -z "$OBJECTION" ] || echo "possible mistake: $1: $OBJECTION"
     OBJECTION=''
   else
@@ -80,7 +114,7 @@ verify() {
 ask_for() { # NAME
   local value home
   while true; do
-    if [ "$KIND" = web-api-keys ]; then
+    if [[ $KIND == web-api-keys || $KIND == receiver ]]; then
       # Too long for a terminal, so only its path is typed.
       IFS= read -rep "$1, $WANTED: " value || fail "the secret $1 was not entered; run it again"
       home=$(getent passwd "${SUDO_USER:-}" | cut -d: -f6) || home=$HOME

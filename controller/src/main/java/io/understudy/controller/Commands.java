@@ -14,6 +14,7 @@ import io.understudy.controller.verb.Understudy;
 import io.understudy.controller.verb.account.DiscrepanciesVerb;
 import io.understudy.controller.verb.account.PositionsVerb;
 import io.understudy.controller.verb.account.ReconcileVerb;
+import io.understudy.controller.verb.cluster.AlertsVerb;
 import io.understudy.controller.verb.cluster.ClusterFolder;
 import io.understudy.controller.verb.cluster.ClusterVerb;
 import io.understudy.controller.verb.cluster.SetupVerb;
@@ -112,6 +113,7 @@ final class Commands {
     Supplier<Object> named = verbs.get(first);
     if (named == null || WANT_ALL.contains(first)) {
       verbs.forEach((name, verb) -> line.addSubcommand(name, verb.get()));
+      VerbsByTask.useIn(line);
     } else {
       line.addSubcommand(first, named.get());
     }
@@ -154,7 +156,7 @@ final class Commands {
     return "";
   }
 
-  /** In the order in which the help lists them. */
+  /** {@link VerbsByTask} has their order in the help. */
   private Map<String, Supplier<Object>> verbs() {
     Map<String, Supplier<Object>> verbs = new LinkedHashMap<>();
     verbs.put("status", () -> new StatusVerb(root));
@@ -177,6 +179,7 @@ final class Commands {
     verbs.put("drill", () -> DrillVerb.line(root));
     verbs.put("setup", () -> new SetupVerb(root));
     verbs.put("cluster", () -> ClusterVerb.line(root));
+    verbs.put("alerts", () -> AlertsVerb.line(root));
     verbs.put("secret", () -> SecretVerb.line(root));
     verbs.put("webapi", () -> new WebApiVerb(root));
     verbs.put("support-bundle", () -> new SupportBundleVerb(root));

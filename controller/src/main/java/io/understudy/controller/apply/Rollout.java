@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
+import io.understudy.bundle.cluster.AlertCredential;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.TradingEngine;
@@ -298,6 +299,7 @@ public final class Rollout {
    */
   public void carryOut(UnaryOperator<String> asking) throws InterruptedException {
     Map<String, Secret> secrets = gather(asking);
+    checkReceiver(secrets);
     if (surveys.values().stream().anyMatch(Survey::serverFirst)) {
       for (String host : serversFirst(statusIfAny())) {
         var _ = restartServer(target(host), "--server-only --restart-zookeeper");
@@ -379,6 +381,17 @@ public final class Rollout {
       }
     }
     return secrets;
+  }
+
+  /** Each node checks it, because their versions of Alertmanager may differ. */
+  private void checkReceiver(Map<String, Secret> secrets) {
+    String name = AlertCredential.RECEIVER.credential();
+    for (Target target : targets.values()) {
+      if (survey(target.id()).missingSecrets().contains(name)) {
+        about(target).accept("checking the receiver for alerts");
+        target.check(name, requireNonNull(secrets.get(name)));
+      }
+    }
   }
 
   private void change(Target target, Survey survey, Map<String, Secret> secrets)

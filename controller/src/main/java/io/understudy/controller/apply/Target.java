@@ -16,6 +16,7 @@ import io.understudy.bundle.cluster.FirewallMode;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.doctor.HostManifest;
 import io.understudy.bundle.doctor.ManifestJson;
+import io.understudy.bundle.render.SecretScript;
 import io.understudy.controller.apply.Shell.Reply;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
@@ -242,6 +243,21 @@ public final class Target {
     }
     byte[] value = Base64.getDecoder().decode(line.substring(line.indexOf(' ') + 1));
     return Optional.of(new Secret(new String(value, UTF_8), line.startsWith("sealed")));
+  }
+
+  /** Refuses a secret that install.sh would refuse here. */
+  void check(String name, Secret secret) {
+    byte[] value = secret.value.getBytes(UTF_8);
+    Reply reply =
+        shell.run(
+            Shell.words(SecretScript.check(name)),
+            Shell.BRIEF,
+            stream -> stream.write(value),
+            _ -> {});
+    if (reply.status() != 0) {
+      throw Failure.usage(
+          "No host was changed. On %s, the secret %s: %s.".formatted(id, name, reply.lastLine()));
+    }
   }
 
   /** For the next run of install.sh, which removes it. */

@@ -25,7 +25,7 @@ public final class Secrets {
   private static final Pattern PASSWORD_LINE = Pattern.compile("(?m)^[\\w.-]*password=(\\S+)");
 
   private static final Pattern ADDRESS =
-      Pattern.compile("(?m)^[ \\t-]*url[ \\t]*:[ \\t]*[\"']?(https?://[^\\s\"']+)");
+      Pattern.compile("url[\"']?[ \\t]*:[\\s>|-]*[\"']?(https?://[^\\s\"']+)");
 
   private final Set<String> forms = new LinkedHashSet<>();
 
@@ -39,6 +39,7 @@ public final class Secrets {
     addValue(text.strip());
     text.lines().map(String::strip).forEach(this::addValue);
     addWithin(text);
+    addAddresses(text);
   }
 
   /** A file with secrets in it: private keys, keys of tunnels, lines with a password. */
@@ -62,6 +63,8 @@ public final class Secrets {
     Matcher addresses = ADDRESS.matcher(text);
     while (addresses.find()) {
       addValue(addresses.group(1));
+      // A long query may continue on the next line, so a log would show it differently.
+      addValue(addresses.group(1).replaceFirst("\\?.*", ""));
     }
   }
 

@@ -219,6 +219,22 @@ final class RolloutTest implements Control {
   }
 
   @Test
+  void aReceiverThatANodeRefusesStopsTheRunBeforeAnyChange() throws Exception {
+    Files.writeString(
+        top.resolve("a/etc/understudy/credentials/alerts-receiver"), "https://x.invalid/" + SECRET);
+    Files.writeString(
+        top.resolve("b/engine"),
+        "@Differs Secret alerts-receiver\tdiffers: secret alerts-receiver\n");
+
+    assertThatThrownBy(this::apply)
+        .hasMessageStartingWith(
+            "No host was changed. On b, the secret alerts-receiver: names no channel");
+
+    assertThat(steps()).isEmpty();
+    assertThat(Files.readString(top.resolve("arguments"))).doesNotContain(SECRET);
+  }
+
+  @Test
   void aPlanSaysWhenOrdersCanStop() throws Exception {
     Files.writeString(
         top.resolve("a/engine"), "@Interrupts\tinterrupts: it gets a new tunnel key\n");

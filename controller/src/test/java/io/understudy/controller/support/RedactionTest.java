@@ -50,6 +50,24 @@ final class RedactionTest {
   }
 
   @Test
+  void theAddressesInAReceiverAreRemovedAsALogShowsThem() {
+    Secrets secrets = new Secrets();
+    secrets.addWhole(
+        """
+        slack_configs: [{api_url: 'https://slack.invalid/hunter2'}]
+        webhook_configs:
+          - url: "https://ntfy.invalid/hunter3?template=yes\\
+              &title=x"
+        """);
+
+    assertThat(
+            new Redaction(secrets)
+                .apply(
+                    "Post https://slack.invalid/hunter2 https://ntfy.invalid/hunter3?template=yes&title=x"))
+        .doesNotContain("hunter");
+  }
+
+  @Test
   void behindAPathTheNextKeyIsLookedAt() {
     assertThat(redaction.apply("{secret-file: /etc/understudy/a, password: hunter2}"))
         .isEqualTo("{secret-file: /etc/understudy/a, password: [removed]");

@@ -194,7 +194,18 @@ final class ReadingVerbsTest {
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80))
         .extracting(line -> line.strip().split(" {2,}", -1)[0])
         .contains("epoch", "custody", "lease", "directive", "gate", "fence", "cede")
+        .contains("engine", "books", "trial", "in step", "coordination", "session timeout")
         .contains("STANDBY", "SELF_FENCING");
+    assertThat(run.out()).doesNotContain("**", "](", "##");
+  }
+
+  @Test
+  void theManualExplainsTheSameWords() throws IOException {
+    Path words = Path.of("src/main/resources/io/understudy/controller/output/words.txt");
+    String manual = Files.readString(Path.of("../docs/concepts.md"));
+    assertThat(manual.substring(manual.indexOf("## ")))
+        .as("docs/concepts.md has %s from its first section on", words)
+        .isEqualTo(Files.readString(words));
   }
 
   @ParameterizedTest

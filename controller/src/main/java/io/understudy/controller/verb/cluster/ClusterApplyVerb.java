@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.VoterChange;
+import io.understudy.bundle.cluster.AlertCredential;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.Operator;
@@ -310,7 +311,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   private String secret(String name) {
     Path folder = named.secrets;
-    if (folder == null && !name.endsWith("-keys")) {
+    boolean oneLine = !name.endsWith("-keys") && !name.equals(AlertCredential.RECEIVER.credential());
+    if (folder == null && oneLine) {
       return access.hidden(
           name + ": ", "No host has the secret " + name + ": name its folder with --secrets.");
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** The verbs that work on the cluster file and what is made from it. */
 @Command(
     name = "cluster",
-    description = "Describe a cluster in one file, and create what each host needs from it.")
+    description = "Describe a cluster in one file; install, grow, back up, repair or remove it.")
 public final class ClusterVerb extends VerbGroup {
 
   /** The group with its verbs, in the order in which they are used. */

@@ -46,6 +46,14 @@ final class ClusterDoctorVerbTest {
   }
 
   @Test
+  void aHostThatIsNoNodeHasNoAlertsToTest() throws Exception {
+    Harness.Run run = harness.run("alerts", "test", "--host-file", hostFile().toString());
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains("Host desk sends no alerts: run this on a node.");
+  }
+
+  @Test
   void whatIsNoManifestIsRefusedWithTheReason() throws Exception {
     Path damaged = Files.writeString(folder.resolve("host.json"), "{\"version\": 7}");
 

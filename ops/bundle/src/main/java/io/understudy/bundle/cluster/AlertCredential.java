@@ -9,7 +9,8 @@ import java.util.Locale;
  */
 public enum AlertCredential {
   TELEGRAM_TOKEN,
-  SMTP_PASSWORD;
+  SMTP_PASSWORD,
+  RECEIVER;
 
   /** Those that the channels need. */
   public static ImmutableList<AlertCredential> of(Alerts alerts) {
@@ -19,6 +20,9 @@ public enum AlertCredential {
     }
     if (alerts.email().flatMap(Alerts.Email::username).isPresent()) {
       needed.add(SMTP_PASSWORD);
+    }
+    if (alerts.receiver()) {
+      needed.add(RECEIVER);
     }
     return needed.build();
   }

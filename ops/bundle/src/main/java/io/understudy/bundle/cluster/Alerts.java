@@ -9,6 +9,8 @@ import java.util.Optional;
  * are entered on the hosts and never appear here.
  *
  * @param webhook receives every alert except the dead-man's switch
+ * @param receiver whether the nodes have an Alertmanager receiver of the user's own as a secret; it
+ *     gets the same alerts as the webhook
  * @param heartbeat receives only the dead-man's switch: a service that warns an operator when it
  *     receives nothing
  */
@@ -18,6 +20,7 @@ public record Alerts(
     Optional<Telegram> telegram,
     Optional<Email> email,
     Optional<URI> webhook,
+    boolean receiver,
     Optional<URI> heartbeat,
     MonitoringPorts ports) {
   public static final Alerts NONE =
@@ -25,6 +28,7 @@ public record Alerts(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          false,
           Optional.empty(),
           MonitoringPorts.DEFAULT);
 
@@ -33,6 +37,7 @@ public record Alerts(
     return telegram.isPresent()
         || email.isPresent()
         || webhook.isPresent()
+        || receiver
         || heartbeat.isPresent();
   }
 

@@ -39,6 +39,7 @@ final class AlertsReader {
         section.optionalSection("telegram").map(AlertsReader::telegram),
         section.optionalSection("email").map(AlertsReader::email),
         section.optional("webhook", Format.HTTP_URI),
+        section.optional("receiver", Format.TRUTH, false),
         section.optional("heartbeat", Format.HTTP_URI),
         ports(section.section("ports"), ports));
   }

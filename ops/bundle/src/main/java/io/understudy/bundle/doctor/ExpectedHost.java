@@ -190,8 +190,8 @@ record ExpectedHost(
   private ImmutableList<ExpectedSocket> monitoring(MonitoringPorts ports) {
     String gossip = "Alertmanager's gossip";
     return ImmutableList.of(
-        own(ports.prometheus(), "Prometheus", true),
-        own(ports.alertmanager(), "Alertmanager", true),
+        own(ports.prometheus(), ExpectedSocket.PROMETHEUS, true),
+        own(ports.alertmanager(), ExpectedSocket.ALERTMANAGER, true),
         own(ports.gossip(), gossip, true),
         new ExpectedSocket("udp", host.address(), ports.gossip(), gossip, true));
   }

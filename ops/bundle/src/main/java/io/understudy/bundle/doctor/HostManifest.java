@@ -103,6 +103,8 @@ public record HostManifest(
     public static final String GATEWAY_PROGRAM = "program of gateway ";
 
     public static final String RELAY = "relay of gateway ";
+    public static final String PROMETHEUS = "Prometheus";
+    public static final String ALERTMANAGER = "Alertmanager";
   }
 
   /** The ensemble of ZooKeeper servers and the times that the lease is calculated from. */

@@ -12,7 +12,7 @@ import io.understudy.bundle.cluster.Alerts.Telegram;
  * knows.
  *
  * <p>That version cannot read the bot's token from a file, so {@code with-token.sh} inserts it when
- * the unit starts. Addresses of webhooks can be secrets too, so only root can read the
+ * the unit starts, and also the user's own receiver. Addresses of webhooks can be secrets too, so only root can read the
  * configuration, and the unit gets it as a credential.
  */
 final class AlertmanagerConf {
@@ -36,10 +36,15 @@ final class AlertmanagerConf {
             Resource.text("understudy.tmpl")
                 .replace("@NODE@", place.host().id())
                 .replace("@PAGE@", place.pageOf(place.host()))));
-    if (place.cluster().alerts().telegram().isPresent()) {
+    if (isFilledIn(place.cluster().alerts())) {
       files.add(new RenderedFile(WITH_TOKEN, Resource.text("with-token.sh"), "0755", "root:root"));
     }
     return files.build();
+  }
+
+  /** Whether the configuration gets secrets when the unit starts. */
+  static boolean isFilledIn(Alerts alerts) {
+    return alerts.telegram().isPresent() || alerts.receiver();
   }
 
   private static String config(Place place) {
@@ -59,30 +64,44 @@ final class AlertmanagerConf {
               receiver: heartbeat
               group_wait: 0s
               repeat_interval: 5m
-            - matchers: [alertname="LoginAwaitsTap"]
-              receiver: people
-              group_wait: 0s
-              repeat_interval: 30m
-            - matchers: [severity="critical"]
-              receiver: people
-              repeat_interval: 30m
-            - matchers: [severity="info"]
-              receiver: notes
-              repeat_interval: 4d
-
-        receivers:
-          # Critical alerts and warnings.
-          - name: people
         """
             .formatted(TEMPLATE)
+        + (alerts.receiver() ? ownRoute() : "")
+        + routes("people", "notes").indent(4)
+        + (alerts.receiver() ? "    - receiver: people\n" : "")
+        + "\nreceivers:\n  # Critical alerts and warnings.\n  - name: people\n"
         + alerts.telegram().map(AlertmanagerConf::telegram).orElse("")
         + notes(alerts)
         + "  # Informational alerts.\n  - name: notes\n"
         + notes(alerts)
         + "  # The dead-man's switch, and nothing else.\n  - name: heartbeat\n"
         + alerts.heartbeat().map(to -> webhook(to.toString(), false)).orElse("")
+        + (alerts.receiver() ? "  - name: own\n# @RECEIVER@\n" : "")
         + "\n"
         + Resource.text("inhibitions.yml");
+  }
+
+  /** Warnings match none of these, and go to the receiver of the route above them. */
+  private static String routes(String urgent, String informational) {
+    return """
+    - matchers: [alertname="LoginAwaitsTap"]
+      receiver: %1$s
+      group_wait: 0s
+      repeat_interval: 30m
+    - matchers: [severity="critical"]
+      receiver: %1$s
+      repeat_interval: 30m
+    - matchers: [severity="info"]
+      receiver: %2$s
+      repeat_interval: 4d
+    """
+        .formatted(urgent, informational);
+  }
+
+  /** It matches every alert, so the root no longer gets the warnings: they need a last route. */
+  private static String ownRoute() {
+    return "    - receiver: own\n      continue: true\n      routes:\n"
+        + routes("own", "own").indent(8);
   }
 
   private static String notes(Alerts alerts) {

@@ -103,7 +103,7 @@ final class MonitoringUnits {
   }
 
   private static String alertmanager(Place place) {
-    boolean token = place.cluster().alerts().telegram().isPresent();
+    boolean filledIn = AlertmanagerConf.isFilledIn(place.cluster().alerts());
     return unit(place, "Alertmanager")
         + """
 
@@ -115,9 +115,9 @@ final class MonitoringUnits {
         RuntimeDirectory=understudy-alertmanager
         RuntimeDirectoryMode=0700
         """
-        + (token ? "ExecStartPre=" + AlertmanagerConf.WITH_TOKEN + "\n" : "")
+        + (filledIn ? "ExecStartPre=" + AlertmanagerConf.WITH_TOKEN + "\n" : "")
         + "ExecStart=/usr/bin/prometheus-alertmanager --config.file=%s \\\n%s\n"
-            .formatted(token ? RUNTIME : "/run/credentials/%n/" + CREDENTIAL, arguments(place))
+            .formatted(filledIn ? RUNTIME : "/run/credentials/%n/" + CREDENTIAL, arguments(place))
         + "LoadCredential=%s:%s\n".formatted(CREDENTIAL, AlertmanagerConf.CONFIG)
         + AlertCredential.of(place.cluster().alerts()).stream()
             .map(each -> "LoadCredential=%s:%s\n".formatted(each.credential(), each.storedAt()))

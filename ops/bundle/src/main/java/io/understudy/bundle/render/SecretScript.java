@@ -24,6 +24,11 @@ public final class SecretScript {
     return calling("set_in_folder").add(folder.toString(), name).build();
   }
 
+  /** Only checks it, on any host. The last line of a refusal says why. */
+  public static ImmutableList<String> check(String name) {
+    return calling("check_secret").add(name).build();
+  }
+
   private static ImmutableList.Builder<String> calling(String function) {
     String script =
         Resource.text("host.sh") + Resource.text("secrets.sh") + Resource.text("secret-set.sh");

@@ -482,6 +482,8 @@ alerts: {}
 #     smart-host: "mail.example.org:587"
 #     username: cluster             # optional; its password is asked for
 #   webhook: https://alerts.example.org/understudy
+#   receiver: true                  # an Alertmanager receiver of your own, as for Discord, Slack,
+#                                   # Pushover or ntfy; its file is the secret alerts-receiver
 #   heartbeat: https://hc.example.org/understudy  # hears every 5 minutes that monitoring works, and
 #                                                 # has to call somebody when it hears nothing
 #   ports: {prometheus: 7490, alertmanager: 7493, gossip: 7494}

@@ -107,6 +107,7 @@ final class ClusterFileTest {
         .isEqualTo(new Host("bert.phone", HostRole.OPERATOR, Optional.empty(), "192.168.7.40"));
     assertThat(cluster.alerts().webhook())
         .contains(URI.create("https://alerts.example.org/understudy"));
+    assertThat(cluster.alerts().receiver()).isTrue();
     assertThat(cluster.alerts().telegram()).contains(new Alerts.Telegram(-1001));
   }
 

@@ -47,6 +47,7 @@ final class Clusters {
           Log.DEFAULT,
           Drills.DEFAULT);
 
+  /** Those that the cluster file describes; {@link ChannelsTest} has the receiver. */
   static final Alerts EVERY_CHANNEL =
       new Alerts(
           Optional.of(new Alerts.Telegram(-1001)),
@@ -57,6 +58,7 @@ final class Clusters {
                   "mail.example.org:587",
                   Optional.of("clus\\ter\"s"))),
           Optional.of(URI.create("https://alerts.example.org/understudy")),
+          false,
           Optional.of(URI.create("https://hc.example.org/understudy")),
           Alerts.MonitoringPorts.DEFAULT);
 

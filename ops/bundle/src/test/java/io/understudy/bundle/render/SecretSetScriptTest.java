@@ -13,6 +13,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code understudy secret set} does on a host, in a folder and with systemd played. */
 @SystemTier
@@ -29,6 +31,8 @@ class SecretSetScriptTest {
       set_on_host "$2" live-password live-username paper-username < <(printf '%s\\n' "$3")
       secrets_read_at_start >read-at-start
       """;
+
+  private static final String RECEIVER = "discord_configs:\n  - webhook_url: https://x.invalid/1\n";
 
   @TempDir private Path host;
 
@@ -113,5 +117,75 @@ class SecretSetScriptTest {
   void alertmanagerIsRestarted() {
     assertThat(set("alerts-smtp-password", "new").status()).isZero();
     assertThat(host.resolve("systemctl")).content().contains("restart understudy-alertmanager");
+  }
+
+  @Test
+  void aReceiverFromWindowsIsStoredAsPlainYaml() {
+    Tool.assumeInstalled("amtool", "prometheus-alertmanager");
+
+    Tool.Ended ended = set("alerts-receiver", "---\r\n" + RECEIVER.replace("\n", "\r\n"));
+
+    assertThat(ended.status()).as(ended.output()).isZero();
+    assertThat(host.resolve("stored/alerts-receiver")).content().isEqualTo("\n" + RECEIVER);
+    assertThat(host.resolve("systemctl")).content().contains("restart understudy-alertmanager");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          discord_configs:~  - webhook: https://x.invalid/hunter2  | line 2: field webhook not found
+          discord_configs:~  - webhook_url: "ht tp://hunter2"      | amtool refuses it
+          discord_configs:~  - hunter2                             | line 2: cannot unmarshal
+          discord_configs:~  - title: hunter2                      | no discord webhook URL
+          discord_configs:                                         | names no channel
+          https://x.invalid/hunter2                                | names no channel
+          name: mine~slack_configs: [{api_url: hunter2}]           | has a name
+          slack_configs: [{api_url_file: /root/hunter2}]           | has api_url_file
+          """)
+  void aWrongReceiverChangesNothingAndIsNotRepeated(String text, String why) throws IOException {
+    Tool.assumeInstalled("amtool", "prometheus-alertmanager");
+    Path stored = write("stored/alerts-receiver", RECEIVER);
+
+    Tool.Ended ended = set("alerts-receiver", text.replace('~', '\n'));
+
+    assertThat(ended.status()).isEqualTo(1);
+    assertThat(ended.output()).contains(why).doesNotContain("hunter2").hasLineCount(1);
+    assertThat(stored).hasContent(RECEIVER);
+    assertThat(host.resolve("systemctl")).doesNotExist();
+  }
+
+  @Test
+  void aHostWithoutAlertmanagerUnpacksAmtoolAndInstallsNothing() throws IOException {
+    Tool.assumeInstalled("amtool", "prometheus-alertmanager");
+    Tool.assumeInstalled("dpkg-deb", "dpkg");
+    write(
+        "package/DEBIAN/control",
+        "Package: played\nVersion: 1\nArchitecture: all\nMaintainer: x\nDescription: x\n");
+    Files.createSymbolicLink(
+        Files.createDirectories(host.resolve("package/usr/bin")).resolve("amtool"),
+        Path.of("/usr/bin/amtool"));
+    Path apt =
+        write(
+            "bin/apt-get",
+            """
+            #!/bin/sh
+            echo "$1" >>%1$s/apt
+            [ "$1" != download ] || { pwd >%1$s/folder; dpkg-deb --nocheck -b %1$s/package a.deb; }
+            """
+                .formatted(host));
+    assertThat(apt.toFile().setExecutable(true)).isTrue();
+    String script =
+        Resource.text("host.sh")
+            + Resource.text("secrets.sh")
+            + Resource.text("secret-set.sh")
+            + "AMTOOL=$1/none PATH=$1/bin:$PATH; check_secret alerts-receiver <<<\"$2\"";
+
+    assertThat(Tool.run("bash", "-c", script, "understudy", host.toString(), RECEIVER))
+        .isEqualTo(new Tool.Ended(0, ""));
+
+    assertThat(host.resolve("apt")).hasContent("update\ndownload");
+    assertThat(Path.of(Files.readString(host.resolve("folder")).strip())).doesNotExist();
   }
 }

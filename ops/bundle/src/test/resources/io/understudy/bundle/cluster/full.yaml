@@ -81,5 +81,6 @@ alerts:
     smart-host: "mail.example.org:587"
     username: cluster
   webhook: https://alerts.example.org/understudy
+  receiver: true
   heartbeat: https://hc.example.org/understudy
   ports: {prometheus: 8490, alertmanager: 8493, gossip: 8494}

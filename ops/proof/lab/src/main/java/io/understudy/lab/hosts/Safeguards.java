@@ -44,12 +44,15 @@ record Safeguards(KeptGateway stack) {
     var _ = world().plumbing("play_webhooks", world().stranger().id(), "alpha", "beta");
     edit(text -> text + keys);
     var _ = reader().types("cluster apply");
-    var _ = reader().types("understudy halt");
+    var _ = reader().types("alerts test");
+    awaitCall(value(keys, "webhook") + " Test firing");
+    // Not on the page: a real alert also passes the installed Prometheus and Alertmanager.
+    var _ = stack.day().types("understudy halt --reason \"a real alert\"");
     awaitCall(value(keys, "webhook") + " TradingHalted firing");
-    var _ = reader().types("unhalt");
+    var _ = stack.day().types("understudy unhalt --reason \"it has arrived\"");
     awaitCall(value(keys, "heartbeat") + " Watchdog firing");
     stack.awaitOrders(stack.leader(), Instant.now());
-    return "the webhook got TradingHalted, and the heartbeat was called";
+    return "the webhook got the test and TradingHalted, and the heartbeat was called";
   }
 
   String drill() {

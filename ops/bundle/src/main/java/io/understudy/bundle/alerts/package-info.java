@@ -1,0 +1,5 @@
+/** Tests the channels for alerts on an installed node. */
+@NullMarked
+package io.understudy.bundle.alerts;
+
+import org.jspecify.annotations.NullMarked;
