@@ -64,6 +64,7 @@ public final class FakeControlPlane extends ControlPlaneGrpc.ControlPlaneImplBas
 
   /** An empty one stands for an earlier version, which does not know the call. */
   public final List<InterruptionReport> interruptions = new CopyOnWriteArrayList<>();
+
   public volatile byte[] picture = new byte[0];
 
   public volatile Function<RestartProgramRequest, RestartProgramResponse> restart =

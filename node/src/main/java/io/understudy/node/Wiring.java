@@ -530,7 +530,8 @@ final class Wiring {
             .map(engine ->
                 new EngineDrivers(engine, Optional.ofNullable(stateOf.get(gateway.id())))),
         new CellDrivers.Standby(
-            gateway.cellSettings().warm(), () -> {
+            gateway.cellSettings().warm(),
+            () -> {
               InputCheck.require(gateway, relay::listens);
               InputCheck.requireWritable(config.stateDirectory(), gateway.id());
             }));

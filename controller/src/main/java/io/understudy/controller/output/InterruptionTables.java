@@ -26,7 +26,8 @@ final class InterruptionTables {
     String label = report.getGateway() + ": ";
     if (!report.hasFrom()) {
       canvas.println(
-          label, "nothing is recorded in that period; the record begins when orders can first pass");
+          label,
+          "nothing is recorded in that period; the record begins when orders can first pass");
       return;
     }
     if (report.getInterruptionsCount() > 0) {

@@ -39,7 +39,12 @@ final class AccessTable {
 
   private static ImmutableSet<CallerRole> controlPlane(String method) {
     return switch (method) {
-      case "GetCluster", "WatchEvents", "ListHistory", "ListInterruptions", "ListDiscrepancies", "GetHoldings" ->
+      case "GetCluster",
+          "WatchEvents",
+          "ListHistory",
+          "ListInterruptions",
+          "ListDiscrepancies",
+          "GetHoldings" ->
           EVERYBODY;
       case "Login",
           "Logout",

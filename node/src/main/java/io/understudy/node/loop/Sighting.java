@@ -58,9 +58,11 @@ record Sighting(
     }
     Why why =
         ordered(records)
-            .or(() -> blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells))
+            .or(() ->
+                blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells))
             .or(() -> handedOver(records.directives().value(), leading))
-            .or(() -> leader.flatMap(node -> leading.map(cell -> ofLeader(node, cell, maintenance))))
+            .or(() ->
+                leader.flatMap(node -> leading.map(cell -> ofLeader(node, cell, maintenance))))
             .orElse(new Why(Cause.TAKEOVER, "no node led"));
     return new Sighting(asOf, Optional.of(why.cause()), why.sentence(), Optional.empty());
   }
@@ -93,7 +95,8 @@ record Sighting(
     return directives
         .inForce(kind)
         .findFirst()
-        .map(given -> " by " + given.operator() + (given.reason().isEmpty() ? "" : ": ") + given.reason())
+        .map(given ->
+            " by " + given.operator() + (given.reason().isEmpty() ? "" : ": ") + given.reason())
         .orElse(" by an operator");
   }
 
@@ -109,7 +112,8 @@ record Sighting(
               || (!cell.phase().entitled() && !cell.phaseSince().isBefore(custody.since()));
         })
         .map(custody ->
-            new Why(Cause.LEADER_LOST, "the leader " + custody.node() + " died, or lost its lease"));
+            new Why(
+                Cause.LEADER_LOST, "the leader " + custody.node() + " died, or lost its lease"));
   }
 
   /** The directive outlasts the former leader's own words, which another node may miss. */
@@ -127,7 +131,10 @@ record Sighting(
 
   private static Why ofLeader(NodeId node, CellRecord cell, boolean maintenance) {
     Cause cause = certain(cell).orElseGet(() -> symptom(cell));
-    if (maintenance && (cause == Cause.IBKR_AWAY || cause == Cause.IBKR_UNREACHABLE || cause == Cause.NO_ANSWER)) {
+    if (maintenance
+        && (cause == Cause.IBKR_AWAY
+            || cause == Cause.IBKR_UNREACHABLE
+            || cause == Cause.NO_ANSWER)) {
       return new Why(Cause.MAINTENANCE, "IBKR was away in a maintenance window");
     }
     boolean detailSaysMore =
@@ -142,7 +149,8 @@ record Sighting(
     if (cell.phase() == Phase.CEDING) {
       return StandbyObstacle.STOPPING.matches(reason)
           ? Optional.of(Cause.NODE_STOPPED)
-          : Optional.of(Cause.CUT_OFF).filter(_ -> StandbyObstacle.IBKR_UNREACHABLE.matches(reason));
+          : Optional.of(Cause.CUT_OFF)
+              .filter(_ -> StandbyObstacle.IBKR_UNREACHABLE.matches(reason));
     }
     if (cell.refusesOrders() || reason.is(ReasonCode.POSITIONS_DIFFER)) {
       return Optional.of(Cause.POSITIONS_DIFFER);

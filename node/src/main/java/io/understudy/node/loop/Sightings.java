@@ -113,8 +113,8 @@ final class Sightings {
   private static List<Instant> submitted(List<LoginAttempt> attempts) {
     return attempts.stream()
         .filter(each -> each.verdict() != LoginAttempt.Verdict.NOT_SUBMITTED)
-        .filter(each ->
-            each.verdict() != LoginAttempt.Verdict.OPEN || !each.equals(attempts.getLast()))
+        .filter(
+            each -> each.verdict() != LoginAttempt.Verdict.OPEN || !each.equals(attempts.getLast()))
         .map(LoginAttempt::at)
         .toList();
   }

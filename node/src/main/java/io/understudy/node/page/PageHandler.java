@@ -208,7 +208,9 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
           send(
               context,
               request,
-              text(HttpResponseStatus.NOT_FOUND, "known: / /events /status.json /interruptions.json"));
+              text(
+                  HttpResponseStatus.NOT_FOUND,
+                  "known: / /events /status.json /interruptions.json"));
     }
   }
 

@@ -303,7 +303,8 @@ class ReadsTest {
             begin.plusSeconds(1000),
             ImmutableList.of(
                 Interruption.of(begin.plusSeconds(90), begin.plusSeconds(120), Cause.HALTED, ""),
-                Interruption.of(begin.plusSeconds(200), begin.plusSeconds(270), Cause.UNSEEN, ""))));
+                Interruption.of(
+                    begin.plusSeconds(200), begin.plusSeconds(270), Cause.UNSEEN, ""))));
     var viewer = ControlPlaneGrpc.newBlockingStub(api.as(CallerRole.VIEWER, "vera"));
     var request =
         ListInterruptionsRequest.newBuilder().setSince(WireTimes.timestamp(begin.plusSeconds(100)));

@@ -52,14 +52,16 @@ class SightingsTest {
 
   private void aLogsIn(int seconds, Verdict verdict) {
     cluster.elected(A).custody(A, 2).cell(A, Phase.LOGGING_IN, 2);
-    LoginAttempt attempt = new LoginAttempt("" + cluster.now(), A, new Epoch(2), cluster.now(), verdict);
+    LoginAttempt attempt =
+        new LoginAttempt("" + cluster.now(), A, new Epoch(2), cluster.now(), verdict);
     cluster.ledger(cluster.ledger().withAttempt(attempt));
     goOn(seconds);
   }
 
   private void aSays(SessionState session, String detail) {
     cluster.cell(
-        A, cluster.status().self().cells().getFirst().withSession(session).withGatewayDetail(detail));
+        A,
+        cluster.status().self().cells().getFirst().withSession(session).withGatewayDetail(detail));
   }
 
   private List<Interruption> all() {

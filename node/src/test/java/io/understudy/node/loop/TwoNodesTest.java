@@ -95,7 +95,8 @@ class TwoNodesTest extends LivePair {
 
     List<Interruption> all =
         await("c has read them")
-            .until(() -> c.loop.interruptions(TestNode.LIVE).interruptions(), list -> list.size() > 4);
+            .until(
+                () -> c.loop.interruptions(TestNode.LIVE).interruptions(), list -> list.size() > 4);
     assertThat(all)
         .extracting(Interruption::code)
         .containsExactly("Switchover", "LeaderLost", "NodeStopped", "Unseen", "NodeStopped");

@@ -51,7 +51,12 @@ final class SampleQuarter {
   private void night(int ago) {
     add(ago, 225, 35, Cause.RESTART, "node a: IB Gateway is closing for its restart");
     boolean saturday = at(ago, 0).atZone(ZoneOffset.UTC).getDayOfWeek() == DayOfWeek.SATURDAY;
-    add(ago, 240, saturday ? 10_800 : 20, Cause.MAINTENANCE, "IBKR was away in a maintenance window");
+    add(
+        ago,
+        240,
+        saturday ? 10_800 : 20,
+        Cause.MAINTENANCE,
+        "IBKR was away in a maintenance window");
   }
 
   private void add(int ago, int minute, int seconds, Cause cause, String sentence) {

@@ -25,7 +25,8 @@ import picocli.CommandLine.Mixin;
     description =
         "Send a test through each channel for alerts, and say which delivery failed. Trading is"
             + " not affected. Run it with sudo on a node.",
-    footer = "%nExit codes: 0 all were delivered, 1 nothing was tried, 3 a delivery or the monitoring failed.")
+    footer =
+        "%nExit codes: 0 all were delivered, 1 nothing was tried, 3 a delivery or the monitoring failed.")
 final class AlertsTestVerb implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -311,7 +311,8 @@ final class ClusterApplyVerb implements Callable<Integer> {
 
   private String secret(String name) {
     Path folder = named.secrets;
-    boolean oneLine = !name.endsWith("-keys") && !name.equals(AlertCredential.RECEIVER.credential());
+    boolean oneLine =
+        !name.endsWith("-keys") && !name.equals(AlertCredential.RECEIVER.credential());
     if (folder == null && oneLine) {
       return access.hidden(
           name + ": ", "No host has the secret " + name + ": name its folder with --secrets.");

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 /** Shows for how long orders could not pass, and why. */
 @Command(
     name = "interruptions",
-    description = "Show when orders could not pass and why, with the share of the time in which they could.")
+    description =
+        "Show when orders could not pass and why, with the share of the time in which they could.")
 public final class InterruptionsVerb implements Callable<Integer> {
   private final Understudy root;
 
@@ -47,7 +48,8 @@ public final class InterruptionsVerb implements Callable<Integer> {
       request.setUntil(time("--until", until));
       if (Timestamps.compare(request.getSince(), request.getUntil()) >= 0) {
         throw Failure.usage(
-            "--since %s is not before --until %s: give an earlier --since.".formatted(since, until));
+            "--since %s is not before --until %s: give an earlier --since."
+                .formatted(since, until));
       }
     }
     try (ClusterClient client = root.connect()) {

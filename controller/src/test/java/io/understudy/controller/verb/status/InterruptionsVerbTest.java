@@ -97,7 +97,8 @@ final class InterruptionsVerbTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--since=week", "--since=2026-02-30", "--until=+999999999-01-01", "--until=8d"})
+  @ValueSource(
+      strings = {"--since=week", "--since=2026-02-30", "--until=+999999999-01-01", "--until=8d"})
   void aWrongPeriodIsRefused(String option) {
     Harness.Run run = harness.run("interruptions", option);
     assertThat(run.exitCode()).isEqualTo(1);

@@ -178,8 +178,7 @@ final class LastingFault {
     }
     Daemon leader = yielding().orElseThrow();
     for (int day = 0; day < DAYS; day++) {
-      if (runUntil(
-          STAYS_SECONDS / (day + 1), () -> !username.heldByHuman() || madeWay(leader))) {
+      if (runUntil(STAYS_SECONDS / (day + 1), () -> !username.heldByHuman() || madeWay(leader))) {
         if (!leader.alive()) {
           // An earlier fault has struck late. A takeover is no retry.
           return;

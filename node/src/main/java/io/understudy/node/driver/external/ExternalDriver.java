@@ -309,10 +309,7 @@ public final class ExternalDriver extends TwsGateway {
     if (silent == null) {
       silence = Countdown.of(settings.restart());
     }
-    return GatewayStatus.of(
-            ProcessState.LISTENING,
-            SessionState.UNKNOWN,
-            RestartDetail.SILENT)
+    return GatewayStatus.of(ProcessState.LISTENING, SessionState.UNKNOWN, RestartDetail.SILENT)
         .with(readOnlyAgrees ? SettingsCheck.AGREES : objection("is not known yet"))
         .withRestarts(true)
         .withTap(tried.compareTo(settings.usualRestart()) > 0 ? tap() : Tap.NONE);
@@ -501,7 +498,8 @@ public final class ExternalDriver extends TwsGateway {
         failure.kind() == Kind.SECOND_FACTOR_MISSED
             ? ". Probably nobody confirmed the second factor"
             : "";
-    return LoginResult.of(failure.kind(), failure.detail() + api.lastNotice().orElse(cause) + ": see " + agent.log());
+    return LoginResult.of(
+        failure.kind(), failure.detail() + api.lastNotice().orElse(cause) + ": see " + agent.log());
   }
 
   private Optional<LoginResult> askForAccounts() {

@@ -34,7 +34,8 @@ final class ClockCheck {
         .clock()
         .filter(_ -> settings.secondFactor() == SecondFactorKind.TOTP)
         .flatMap(compared ->
-            brokerClock.objection(new WebServer(settings.gateway(), compared.source(), limits), compared.skewMax()));
+            brokerClock.objection(
+                new WebServer(settings.gateway(), compared.source(), limits), compared.skewMax()));
   }
 
   /** IBKR's clock minus ours, if it was measured recently. */

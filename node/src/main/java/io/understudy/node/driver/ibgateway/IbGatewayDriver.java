@@ -374,8 +374,7 @@ public final class IbGatewayDriver extends TwsGateway {
                   + program.process().lastWords());
     }
     if (closesToRestart(program)) {
-      return GatewayStatus.of(
-          ProcessState.LISTENING, SessionState.UNKNOWN, RestartDetail.CLOSING);
+      return GatewayStatus.of(ProcessState.LISTENING, SessionState.UNKNOWN, RestartDetail.CLOSING);
     }
     if (!program.agent().isAlive()) {
       return starting("IB Gateway is running, but its windows do not respond");

@@ -57,7 +57,11 @@ public final class TextClient implements TwsClient {
   /** The same on loopback. */
   public static TwsClient connect(int port, int clientId, Duration limit) throws DriverException {
     return connect(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), clientId, limit, () -> {}, _ -> {});
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+        clientId,
+        limit,
+        () -> {},
+        _ -> {});
   }
 
   /**
@@ -70,7 +74,11 @@ public final class TextClient implements TwsClient {
    * @throws DriverException (permanent) if the gateway has a version that cannot be read
    */
   static TextClient connect(
-      InetSocketAddress address, int clientId, Duration limit, Runnable onRequest, Consumer<Notice> onRefusal)
+      InetSocketAddress address,
+      int clientId,
+      Duration limit,
+      Runnable onRequest,
+      Consumer<Notice> onRefusal)
       throws DriverException {
     TextClient client = new TextClient(address, limit, onRequest);
     try {

@@ -34,9 +34,9 @@ import java.util.function.Supplier;
 
 /**
  * Follows the connections of trading clients: shows their beginning to the {@link AdmissionWatch}
- * and their orders to the {@link OrderWatch}, and
- * lets the {@link OrderIdKeeper} decide about order ids. The only message that it changes is the
- * gateway's next order id. What it cannot read passes unchanged.
+ * and their orders to the {@link OrderWatch}, and lets the {@link OrderIdKeeper} decide about order
+ * ids. The only message that it changes is the gateway's next order id. What it cannot read passes
+ * unchanged.
  *
  * <p>An order waits for its {@link OrderHold}, and so does all that cannot be read. What follows on
  * the connection stays behind it, because it may name that order. Each request then waits for its
@@ -415,7 +415,11 @@ public final class TwsTap implements RelayTap {
       @Override
       public boolean wants(Message start) {
         int kind = start.kind();
-        return !greeted || kind == ACCOUNTS || kind == NEXT_ORDER_ID || kind == ORDER_STATUS || kind == NOTICE;
+        return !greeted
+            || kind == ACCOUNTS
+            || kind == NEXT_ORDER_ID
+            || kind == ORDER_STATUS
+            || kind == NOTICE;
       }
 
       @Override

@@ -10,8 +10,8 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 /**
  * Reports that something under the root changed, at most once per read: a transaction of four
  * records is one reason to read, together with everything that happens before that read begins. The
- * node's own renewals and the record of interruptions do not count. Curator sets the watch again in every new session; that counts
- * as a change, since one may have been missed.
+ * node's own renewals and the record of interruptions do not count. Curator sets the watch again in
+ * every new session; that counts as a change, since one may have been missed.
  */
 final class ChangeWatch {
   private final PersistentWatcher watcher;
@@ -43,7 +43,9 @@ final class ChangeWatch {
   private void changed(WatchedEvent event) {
     boolean ownRenewal =
         event.getType() == EventType.NodeDataChanged && ownRecord.equals(event.getPath());
-    if (event.getType() != EventType.None && !ownRenewal && !InterruptionPaths.isOne(event.getPath())) {
+    if (event.getType() != EventType.None
+        && !ownRenewal
+        && !InterruptionPaths.isOne(event.getPath())) {
       announce();
     }
   }

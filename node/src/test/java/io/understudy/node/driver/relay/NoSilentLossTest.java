@@ -311,7 +311,8 @@ final class NoSilentLossTest {
             () -> false,
             traffic::copy,
             new RequestAllowance(PER_SECOND),
-            new BacklogMemory(), new AdmissionWatch()));
+            new BacklogMemory(),
+            new AdmissionWatch()));
   }
 
   private NettyRelay relay(int port, int target, RelayTap tap) {

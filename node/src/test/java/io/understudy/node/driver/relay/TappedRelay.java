@@ -94,7 +94,8 @@ abstract class TappedRelay {
                 () -> refuses,
                 () -> hold.hold(),
                 new RequestAllowance(PER_SECOND),
-                new BacklogMemory(), new AdmissionWatch()));
+                new BacklogMemory(),
+                new AdmissionWatch()));
     relay.open(new Epoch(1));
   }
 

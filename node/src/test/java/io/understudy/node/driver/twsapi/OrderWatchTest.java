@@ -24,7 +24,8 @@ final class OrderWatchTest {
           () -> false,
           OrderHold.NONE,
           new RequestAllowance(Integer.MAX_VALUE),
-          new BacklogMemory(), new AdmissionWatch());
+          new BacklogMemory(),
+          new AdmissionWatch());
 
   private static void send(Conversation talk, boolean toGateway, byte[] bytes, int piece) {
     for (int at = 0; at < bytes.length; at += piece) {

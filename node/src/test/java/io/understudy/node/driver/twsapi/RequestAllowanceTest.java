@@ -39,7 +39,13 @@ final class RequestAllowanceTest {
   private boolean refuses;
   private final TwsTap tap =
       new TwsTap(
-          new OrderWatch(), ids, () -> refuses, OrderHold.NONE, allowance, new BacklogMemory(), new AdmissionWatch());
+          new OrderWatch(),
+          ids,
+          () -> refuses,
+          OrderHold.NONE,
+          allowance,
+          new BacklogMemory(),
+          new AdmissionWatch());
 
   /** A connection, driven as the relay drives it. */
   private final class Program {

@@ -71,7 +71,8 @@ final class TwsTapTest {
             () -> false,
             () -> copied,
             new RequestAllowance(Integer.MAX_VALUE),
-            new BacklogMemory(), new AdmissionWatch());
+            new BacklogMemory(),
+            new AdmissionWatch());
 
     Node() {
       nodes.add(this);

@@ -46,8 +46,7 @@ final class InterruptionPathsTest {
         assertThat(raw.exists(EARLIER, false).getVersion()).as("not written again").isZero();
         assertThat(a.update(same -> same)).isEqualTo(longer);
 
-        assertThatThrownBy(() -> a.update(_ -> overtaken(b)))
-            .isInstanceOf(DriverException.class);
+        assertThatThrownBy(() -> a.update(_ -> overtaken(b))).isInstanceOf(DriverException.class);
 
         raw.setData(EARLIER, new byte[] {-1}, -1);
         InterruptionRecord again = a.update(record -> record.with(passing(longer.to())));
@@ -76,7 +75,8 @@ final class InterruptionPathsTest {
         IntStream.range(0, RecordBound.ENTRIES_MAX)
             .mapToObj(hour -> BEGIN.plus(Duration.ofHours(hour)))
             .map(at ->
-                Interruption.of(at, at.plusMillis(999_900), Cause.COMPETING_SESSION, "€".repeat(500))
+                Interruption.of(
+                        at, at.plusMillis(999_900), Cause.COMPETING_SESSION, "€".repeat(500))
                     .withLogins(200))
             .collect(ImmutableList.toImmutableList());
     return new InterruptionRecord(BEGIN, all.getLast().to(), all);

@@ -149,7 +149,8 @@ public record ChannelTrial(HostManifest host, Path root, Duration patience) {
     """
         .formatted(
             patience.toSeconds(),
-            deliveries.receivers()
+            deliveries
+                .receivers()
                 .map(name -> "{receiver: " + name + ", continue: true}")
                 .collect(joining(", ")));
   }

@@ -22,7 +22,8 @@ import org.yaml.snakeyaml.error.YAMLException;
 /** The channels of a configuration, and what Alertmanager's log says about a message to each. */
 final class Deliveries {
   /** The receiver {@code notes} is left out, because {@code people} has its channels too. */
-  private static final ImmutableList<String> RECEIVERS = ImmutableList.of("people", "own", "heartbeat");
+  private static final ImmutableList<String> RECEIVERS =
+      ImmutableList.of("people", "own", "heartbeat");
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int REASON_MAX = 300;

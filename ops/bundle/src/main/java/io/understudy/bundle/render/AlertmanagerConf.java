@@ -12,8 +12,8 @@ import io.understudy.bundle.cluster.Alerts.Telegram;
  * knows.
  *
  * <p>That version cannot read the bot's token from a file, so {@code with-token.sh} inserts it when
- * the unit starts, and also the user's own receiver. Addresses of webhooks can be secrets too, so only root can read the
- * configuration, and the unit gets it as a credential.
+ * the unit starts, and also the user's own receiver. Addresses of webhooks can be secrets too, so
+ * only root can read the configuration, and the unit gets it as a credential.
  */
 final class AlertmanagerConf {
   static final String FOLDER = "/etc/understudy/alertmanager/";

@@ -70,13 +70,33 @@ class AlertmanagerConfTest {
         ImmutableList.of(
             all,
             new Alerts(
-                all.telegram(), none.email(), none.webhook(), false, none.heartbeat(), none.ports()),
+                all.telegram(),
+                none.email(),
+                none.webhook(),
+                false,
+                none.heartbeat(),
+                none.ports()),
             new Alerts(
-                none.telegram(), all.email(), none.webhook(), false, none.heartbeat(), none.ports()),
+                none.telegram(),
+                all.email(),
+                none.webhook(),
+                false,
+                none.heartbeat(),
+                none.ports()),
             new Alerts(
-                none.telegram(), none.email(), all.webhook(), false, none.heartbeat(), none.ports()),
+                none.telegram(),
+                none.email(),
+                all.webhook(),
+                false,
+                none.heartbeat(),
+                none.ports()),
             new Alerts(
-                none.telegram(), none.email(), none.webhook(), false, all.heartbeat(), none.ports()));
+                none.telegram(),
+                none.email(),
+                none.webhook(),
+                false,
+                all.heartbeat(),
+                none.ports()));
     for (Alerts alerts : channels) {
       Tool.Ended ended =
           Tool.run("amtool", "check-config", filledIn(bundle(Clusters.with(alerts))));

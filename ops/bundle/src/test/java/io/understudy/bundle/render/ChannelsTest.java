@@ -122,7 +122,9 @@ final class ChannelsTest {
     var _ = awaitMessage(HEARTBEAT, "Watchdog number");
 
     String begun = ", \"startsAt\": \"2020-01-01T00:00:00Z\"";
-    post(alertmanager, alerts("Note", "info", 1, begun + ", \"endsAt\": \"%s\"".formatted(Instant.now())));
+    post(
+        alertmanager,
+        alerts("Note", "info", 1, begun + ", \"endsAt\": \"%s\"".formatted(Instant.now())));
     for (String service : RECIPES) {
       var _ = awaitMessage(service, "(?is)resolved.*Note number");
     }
@@ -160,7 +162,8 @@ final class ChannelsTest {
             first -> assertThat(first).matches("receiver \\(slack\\): .*404: channel_not_found"),
             second -> assertThat(second).matches("receiver \\(webhook 2\\): .*503: ADDRESS: away"));
     assertThat(services.accepted())
-        .allMatch(message -> message.text().contains("This is a test of the alerts of cluster main"))
+        .allMatch(
+            message -> message.text().contains("This is a test of the alerts of cluster main"))
         .extracting(Message::service)
         .containsExactlyInAnyOrder(TELEGRAM, WEBHOOK, HEARTBEAT, DISCORD, PUSHOVER, NTFY);
   }

@@ -97,7 +97,9 @@ public record InterruptionRecord(
   /** With the logins at these moments. Those that the ledger has since forgotten still count. */
   public InterruptionRecord withLogins(List<Instant> logins) {
     return new InterruptionRecord(
-        from, to, interruptions.stream().map(each -> counted(each, logins)).collect(toImmutableList()));
+        from,
+        to,
+        interruptions.stream().map(each -> counted(each, logins)).collect(toImmutableList()));
   }
 
   private static Interruption counted(Interruption each, List<Instant> logins) {

@@ -77,6 +77,7 @@ class InterruptionRecordTest {
     assertThat(quarter.interruptions().stream().mapToInt(Interruption::count).sum())
         .isEqualTo(quarter.interruptions().stream().mapToInt(Interruption::logins).sum())
         .isEqualTo(92 * 24);
-    assertThat(quarter.interruptions().reverse().subList(0, 32)).allMatch(each -> each.count() == 1);
+    assertThat(quarter.interruptions().reverse().subList(0, 32))
+        .allMatch(each -> each.count() == 1);
   }
 }

@@ -9,7 +9,9 @@ import io.understudy.lab.process.LabException;
 import java.util.List;
 import java.util.Optional;
 
-/** Fails if a line of the history, or an interruption, is gone or changed since it was last seen. */
+/**
+ * Fails if a line of the history, or an interruption, is gone or changed since it was last seen.
+ */
 final class KeptHistory {
   private static final JsonMapper JSON = new JsonMapper();
 

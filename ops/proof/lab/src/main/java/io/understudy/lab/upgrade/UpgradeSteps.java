@@ -124,7 +124,8 @@ final class UpgradeSteps implements AutoCloseable {
         () -> switchover(a, b, former));
     table.tell(
         "rollback-complete", "both run the old one", () -> replace(a, b, former, Ending.RESTART));
-    table.tell("standby-forward", "one goes on again", () -> replace(a, b, present, Ending.RESTART));
+    table.tell(
+        "standby-forward", "one goes on again", () -> replace(a, b, present, Ending.RESTART));
     table.tell("switchover-forward", "from the old to the new", () -> switchover(b, a, present));
     table.tell(
         "forward-again", "the other one follows", () -> replace(b, a, present, Ending.CRASH));

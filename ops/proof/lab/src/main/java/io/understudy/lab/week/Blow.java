@@ -60,7 +60,10 @@ record Blow(Duration at, Kind kind, Victim victim, Optional<Duration> lasts) {
 
     /** Whether the node keeps its lease and cannot trade, so that it has to make way. */
     boolean lames() {
-      return this == CUT_FROM_IBKR || this == NO_LISTS || this == NO_NEW_CONNECTIONS || this == ODD_LOGIN_PAGE;
+      return this == CUT_FROM_IBKR
+          || this == NO_LISTS
+          || this == NO_NEW_CONNECTIONS
+          || this == ODD_LOGIN_PAGE;
     }
 
     boolean isOutage() {

@@ -48,7 +48,8 @@ record Disturbance(
               UNADOPTED_SHARES ->
               "PositionsDiffer";
         };
-    Instant end = blow.until().equals(Instant.MAX) ? Instant.MAX : blow.until().plus(sessionTimeout);
+    Instant end =
+        blow.until().equals(Instant.MAX) ? Instant.MAX : blow.until().plus(sessionTimeout);
     return new Disturbance(
         Range.closed(blow.from(), end),
         words(causes),

@@ -93,7 +93,9 @@ record RecordedGaps(
         .filter(shut -> isLonger(shut, tolerance(shut.lowerEndpoint())))
         .filter(shut ->
             !recorded.intersects(shut)
-                || inner(shut, this::tolerance).filter(core -> !recorded.encloses(core)).isPresent())
+                || inner(shut, this::tolerance)
+                    .filter(core -> !recorded.encloses(core))
+                    .isPresent())
         .map(shut -> "the record lacks all or part of " + words(shut) + " with a shut gate");
   }
 
@@ -102,7 +104,9 @@ record RecordedGaps(
     RangeSet<Instant> missing = TreeRangeSet.create(List.of(gap));
     missing.removeAll(recorded());
     missing.remove(Range.atLeast(gap.upperEndpoint().minus(ProgramGaps.AFTER_OPENING_MAX)));
-    disturbances.stream().filter(Disturbance::stopsStarts).forEach(each -> missing.remove(each.time()));
+    disturbances.stream()
+        .filter(Disturbance::stopsStarts)
+        .forEach(each -> missing.remove(each.time()));
     return missing.asRanges().stream()
         .filter(part -> isLonger(part, sessionTimeout))
         .map(part -> "the record lacks " + words(part) + " in which no program traded");

@@ -49,8 +49,7 @@ import java.util.SplittableRandom;
  */
 record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
   static StormPlan of(int seed, Duration length, Driver driver) {
-    return new StormPlan(
-        seed, length, new Draft(seed, (int) length.toSeconds(), driver).blows());
+    return new StormPlan(seed, length, new Draft(seed, (int) length.toSeconds(), driver).blows());
   }
 
   private enum Pattern {
@@ -139,7 +138,10 @@ record StormPlan(int seed, Duration length, ImmutableList<Blow> blows) {
     }
 
     ImmutableList<Blow> blows() {
-      Blow.Kind last = endsClosed ? NO_NEW_CONNECTIONS : pick(LOST_HOST, CUT_LINE, CUT_FROM_IBKR, NO_LISTS, ODD_LOGIN_PAGE);
+      Blow.Kind last =
+          endsClosed
+              ? NO_NEW_CONNECTIONS
+              : pick(LOST_HOST, CUT_LINE, CUT_FROM_IBKR, NO_LISTS, ODD_LOGIN_PAGE);
       boolean goesOn = length >= 240 && (last.takesVote() || last == CUT_FROM_IBKR);
       int lastAt = length - (goesOn ? between(55, 70) : between(5, 15));
       int at = between(25, 35);
