@@ -10,13 +10,21 @@ import java.util.Optional;
  * @param since since when this leader cannot trade, and nothing excuses that
  * @param cutOffSince since when its probe of IBKR fails while a standby would do better
  * @param fruitless how often it has made way since it last saw a node trade
+ * @param replacedAt when it last gave up a gateway that took no new connection
  */
 @Immutable
 public record Stall(
-    Optional<MonotonicTime> since, Optional<MonotonicTime> cutOffSince, int fruitless) {
-  static final Stall NONE = new Stall(Optional.empty(), Optional.empty(), 0);
+    Optional<MonotonicTime> since,
+    Optional<MonotonicTime> cutOffSince,
+    int fruitless,
+    Optional<MonotonicTime> replacedAt) {
+  static final Stall NONE = new Stall(Optional.empty(), Optional.empty(), 0, Optional.empty());
 
-  public Stall madeWay() {
-    return new Stall(Optional.empty(), Optional.empty(), fruitless + 1);
+  /**
+   * @param replaced the time, if its gateway takes no new connection
+   */
+  public Stall madeWay(Optional<MonotonicTime> replaced) {
+    return new Stall(
+        Optional.empty(), Optional.empty(), fruitless + 1, replaced.or(() -> replacedAt));
   }
 }

@@ -6,7 +6,11 @@ import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
 import io.understudy.node.core.gateway.ConnectionTrouble;
+import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
+import io.understudy.node.core.gateway.GatewayStatus.SessionState;
+import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.SettingsCheck;
+import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.records.Phase;
@@ -48,10 +52,52 @@ final class ConnectionRulesTest {
   @Test
   void itRestartsItsGatewayIfProgramsAreTurnedAwayAndNoneTrades() throws DriverException {
     OneNode node = serving();
+    node.waits(Duration.ofSeconds(40));
     node.connectionsFail(trouble(false, true, false));
 
-    assertThat(secondsServed(node)).isBetween(120, 123);
+    assertThat(secondsServed(node)).as("two minutes, with the checks").isBetween(90, 93);
     assertThat(node.phase()).isEqualTo(Phase.LOGGING_IN);
+  }
+
+  @Test
+  void aProgramThatJamsTheNextGatewayTooCostsNoLoginForHalfAnHour() throws DriverException {
+    OneNode node = serving();
+    node.connectionsFail(trouble(false, true, false));
+    assertThat(secondsServed(node)).isLessThan(LONG);
+    node.connectionsFail(Optional.empty());
+    node.gatewayIs(ProcessState.LISTENING, SessionState.LOGGED_OUT);
+    node.runsPrograms(Duration.ofSeconds(10));
+    node.gatewayIs(ProcessState.LISTENING, SessionState.ESTABLISHED);
+    node.loginEnds(LoginResult.Kind.SUBMITTED);
+    node.waits(Duration.ofSeconds(2));
+    node.compares();
+    node.waits(Duration.ofSeconds(2));
+
+    node.connectionsFail(trouble(false, true, false));
+    assertThat(secondsServed(node)).isEqualTo(LONG);
+    assertThat(node.record().turnsProgramsAway()).isTrue();
+    node.waits(Duration.ofMinutes(25));
+    assertThat(secondsServed(node)).isBetween(60, 90);
+  }
+
+  @Test
+  void inAHaltItIsAWarning() throws DriverException {
+    OneNode node = serving();
+    node.isOrdered(Directives.NONE.withTradingHalted(true));
+    node.connectionsFail(trouble(false, true, false));
+    node.waits(Duration.ofSeconds(2));
+
+    assertThat(node.record().admitsNobody()).isTrue();
+    assertThat(node.record().turnsProgramsAway()).isFalse();
+  }
+
+  @Test
+  void itKeepsTheSessionInAMaintenanceWindow() throws DriverException {
+    OneNode node = OneNode.begunInMaintenance(ensemble);
+    node.serves();
+    node.connectionsFail(trouble(false, true, false));
+
+    assertThat(secondsServed(node)).isEqualTo(LONG);
   }
 
   @ParameterizedTest
@@ -93,8 +139,10 @@ final class ConnectionRulesTest {
     OneNode node = serving();
     node.settingsAre(new SettingsCheck("", "", "read-only is not known yet"));
     node.connectionsFail(trouble(false, false, false));
+    node.waits(Duration.ofSeconds(2));
 
-    assertThat(secondsServed(node)).isBetween(120, 123);
+    assertThat(node.record().turnsProgramsAway()).isTrue();
+    assertThat(secondsServed(node)).isBetween(118, 121);
   }
 
   @Test

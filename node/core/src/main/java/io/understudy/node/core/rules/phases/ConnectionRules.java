@@ -5,6 +5,7 @@ import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.rules.engine.EnginePass;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -12,19 +13,30 @@ import java.util.Optional;
  * that it still serves. So it is a reason to make way only if it stops the trading.
  */
 final class ConnectionRules {
+  /**
+   * A program may jam each new gateway soon after its gate has opened. Without this pause, that
+   * would cost a login, and cut off the other programs, every few minutes.
+   */
+  private static final Duration AGAIN_AFTER = Duration.ofMinutes(30);
+
   private ConnectionRules() {}
 
-  /** A halt and refused orders say more. */
+  /** Refused orders say more, and have called an operator already. */
   static Optional<Reason> reason(CellPass cell) {
     return cell.status()
         .connectionTrouble()
-        .filter(_ -> !cell.directives().tradingHalted() && !cell.refusesOrders())
+        .filter(_ -> !cell.refusesOrders())
         .map(trouble ->
             new Reason(
-                trouble.turnsAway()
+                isUrgent(cell, trouble)
                     ? ReasonCode.PROGRAMS_TURNED_AWAY
                     : ReasonCode.NO_NEW_CONNECTIONS,
                 trouble.sentence()));
+  }
+
+  /** In a halt, no program could trade anyway. */
+  private static boolean isUrgent(CellPass cell, ConnectionTrouble trouble) {
+    return !cell.directives().tradingHalted() && (trouble.turnsAway() || keepsGateShut(cell));
   }
 
   /** Empty unless the leader should make way for it. In IBKR's maintenance no login may follow. */
@@ -43,6 +55,7 @@ final class ConnectionRules {
 
   private static boolean keepsTradersOut(CellPass cell, ConnectionTrouble trouble) {
     return trouble.turnsAway()
+        && cell.stall().replacedAt().map(at -> cell.due(at.plus(AGAIN_AFTER))).orElse(true)
         && (!trouble.othersTrade()
             || EnginePass.of(cell).filter(engine -> isOutside(engine, trouble)).isPresent());
   }

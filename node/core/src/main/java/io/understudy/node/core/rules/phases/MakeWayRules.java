@@ -51,7 +51,8 @@ public final class MakeWayRules {
         new Stall(
             trouble.map(_ -> since(cell)),
             better.map(_ -> before.cutOffSince().orElse(cell.now.monotonic())),
-            before.fruitless() > 0 && someNodeTrades(cell) ? 0 : before.fruitless());
+            before.fruitless() > 0 && someNodeTrades(cell) ? 0 : before.fruitless(),
+            before.replacedAt());
     cell.stall(stall);
     boolean submits = VerdictRules.underWay(cell).isPresent();
     if (!cell.mayAct() || (submits && cell.phase() == Phase.LOGGING_IN)) {
@@ -85,12 +86,14 @@ public final class MakeWayRules {
             .filter(node -> mayHandOver(cell) && !wouldWaitToo(cell, node))
             .filter(node -> new Successor(cell, node).mayRelieve(cell))
             .findFirst();
+    Stall after =
+        cell.stall().madeWay(cell.status().connectionTrouble().map(_ -> cell.now.monotonic()));
     if (other.isPresent()) {
-      cell.stall(cell.stall().madeWay());
+      cell.stall(after);
       cell.holdDown(CedingRules.HOLD_DOWN);
       CedingRules.handOver(cell, other.orElseThrow(), CODE, sentence);
     } else if (trouble.restartMayHelp() && SecretRules.outdated(cell).isEmpty()) {
-      cell.stall(cell.stall().madeWay());
+      cell.stall(after);
       cell.restartGateway(CODE, "restarting the gateway program: " + sentence);
       String line = cell.reason().sentence();
       cell.effect(id -> new Effect.RecordHistory(id, cell.gateway(), cell.history(CODE, line)));
@@ -191,7 +194,8 @@ public final class MakeWayRules {
       return cell.stall().since().orElse(now);
     }
     // A comparison that has ended well is a new beginning. Silence is noticed late.
-    Duration unnoticed = cell.accountPoll().silent() ? AccountRules.UNNOTICED : Duration.ZERO;
+    boolean silent = cell.accountPoll().silent() || ConnectionRules.stopsTrading(cell).isPresent();
+    Duration unnoticed = silent ? AccountRules.UNNOTICED : Duration.ZERO;
     MonotonicTime first = cell.stall().since().orElse(now.minus(unnoticed));
     return first.isBefore(cell.since()) ? cell.since() : first;
   }
