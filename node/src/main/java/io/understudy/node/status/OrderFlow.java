@@ -209,7 +209,7 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
       return need.flow(STOPPED + ", and programs can only read");
     }
     if (leading.cell().admitsNobody()) {
-      return noNewConnection(view, leading, commands);
+      return noNewConnection(view, leading, commands, locked(view, status.at()));
     }
     return switch (leading.cell().phase()) {
       case SERVING ->
@@ -237,8 +237,9 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
     };
   }
 
+  /** While logins are locked, no new gateway would follow the one that still serves. */
   private static OrderFlow noNewConnection(
-      GatewayView view, LocatedCell leading, GatewayCommands commands) {
+      GatewayView view, LocatedCell leading, GatewayCommands commands, boolean locked) {
     boolean turnsAway = leading.cell().turnsProgramsAway();
     String cure =
         view.located().anyMatch(other -> other.cell().ready())
@@ -249,7 +250,11 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
         (turnsAway ? "Programs cannot connect through " : "No new program could connect through ")
             + leading.node(),
         leading.cell().reason().sentence(),
-        "replace the gateway with " + cure + ", which also cuts the programs that are connected");
+        locked
+            ? ""
+            : "replace the gateway with "
+                + cure
+                + ", which also cuts the programs that are connected");
   }
 
   /** The record of a lost host stays for the session timeout, and says that it serves. */

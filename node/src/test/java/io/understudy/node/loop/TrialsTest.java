@@ -27,6 +27,7 @@ final class TrialsTest {
   private final Deque<Runnable> lane = new ArrayDeque<>();
   private MonotonicTime now = new MonotonicTime(0);
   private boolean secretMissing;
+  private boolean diskFull;
   private boolean startFails;
   private int starts;
 
@@ -49,7 +50,7 @@ final class TrialsTest {
             () -> failIf(secretMissing, "no password"),
             PlainDrivers.localBooks(live),
             Optional.empty(),
-            new CellDrivers.Standby(warm, () -> {}));
+            new CellDrivers.Standby(warm, () -> failIf(diskFull, "no room")));
     Trials trials =
         new Trials(
             cell,
@@ -121,6 +122,16 @@ final class TrialsTest {
     secretMissing = true;
     assertThat(after(trials, Duration.ofDays(1))).endsWith("no password");
     assertThat(gateway.probe().process()).isEqualTo(ProcessState.LISTENING);
+  }
+
+  @Test
+  void aDiskThatFillsIsNoticedWithinAMinuteAndSoIsItsRepair() throws DriverException {
+    Trials trials = standby(true);
+    diskFull = true;
+    assertThat(after(trials, Duration.ofMinutes(1))).endsWith("no room");
+    diskFull = false;
+    assertThat(after(trials, Duration.ofMinutes(1))).isEmpty();
+    assertThat(starts).isOne();
   }
 
   @Test

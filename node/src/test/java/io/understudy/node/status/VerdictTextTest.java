@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.Tap;
+import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.records.TermResults;
@@ -38,6 +39,15 @@ class VerdictTextTest {
   @Test
   void aHealthyClusterHasNoAdvice() {
     assertThat(text()).isEqualTo("Orders pass through a to IBKR");
+  }
+
+  @Test
+  void aGatewayThatTakesNoNewConnectionIsToBeReplacedUnlessLoginsAreLocked() {
+    cluster.reason(A, "NoNewConnections", "no greeting");
+    assertThat(text()).contains("no greeting • replace the gateway with", "failover");
+
+    cluster.ledger(LoginLedger.EMPTY.locked(Instant.MAX, "3 failures"));
+    assertThat(text()).contains("no greeting", "logins are locked").doesNotContain("replace");
   }
 
   @Test
