@@ -20,7 +20,8 @@ final class VerbsByTask {
   private static final ImmutableMap<String, ImmutableList<String>> TASKS =
       ImmutableMap.of(
           "See what happens",
-          ImmutableList.of("status", "history", "events", "positions", "discrepancies"),
+          ImmutableList.of(
+              "status", "interruptions", "history", "events", "positions", "discrepancies"),
           "Stop and continue",
           ImmutableList.of("halt", "unhalt", "logout", "login", "pause", "resume"),
           "Repair",
