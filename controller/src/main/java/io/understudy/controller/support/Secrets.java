@@ -63,8 +63,8 @@ public final class Secrets {
     Matcher addresses = ADDRESS.matcher(text);
     while (addresses.find()) {
       addValue(addresses.group(1));
-      // A long query may continue on the next line, so a log would show it differently.
-      addValue(addresses.group(1).replaceFirst("\\?.*", ""));
+      // A log shows it without YAML's punctuation, and a long query may continue on the next line.
+      addValue(addresses.group(1).replaceFirst("[?,}].*", ""));
     }
   }
 

@@ -54,7 +54,7 @@ final class RedactionTest {
     Secrets secrets = new Secrets();
     secrets.addWhole(
         """
-        slack_configs: [{api_url: 'https://slack.invalid/hunter2'}]
+        slack_configs: [{api_url: https://slack.invalid/hunter2}]
         webhook_configs:
           - url: "https://ntfy.invalid/hunter3?template=yes\\
               &title=x"
