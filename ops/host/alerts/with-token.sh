@@ -4,6 +4,15 @@
 set -euo pipefail
 umask 077
 
+# loads CONFIGURATION: amtool does not build the channels, and Alertmanager may have been upgraded since the receiver was checked.
+# It ends by itself after loading, because that port cannot exist. What it says may quote secrets.
+loads() {
+  local file=$RUNTIME_DIRECTORY/tried.yml
+  printf '%s\n' "$1" >"$file"
+  ! grep -q ' component=configuration .* err=' < <(timeout 30 /usr/bin/prometheus-alertmanager --config.file="$file" \
+    --storage.path="$RUNTIME_DIRECTORY/tried" --cluster.listen-address= --web.listen-address=127.0.0.1:65536 2>&1)
+}
+
 text=$(<"${1:-$CREDENTIALS_DIRECTORY/alertmanager.yml}")
 if [[ $text == *@TELEGRAM_TOKEN@* ]]; then
   token=$(<"$CREDENTIALS_DIRECTORY/alerts-telegram-token")
@@ -17,6 +26,12 @@ if [[ $text == *@TELEGRAM_TOKEN@* ]]; then
 fi
 if [[ $text == *'# @RECEIVER@'* ]]; then
   receiver=$(sed 's/^/    /' "$CREDENTIALS_DIRECTORY/alerts-receiver")
+  if ! loads "${text/'# @RECEIVER@'/"$receiver"}"; then
+    why='Alertmanager cannot start with the secret alerts-receiver'
+    echo "with-token.sh: $why, so only the other channels work; enter it again" >&2
+    # Each message fails at this template before it is sent, so NotificationsFailing and `understudy alerts test` report the loss.
+    receiver="    slack_configs: [{api_url: 'https://unused.invalid', text: '{{ template \"$why\" }}'}]"
+  fi
   text=${text/'# @RECEIVER@'/"$receiver"}
 fi
 printf '%s\n' "$text" >"$RUNTIME_DIRECTORY/alertmanager.yml"

@@ -30,7 +30,7 @@ secrets_read_at_start() {
 # find_reader: the daemon's program, which knows the valid forms of secrets; from the packages to be installed, else the installed one.
 find_reader() {
   local package deb debs=()
-  [ -z "$READER" ] || return 0
+  [[ -z $READER && ${KIND:-} != receiver ]] || return 0
   READER=/opt/understudy/node/bin/understudyd
   for package in understudy-runtime understudy-node; do
     deb=$([ -z "$DEBS" ] || deb_of "$package")
@@ -96,8 +96,9 @@ check_receiver() (
   fi
   said=$({ printf 'route: {receiver: own}\nreceivers:\n  - name: own\n'; printf '%s\n' "$text" | sed 's/^/    /'; } |
     "$AMTOOL" check-config 2>&1) && exit
-  # amtool quotes values, and also counts the three lines above.
-  said=$(printf '%s' "${said#*FAILED: }" | sed -E '/^amtool: /d; s/".*"|`.*`/.../' | tr -s ' \n' ' ')
+  # amtool quotes values, takes one without a space after its colon for a part of the key, and also counts the three lines above.
+  said=$(printf '%s' "${said#*FAILED: }" |
+    sed -E '/^amtool: /d; s/["`'\''].*["`'\'']/.../; s/field [a-z_]*[^ a-z_].* not found/field ... not found/' | tr -s ' \n' ' ')
   [[ ! $said =~ line\ ([0-9]+):\ (.*) ]] || said="line $((BASH_REMATCH[1] - 3)): ${BASH_REMATCH[2]%% line [0-9]*}"
   said=${said:0:200}
   refuse "amtool refuses it (${said% })"

@@ -100,7 +100,8 @@ final class Deliveries {
   }
 
   private static String shown(String error) {
-    String text = ADDRESS.matcher(error).replaceAll("ADDRESS").replaceAll("\\s+", " ").strip();
+    String text =
+        ADDRESS.matcher(error).replaceAll("ADDRESS").replaceAll("[\\s\\p{Cc}]+", " ").strip();
     return Ascii.truncate(text, REASON_MAX, "...");
   }
 

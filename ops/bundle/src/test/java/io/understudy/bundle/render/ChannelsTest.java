@@ -53,6 +53,7 @@ final class ChannelsTest {
   private static final ImmutableList<String> RECIPES =
       ImmutableList.of(DISCORD, SLACK, PUSHOVER, NTFY);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final String LONGEST_VERDICTS = "live: Orders pass • ".repeat(95);
   private static final String RUNTIME = "run/understudy-alertmanager";
 
   private final Bundle bundle =
@@ -112,10 +113,10 @@ final class ChannelsTest {
 
     post(alertmanager, alerts("Watchdog", "none", 1, ""));
     post(alertmanager, alerts("Flood", "warning", 40, ""));
-    post(alertmanager, alerts("Note", "info", 1, ""));
+    post(alertmanager, alerts("Note", "info", 3, ""));
     for (String service : RECIPES) {
-      var _ = awaitMessage(service, "Flood number");
-      var _ = awaitMessage(service, "Note number");
+      var _ = awaitMessage(service, "(?s)40 firing.*Flood number|Flood number.*And 37 more");
+      var _ = awaitMessage(service, "(?s)Note number.*live: Orders pass");
     }
     assertThat(awaitMessage(PUSHOVER, "Flood number").title()).endsWith("priority 0");
     var _ = awaitMessage(TELEGRAM, "Flood");
@@ -124,9 +125,9 @@ final class ChannelsTest {
     String begun = ", \"startsAt\": \"2020-01-01T00:00:00Z\"";
     post(
         alertmanager,
-        alerts("Note", "info", 1, begun + ", \"endsAt\": \"%s\"".formatted(Instant.now())));
+        alerts("Note", "info", 3, begun + ", \"endsAt\": \"%s\"".formatted(Instant.now())));
     for (String service : RECIPES) {
-      var _ = awaitMessage(service, "(?is)resolved.*Note number");
+      var _ = awaitMessage(service, "(resolved|This has ended): Note number");
     }
     assertThat(services.refused()).isEmpty();
     assertThat(services.accepted())
@@ -169,6 +170,30 @@ final class ChannelsTest {
   }
 
   @IndependentTest
+  void aReceiverThatStopsAlertmanagerFailsAloneAndIsReported() throws Exception {
+    // amtool opens no such file, and `secret set` would refuse it: it was stored in another way.
+    install(recipes());
+    Files.writeString(
+        root.resolve("credentials/alerts-receiver"),
+        "webhook_configs: [{url: 'https://x.invalid/%s', http_config: {tls_config: {ca_file: none}}}]"
+            .formatted(TOKEN));
+    fillIn();
+
+    ImmutableList<Delivery> deliveries = trial(services.port(), PATIENCE).run();
+
+    assertThat(deliveries)
+        .filteredOn(each -> each.failure().isPresent())
+        .extracting(each -> each.failure().orElseThrow())
+        .singleElement()
+        .asString()
+        .contains("Alertmanager cannot start with the secret alerts-receiver");
+    assertThat(services.accepted())
+        .extracting(Message::service)
+        .containsExactlyInAnyOrder(TELEGRAM, WEBHOOK, HEARTBEAT);
+    assertThat(services.refused()).isEmpty();
+  }
+
+  @IndependentTest
   void noTestIsSentWhileRealAlertsWouldNotBe() throws Exception {
     install(recipes());
     // It takes connections, and never answers.
@@ -208,10 +233,14 @@ final class ChannelsTest {
         services.global()
             + relocated(AlertmanagerConf.CONFIG)
                 .replaceAll("(group_wait|group_interval): \\S+", "$1: 1s"));
+    fillIn();
+  }
+
+  private void fillIn() throws IOException {
     succeeds(
         ImmutableList.of(
             "env",
-            "CREDENTIALS_DIRECTORY=" + credentials,
+            "CREDENTIALS_DIRECTORY=" + root.resolve("credentials"),
             "RUNTIME_DIRECTORY=" + Files.createDirectories(root.resolve(RUNTIME)),
             "bash",
             root + AlertmanagerConf.WITH_TOKEN));
@@ -220,6 +249,7 @@ final class ChannelsTest {
   private static void succeeds(ImmutableList<String> command) {
     Tool.Ended ended = Tool.run(command);
     assertThat(ended.status()).as(ended.output()).isZero();
+    assertThat(ended.output()).doesNotContain(TOKEN);
   }
 
   private String relocated(String target) {
@@ -281,9 +311,10 @@ final class ChannelsTest {
         .mapToObj(number ->
             """
             {"labels": {"alertname": "%1$s", "severity": "%2$s", "cluster": "main", "n": "%3$d"},
-             "annotations": {"summary": "%1$s number %3$d", "description": "%4$s"}%5$s}
+             "annotations": {"summary": "%1$s number %3$d", "description": "%4$s", "now": "%6$s"}%5$s}
             """
-                .formatted(name, severity, number, "word ".repeat(60), times))
+                .formatted(
+                    name, severity, number, "<!here> wörd ".repeat(200), times, LONGEST_VERDICTS))
         .collect(joining(",", "[", "]"));
   }
 

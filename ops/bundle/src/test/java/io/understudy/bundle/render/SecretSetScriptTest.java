@@ -138,6 +138,8 @@ class SecretSetScriptTest {
           discord_configs:~  - webhook: https://x.invalid/hunter2  | line 2: field webhook not found
           discord_configs:~  - webhook_url: "ht tp://hunter2"      | amtool refuses it
           discord_configs:~  - hunter2                             | line 2: cannot unmarshal
+          discord_configs: [{webhook_url:hunter2}]                 | line 1: field ... not found
+          discord_configs:~  - webhook_url: *hunter2               | unknown anchor
           discord_configs:~  - title: hunter2                      | no discord webhook URL
           discord_configs:                                         | names no channel
           https://x.invalid/hunter2                                | names no channel

@@ -84,6 +84,8 @@ final class ServiceRules {
     JsonNode body = json(request);
     String text = body.path("text").asText() + body.at("/attachments/0/text").asText();
     demand(!text.isBlank(), 400, "no_text");
+    // Slack would take it, and show a mention or a link.
+    demand(!text.contains("<"), 400, "a control character is not escaped");
     return new Message(SLACK, body.at("/attachments/0/fallback").asText(), text);
   }
 
@@ -119,7 +121,7 @@ final class ServiceRules {
     return new Message(NTFY, filled(given.getOrDefault("title", ""), json(request)), text);
   }
 
-  /** Go's templates, as far as fields, range, with and if eq go. */
+  /** Go's templates, as far as fields, range, with, if eq and printf with a precision go. */
   private static String filled(String template, JsonNode dot) throws Refusal {
     Matcher action = ACTION.matcher(template);
     if (!action.find()) {
@@ -131,10 +133,19 @@ final class ServiceRules {
       text.append(field(dot, words.getFirst()).asText("<no value>"));
       return text + filled(template.substring(action.end()), dot);
     }
+    if (words.getFirst().equals("printf")) {
+      demand(words.get(1).matches("\"%\\.\\d{1,3}s\""), 400, "could not execute template");
+      int most = Integer.parseInt(words.get(1).replaceAll("\\D", ""));
+      field(dot, words.get(2)).asText().codePoints().limit(most).forEach(text::appendCodePoint);
+      return text + filled(template.substring(action.end()), dot);
+    }
     int from = action.end();
     for (int depth = 1; depth > 0; ) {
       demand(action.find(), 400, "could not parse template");
-      depth += action.group(1).equals("end") ? -1 : action.group(1).contains(" ") ? 1 : 0;
+      depth +=
+          action.group(1).equals("end")
+              ? -1
+              : action.group(1).matches("(range|with|if) .*") ? 1 : 0;
     }
     String inner = template.substring(from, action.start());
     switch (words.getFirst()) {
@@ -145,7 +156,10 @@ final class ServiceRules {
       }
       case "with" -> {
         JsonNode value = field(dot, words.get(1));
-        text.append(value.asText().isEmpty() ? "" : filled(inner, value));
+        text.append(
+            value.asText().isEmpty() || (value.isNumber() && value.asInt() == 0)
+                ? ""
+                : filled(inner, value));
       }
       default -> {
         demand(words.size() == 4 && words.get(1).equals("eq"), 400, "could not parse template");
