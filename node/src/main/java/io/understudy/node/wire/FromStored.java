@@ -211,7 +211,7 @@ final class FromStored {
         AccountMessages.instrument(message.getDescription()));
   }
 
-  private static Discrepancy discrepancy(io.understudy.v1.Discrepancy message) {
+  static Discrepancy discrepancy(io.understudy.v1.Discrepancy message) {
     return new Discrepancy(
         message.getId(),
         message.getAccount(),

@@ -13,6 +13,7 @@ import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginLedger;
+import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.v1.StoredClaim;
 import io.understudy.v1.StoredCustody;
@@ -47,6 +48,11 @@ public final class StoredRecords {
     StoredNode stored = ToStored.node(node);
     return (stored.getSerializedSize() <= NODE_BYTES_MAX ? stored : ToStored.shortened(stored))
         .toByteArray();
+  }
+
+  /** As part of another record. */
+  public static Discrepancy discrepancy(io.understudy.v1.Discrepancy message) {
+    return FromStored.discrepancy(message);
   }
 
   public static byte[] encode(Claim claim) {

@@ -62,6 +62,7 @@ final class OrdinaryChangesTest {
   private Scope scope = Scope.ALL;
   private String lastExecution = "";
   private boolean lastKnownMayDiffer;
+  private boolean listFails;
   private Epoch epoch = Epoch.NONE;
   private Optional<BooksStore.Copy> stored = Optional.empty();
 
@@ -114,8 +115,9 @@ final class OrdinaryChangesTest {
       // As IB Gateway lists them. The list comes late, so that no test waits for a second one.
       gateway.executed(
           Optional.of(
-              Executions.of(fills, Optional.of(Instant.EPOCH).filter(_ -> !fills.isEmpty()))
-                  .requestedAfter(Assessor.LIST_LAG)));
+                  Executions.of(fills, Optional.of(Instant.EPOCH).filter(_ -> !fills.isEmpty()))
+                      .requestedAfter(Assessor.LIST_LAG))
+              .filter(_ -> !listFails));
       Assessment found =
           comparer.compare(
               new Effect.ComparePositions(
@@ -278,6 +280,31 @@ final class OrdinaryChangesTest {
     assertThat(differing()).as("a split").hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', API, 200, true",
+    "e0, API, 200, true",
+    "'', UNKNOWN, 200, false",
+    "e0, OTHER, 200, false",
+    "e0, API, 201, false",
+    "'', API, 300, false"
+  })
+  void aPeriodicComparisonKeepsAFillThatTheBooksLackOverMidnight(
+      String last, Execution.Origin origin, int held, boolean opens) throws Exception {
+    fill("e0", "1", "100", Execution.Origin.API);
+    now = now.plusSeconds(10);
+    lastExecution = last;
+    books("U1,1,,STK,,100");
+    trade("1", "100", origin);
+    holds("U1,1,AAPL (STK USD)," + held);
+    now = now.plusSeconds(300);
+    assertThat(alerts()).isTrue();
+
+    overnight();
+    assertThat(alerts()).isTrue();
+    assertThat(differing().isEmpty()).isEqualTo(opens);
+  }
+
   /** The books have 200 shares, and IBKR has 100. */
   private Leader stoppedByALostLot(String last) throws Exception {
     trade("1", "200", Execution.Origin.API);
@@ -317,6 +344,46 @@ final class OrdinaryChangesTest {
     fill("later", "1", "-100", Execution.Origin.API);
     booksWithTheLastFill(100);
     assertThat(leader.opens()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "named, false", "'', true", "named, true"})
+  void aStopOutlastsATakeoverAndAListThatFails(String last, boolean fails) throws Exception {
+    listFails = fails;
+    Leader first = stoppedByALostLot(last);
+    listFails = false;
+
+    fill("later", "1", "100", Execution.Origin.API);
+    holds("U1,1,AAPL (STK USD),200");
+    assertThat(first.opens()).isFalse();
+    listFails = true;
+    assertThat(differing()).as("the sums are equal").containsExactly("1");
+    listFails = false;
+    booksWithTheLastFill(300);
+    assertThat(differing()).as("the position seems to lag").containsExactly("1");
+    booksWithTheLastFill(200);
+    assertThat(differing()).isEmpty();
+    assertThat(stored.orElseThrow().learned().allowances()).isEmpty();
+  }
+
+  @Test
+  void aStopThatNoListHasConfirmedEndsOnceBothSidesAgree() throws Exception {
+    listFails = true;
+    Leader leader = stoppedByALostLot("");
+    assertThat(leader.opens()).isFalse();
+
+    holds("U1,1,AAPL (STK USD),200");
+    assertThat(leader.opens()).isTrue();
+  }
+
+  @Test
+  void theNextLeaderDropsAStopForAHoldingThatIsNoLongerCompared() throws Exception {
+    books("U1,1,,STK,,100");
+    holds(APPLE, FUND + 250);
+    assertThat(differing()).containsExactly("5");
+
+    scope = new Scope(setOf(""), setOf(""), setOf(""), setOf("VT"));
+    assertThat(differing()).isEmpty();
   }
 
   @Test

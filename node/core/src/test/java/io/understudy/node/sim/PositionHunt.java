@@ -21,6 +21,7 @@ final class PositionHunt {
   private final World world;
   private final Chance chance;
   private final Chance resting;
+  private final Chance takeovers;
   private final Portfolio portfolio;
   private Epoch epoch = new Epoch(1);
   private ImmutableList<Allowance> allowances = ImmutableList.of();
@@ -29,6 +30,7 @@ final class PositionHunt {
     world = new World(Plan.of(seed));
     chance = world.chance("comparisons", 0);
     resting = world.chance("resting orders", 0);
+    takeovers = world.chance("takeovers while stopped", 0);
     portfolio = new Portfolio(world, LIVE, 1);
   }
 
@@ -43,8 +45,7 @@ final class PositionHunt {
     portfolio.mayChange(0.4);
     pass(chance.millis(10, chance.of(0.5) ? 1_000 : 30_000));
     if (chance.of(0.2)) {
-      epoch = new Epoch(epoch.number() + 1);
-      allowances = ImmutableList.of();
+      takeOver();
     }
     Leniency leniency =
         chance.of(0.6) ? Leniency.EXPLAINED : chance.of(0.8) ? Leniency.IN_FLIGHT : Leniency.NONE;
@@ -60,10 +61,18 @@ final class PositionHunt {
     pass(resting.millis(1_000, 5_000));
     if (portfolio.hideDifference()) {
       pass(resting.millis(10, 20_000));
+      if (takeovers.of(0.5)) {
+        takeOver();
+      }
       compare(leniency, ImmutableList.of());
       portfolio.correct();
       compare(leniency, ImmutableList.of());
     }
+  }
+
+  private void takeOver() {
+    epoch = new Epoch(epoch.number() + 1);
+    allowances = ImmutableList.of();
   }
 
   private void pass(long time) {

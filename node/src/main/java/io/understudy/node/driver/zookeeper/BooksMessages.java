@@ -3,6 +3,7 @@ package io.understudy.node.driver.zookeeper;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.understudy.node.core.holdings.Instrument;
@@ -12,13 +13,18 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
 import io.understudy.node.core.positions.Learned;
+import io.understudy.node.core.positions.Moments;
+import io.understudy.node.core.positions.Stop;
 import io.understudy.node.spi.BooksStore.Copy;
 import io.understudy.node.spi.PositionSource.Expected;
+import io.understudy.node.wire.ShownMessages;
+import io.understudy.node.wire.StoredRecords;
 import io.understudy.node.wire.WireTimes;
 import io.understudy.v1.StoredAcceptance;
 import io.understudy.v1.StoredBooks;
 import io.understudy.v1.StoredRow;
 import io.understudy.v1.StoredRows;
+import io.understudy.v1.StoredStop;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,7 +36,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -53,6 +58,10 @@ final class BooksMessages {
             .setAsOf(WireTimes.timestamp(copy.version().asOf()));
     message.putAllLastDays(copy.learned().lastDays());
     for (Allowance one : copy.learned().allowances()) {
+      if (one.stop().isPresent()) {
+        message.addStops(stored(one.stop().get()));
+        continue;
+      }
       StoredAcceptance.Builder stored =
           (one.accepted() ? message.addAcceptedBuilder() : message.addExplainedBuilder())
               .setAccount(one.account())
@@ -93,9 +102,10 @@ final class BooksMessages {
 
   private static Learned learned(StoredBooks message) {
     return new Learned(
-        Stream.concat(
+        Streams.concat(
                 message.getAcceptedList().stream().map(one -> allowance(one, true)),
-                message.getExplainedList().stream().map(one -> allowance(one, false)))
+                message.getExplainedList().stream().map(one -> allowance(one, false)),
+                message.getStopsList().stream().map(one -> Allowance.stopped(stop(one))))
             .collect(toImmutableList()),
         ImmutableMap.copyOf(message.getLastDaysMap()));
   }
@@ -110,6 +120,29 @@ final class BooksMessages {
         one.hasUntil() ? Optional.of(instant(one.getUntil())) : Optional.empty(),
         one.getClaimed(),
         Optional.empty());
+  }
+
+  private static StoredStop stored(Stop stop) {
+    Moments moments = stop.moments();
+    return StoredStop.newBuilder()
+        .setFound(ShownMessages.discrepancy(stop.found()))
+        .setBooksAsOf(WireTimes.timestamp(moments.booksAsOf()))
+        .setLastExecution(moments.lastExecution().orElse(""))
+        .setHeldAt(WireTimes.timestamp(moments.heldAt()))
+        .setHeldUntil(WireTimes.timestamp(moments.heldUntil()))
+        .setUnconfirmed(stop.unconfirmed())
+        .build();
+  }
+
+  private static Stop stop(StoredStop one) {
+    return new Stop(
+        StoredRecords.discrepancy(one.getFound()),
+        new Moments(
+            instant(one.getBooksAsOf()),
+            Optional.of(one.getLastExecution()).filter(id -> !id.isEmpty()),
+            instant(one.getHeldAt()),
+            instant(one.getHeldUntil())),
+        one.getUnconfirmed());
   }
 
   private static Instant instant(Timestamp timestamp) {

@@ -15,7 +15,10 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Learned;
+import io.understudy.node.core.positions.Moments;
+import io.understudy.node.core.positions.Stop;
 import io.understudy.node.core.records.GuardedWrite.RecordName;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.spi.BooksStore;
@@ -61,7 +64,9 @@ final class BooksRecordTest {
             ImmutableList.of(
                 allowance("5", true, Optional.empty(), false),
                 allowance("6", true, Optional.of(AT), true),
-                allowance("7", false, Optional.of(AT), false)),
+                allowance("7", false, Optional.of(AT), false),
+                stop(Optional.of("a.1.01"), false),
+                stop(Optional.empty(), true)),
             ImmutableMap.of("8", "20261218")));
   }
 
@@ -71,8 +76,17 @@ final class BooksRecordTest {
         "U1", conid, BigDecimal.ONE, BigDecimal.TEN, accepted, until, claimed, Optional.empty());
   }
 
+  private static Allowance stop(Optional<String> last, boolean unconfirmed) {
+    return Allowance.stopped(
+        new Stop(
+            new Discrepancy(
+                "9-a", "U1", "9", "STK", BigDecimal.TEN, BigDecimal.TWO, BigDecimal.ONE),
+            new Moments(AT.minusSeconds(9), last, AT.minusSeconds(5), AT.minusSeconds(4)),
+            unconfirmed));
+  }
+
   @Test
-  void aReleasedVersionTakesNoExplanationForAnAcceptance() {
+  void aReleasedVersionTakesNoExplanationOrStopForAnAcceptance() {
     assertThat(BooksMessages.message(copy(String::valueOf)).getAcceptedList())
         .extracting(StoredAcceptance::getInstrument)
         .containsExactly("5", "6");

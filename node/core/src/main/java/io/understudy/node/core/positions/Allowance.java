@@ -51,7 +51,7 @@ public record Allowance(
         Optional.empty());
   }
 
-  static Allowance stopped(Stop stop) {
+  public static Allowance stopped(Stop stop) {
     Discrepancy found = stop.found();
     return new Allowance(
         found.account(),

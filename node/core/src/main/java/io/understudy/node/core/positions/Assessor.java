@@ -2,6 +2,7 @@ package io.understudy.node.core.positions;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Decides which differences of a comparison may pass; mutable inside, pure outside. */
@@ -35,6 +37,7 @@ public final class Assessor {
   private final Leniency leniency;
   private final Fills fills;
   private final ImmutableList<WorkingOrder> open;
+  private final Supplier<Assessor> atGate;
   private final ImmutableList.Builder<Discrepancy> remaining = ImmutableList.builder();
   private final List<Allowance> allowances = new ArrayList<>();
   private final Set<Execution> unbooked = new LinkedHashSet<>();
@@ -69,6 +72,9 @@ public final class Assessor {
     this.leniency = leniency;
     this.fills = fills;
     this.open = open;
+    this.atGate =
+        Suppliers.memoize(
+            () -> new Assessor(rows, earlier, Leniency.EXPLAINED, fills.atGate(), open));
   }
 
   /**
@@ -153,7 +159,7 @@ public final class Assessor {
       return;
     }
     own(found).stream().filter(one -> one.stop().isEmpty()).forEach(allowances::add);
-    stops.add(stop);
+    stops.add(fills.upheld(stop));
     remaining.add(now.orElse(found));
     noteObstacle(
         now.map(fills::obstacle)
@@ -211,8 +217,8 @@ public final class Assessor {
     Optional<Doubt> doubt = doubt(found, own, fitting);
     doubt.ifPresent(kept -> allowances.add(Allowance.doubted(found, kept)));
     Optional<Explaining> explaining = fitting.filter(_ -> doubt.filter(Doubt::proven).isEmpty());
-    explaining
-        .filter(one -> leniency == Leniency.EXPLAINED && one.until().isPresent())
+    lasting(found, own, explaining)
+        .filter(one -> one.until().isPresent())
         .ifPresentOrElse(
             one -> remember(found, one),
             () -> own.stream().filter(Allowance::explained).forEach(allowances::add));
@@ -220,16 +226,31 @@ public final class Assessor {
     if (explaining.isEmpty()) {
       remaining.add(found);
       noteObstacle(fills.obstacle(found));
-      fills
-          .stop(found)
-          .filter(_ -> leniency != Leniency.IN_FLIGHT && !found.account().isEmpty())
-          .ifPresent(stops::add);
+      if (leniency != Leniency.IN_FLIGHT && !found.account().isEmpty()) {
+        stops.add(fills.stop(found));
+      }
     } else if (leniency == Leniency.NONE) {
       remaining.add(found);
       held++;
     } else {
       passed++;
     }
+  }
+
+  /**
+   * The explanation that a later login may need, when IBKR no longer lists its fills. A periodic
+   * comparison leaves one for the fills that it reports as overdue, unless that takes a lag.
+   */
+  private Optional<Explaining> lasting(
+      Discrepancy found, ImmutableList<Allowance> own, Optional<Explaining> explaining) {
+    return switch (leniency) {
+      case NONE -> Optional.empty();
+      case EXPLAINED -> explaining;
+      case IN_FLIGHT ->
+          explaining.isPresent() || found.account().isEmpty()
+              ? Optional.empty()
+              : atGate.get().explaining(found, own).filter(one -> one.doubt().isEmpty());
+    };
   }
 
   /** One in doubt may lack a fill of its last second, so the one that it builds on stays too. */

@@ -1,6 +1,8 @@
 package io.understudy.node.core.positions;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.holdings.Execution;
@@ -8,6 +10,10 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -17,8 +23,11 @@ import java.util.stream.IntStream;
  * @param places one bit for each fill of the holding's list
  */
 record Cut(BigInteger places, BigDecimal sum) {
-  /** Six fills in any order. Further ones of that second only follow them, as they are listed. */
-  private static final int PER_SECOND_MAX = 64;
+  /** Beyond so many cuts, the further fills of a second only follow as they are listed. */
+  private static final int CUTS_MAX = 8_192;
+
+  /** Each second still gets enough for six fills in any order. */
+  private static final int PER_SECOND_MIN = 64;
 
   static Cut first(int count, List<Execution> fills) {
     return new Cut(
@@ -29,22 +38,36 @@ record Cut(BigInteger places, BigDecimal sum) {
             .reduce(BigDecimal.ZERO, BigDecimal::add));
   }
 
-  /** All that contain the first {@code min} fills, and none after the first {@code max}. */
+  /**
+   * Those that contain the first {@code min} fills, and none after the first {@code max}: one for
+   * each sum that a second can reach, and all that follow the list's order.
+   */
   static ImmutableList<Cut> within(int min, int max, List<Execution> fills) {
     List<Cut> cuts = new ArrayList<>(List.of(first(min, fills)));
+    Set<BigDecimal> sums = new TreeSet<>();
     int ofSecond = 0;
     for (int place = min; place < max; place++) {
       Execution fill = fills.get(place);
       int end = cuts.size();
-      if (place > min && !fill.time().equals(fills.get(place - 1).time())) {
+      if (place == min || !fill.time().equals(fills.get(place - 1).time())) {
         ofSecond = end - 1;
+        sums.clear();
+        sums.add(cuts.getLast().sum);
       }
-      for (int i = end - ofSecond < PER_SECOND_MAX ? ofSecond : end - 1; i < end; i++) {
-        Cut without = cuts.get(i);
-        cuts.add(new Cut(without.places.setBit(place), without.sum.add(fill.quantity())));
+      boolean anyOrder = end < CUTS_MAX || end - ofSecond < PER_SECOND_MIN;
+      for (int i = anyOrder ? ofSecond : end - 1; i < end; i++) {
+        BigDecimal sum = cuts.get(i).sum.add(fill.quantity());
+        if (sums.add(sum) || i == end - 1) {
+          cuts.add(new Cut(cuts.get(i).places.setBit(place), sum));
+        }
       }
     }
     return ImmutableList.copyOf(cuts);
+  }
+
+  /** So that a search need not try each pair of cuts. */
+  static NavigableMap<BigDecimal, List<Cut>> bySum(List<Cut> cuts) {
+    return cuts.stream().collect(groupingBy(Cut::sum, TreeMap::new, toList()));
   }
 
   int size() {

@@ -7,6 +7,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
 import io.understudy.node.core.holdings.Execution;
 import io.understudy.node.core.holdings.Executions;
@@ -18,6 +19,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -179,9 +182,22 @@ public final class Fills {
         .collect(toImmutableList());
   }
 
-  /** Without a list, nothing could show that only fills have followed it. */
-  Optional<Stop> stop(Discrepancy found) {
-    return listed.map(_ -> new Stop(found, moments));
+  Stop stop(Discrepancy found) {
+    return new Stop(found, moments, /* unconfirmed= */ listed.isEmpty());
+  }
+
+  /** One that still stands after this comparison. */
+  Stop upheld(Stop stop) {
+    return new Stop(stop.found(), stop.moments(), stop.unconfirmed() && listed.isEmpty());
+  }
+
+  /** As a login would count them. */
+  Fills atGate() {
+    return listed
+        .filter(_ -> doubt.isEmpty())
+        .map(list ->
+            of(new Executions(list, Optional.of(Instant.EPOCH)), moments, Leniency.EXPLAINED))
+        .orElse(this);
   }
 
   /** The fills of API orders up to that reading, as IBKR lists them now. */
@@ -206,16 +222,18 @@ public final class Fills {
     if (expected.subtract(found.expected()).compareTo(added) != 0) {
       return false;
     }
+    if (listed.isEmpty()) {
+      // Without any list, a position that only lagged would stop orders until IBKR answers.
+      return !stop.unconfirmed()
+          || !Reconciliation.agrees(actual.subtract(expected), found.tolerance());
+    }
     BigDecimal moved = actual.subtract(found.actual());
-    ImmutableList<Cut> now = Cut.within(before(fills, surelyHeld()), fills.size(), fills);
+    NavigableMap<BigDecimal, List<Cut>> now =
+        Cut.bySum(Cut.within(before(fills, surelyHeld()), fills.size(), fills));
     Point position = then.ofPosition(fills);
-    return listed.isEmpty()
-        || Cut.within(position.min(), position.likely(), fills).stream()
-            .map(from -> from.sum().add(moved))
-            .anyMatch(sum ->
-                now.stream()
-                    .anyMatch(
-                        to -> Reconciliation.agrees(to.sum().subtract(sum), found.tolerance())));
+    return Cut.within(position.min(), position.likely(), fills).stream()
+        .map(from -> from.sum().add(moved))
+        .anyMatch(sum -> !Reconciliation.agreeing(now, sum, found.tolerance()).isEmpty());
   }
 
   private BigDecimal inBooks(ImmutableList<Execution> fills) {
@@ -251,12 +269,13 @@ public final class Fills {
     }
     Optional<Run> best = Optional.empty();
     int least = Integer.MAX_VALUE;
-    ImmutableList<Cut> booksCuts = Cut.within(Math.max(books.min(), foreign), books.max(), fills);
+    NavigableMap<BigDecimal, List<Cut>> booksCuts =
+        Cut.bySum(Cut.within(Math.max(books.min(), foreign), books.max(), fills).reverse());
     for (Cut to : Cut.within(Math.max(position.min(), foreign), position.max(), fills).reverse()) {
-      for (Cut from : booksCuts.reverse()) {
+      BigDecimal inBooks = to.sum().subtract(difference);
+      for (Cut from : Iterables.concat(Reconciliation.agreeing(booksCuts, inBooks, tolerance))) {
         int lag = Math.abs(to.size() - position.likely()) + Math.abs(from.size() - books.likely());
-        BigDecimal rest = difference.subtract(to.sum().subtract(from.sum()));
-        if (lag < least && Reconciliation.agrees(rest, tolerance) && to.inLineWith(from)) {
+        if (lag < least && to.inLineWith(from)) {
           least = lag;
           best = Optional.of(new Run(to.between(from, fills), to.size() - from.size()));
         }

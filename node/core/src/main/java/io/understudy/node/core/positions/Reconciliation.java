@@ -10,8 +10,10 @@ import io.understudy.node.core.holdings.InstrumentName;
 import io.understudy.node.core.holdings.Position;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -139,6 +141,15 @@ public final class Reconciliation {
   /** Whether a holding with this difference counts as expected. */
   static boolean agrees(BigDecimal difference, BigDecimal tolerance) {
     return difference.abs().subtract(tolerance).compareTo(ROUNDING_ERROR) < 0;
+  }
+
+  /** The values for the quantities that {@link #agrees agree} with this one. */
+  static <T> Collection<T> agreeing(
+      NavigableMap<BigDecimal, T> byQuantity, BigDecimal quantity, BigDecimal tolerance) {
+    BigDecimal margin = tolerance.add(ROUNDING_ERROR);
+    return byQuantity
+        .subMap(quantity.subtract(margin), false, quantity.add(margin), false)
+        .values();
   }
 
   private static Key key(Position position) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -229,6 +230,44 @@ final class AssessmentTest {
     fill(595, 4);
 
     assertThat(compared(100, 107 - lacking).clean()).isEqualTo(passes);
+  }
+
+  /** Forty parts of 100 shares and one of 7, which make 4,007. */
+  private void largeOrder(int second) {
+    for (int i = 0; i < 40; i++) {
+      fill(second, 100);
+    }
+    fill(second, 7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, true", "2007, true", "2008, false", "4107, false", "-100, false"})
+  void aPositionMayEndAmidALargeOrder(int contained, boolean passes) {
+    largeOrder(595);
+
+    assertThat(compared(100, 100 + contained).clean()).isEqualTo(passes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 2000, true", "595, 2000, true", "595, 2001, false", "100, 4000, false"})
+  void soMayTheBooks(int second, int lacking, boolean passes) {
+    largeOrder(second);
+    lastExecution = Optional.of("e3");
+
+    assertThat(compared(5_000 - lacking, 5_000).clean()).isEqualTo(passes);
+  }
+
+  /** Each choice among the first thirty fills has a sum of its own. */
+  @Test
+  @Timeout(60)
+  void theSearchAmongManyFillsIsBounded() {
+    booksAsOf = BOOKS.plusSeconds(595);
+    for (int i = 0; i < 3_000; i++) {
+      fill(590 + i / 300, 2 << (i % 30));
+    }
+
+    assertThat(compared(100, 101).clean()).isFalse();
+    assertThat(compared(100, 102).clean()).isTrue();
   }
 
   @Test

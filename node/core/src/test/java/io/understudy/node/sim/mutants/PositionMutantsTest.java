@@ -19,8 +19,8 @@ final class PositionMutantsTest {
             "fills that nearly add up explain a difference",
             1,
             "Fills",
-            "least && Reconciliation.agrees(rest, tolerance)",
-            "least && Reconciliation.agrees(rest, BigDecimal.ONE)"),
+            "agreeing(booksCuts, inBooks, tolerance)",
+            "agreeing(booksCuts, inBooks, BigDecimal.ONE)"),
         mutant(
             "the last execution of the books is ignored",
             1,
@@ -49,8 +49,14 @@ final class PositionMutantsTest {
             "an explanation is not carried over midnight",
             2,
             "Learned",
-            "Allowance::allows",
-            "one -> one.accepted()"),
+            "one.doubt().isEmpty()",
+            "one.accepted() || one.stop().isPresent()"),
+        mutant(
+            "a new leader does not inherit a stop",
+            3,
+            "Learned",
+            "inherits || one.allows()",
+            "one.allows()"),
         mutant(
             "the ids give the order within the second of the last execution",
             1,
@@ -61,8 +67,8 @@ final class PositionMutantsTest {
             "the books contain the fills of a second in the order of the list",
             9,
             "Cut",
-            "PER_SECOND_MAX = 64",
-            "PER_SECOND_MAX = 1"),
+            "anyOrder ? ofSecond : end - 1",
+            "end - 1"),
         mutant(
             "a manual trade that the books contain is an obstacle",
             2,
