@@ -146,7 +146,7 @@ public final class Clusters {
                 .setNode("b")
                 .setPhase(Phase.PHASE_STANDBY)
                 .setSince(at(NOW.minusSeconds(3600)))
-                .setWhy(why("LeaseOfAnotherRuns", "standby, ready to take over from node a"))
+                .setWhy(why("LeaseOfAnotherRuns", "standby, node a leads"))
                 .setReady(true)
                 .setProcess(GatewayProcess.GATEWAY_PROCESS_LISTENING)
                 .setSession(BrokerageSession.BROKERAGE_SESSION_LOGGED_OUT)

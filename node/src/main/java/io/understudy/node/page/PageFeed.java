@@ -7,7 +7,6 @@ import io.understudy.node.api.ApiLane;
 import io.understudy.node.api.HistoryFeed;
 import io.understudy.node.core.leadership.HistoryEntry;
 import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.core.model.ReasonCode;
 import io.understudy.node.core.peers.PeerView;
 import io.understudy.node.core.peers.ServerView;
 import io.understudy.node.loop.NodeControl;
@@ -15,7 +14,6 @@ import io.understudy.node.loop.NodeStatus;
 import io.understudy.node.loop.PhaseTimeline;
 import io.understudy.node.page.ViewerStream.Kind;
 import io.understudy.node.status.ClusterView;
-import io.understudy.v1.Cell;
 import io.understudy.v1.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -190,21 +188,7 @@ final class PageFeed implements AutoCloseable {
   }
 
   private Cluster cluster(NodeStatus status) {
-    Cluster.Builder cluster = ClusterView.of(status, history.transitions()).toBuilder();
-    cluster
-        .getGatewaysBuilderList()
-        .forEach(gateway ->
-            gateway
-                .getCellsBuilderList()
-                .forEach(cell -> removeCountdowns(cell, gateway.getLeader())));
-    return cluster.build();
-  }
-
-  /** A sentence that counts down would be a new picture at each pass; the lease is drawn anyway. */
-  private static void removeCountdowns(Cell.Builder cell, String leader) {
-    if (cell.hasMayLeadIn() && cell.getWhy().getCode().equals(ReasonCode.STANDBY.text())) {
-      cell.getWhyBuilder().setSentence("standby, the lease of node %s runs".formatted(leader));
-    }
+    return ClusterView.of(status, history.transitions());
   }
 
   @Override

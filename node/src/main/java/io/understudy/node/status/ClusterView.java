@@ -281,11 +281,6 @@ public final class ClusterView {
     if (!cell.getLeader() && located.cell().phase() == Phase.STANDBY && leaseLeft.isPresent()) {
       cell.setMayLeadIn(WireTimes.duration(leaseLeft.get()));
     }
-    if (cell.getReady() && !cell.getLeader() && located.cell().reason().is(ReasonCode.STANDBY)) {
-      view.elected()
-          .map(leader -> "standby, ready to take over from node " + leader)
-          .ifPresent(sentence -> cell.getWhyBuilder().setSentence(sentence));
-    }
     return cell.build();
   }
 }

@@ -80,6 +80,7 @@ final class GatewayAttention {
                 .map(cell -> untried(gateway, cell, commands)),
             view.records().flatMap(GatewayRecords::undrilledSince).stream()
                 .filter(since -> since.plus(FIRST_DRILL_DUE).isBefore(status.at()))
+                .filter(_ -> !OrderFlow.madeForOneNode(view, status))
                 .map(_ -> undrilled(gateway, commands)),
             view.records().flatMap(records -> records.drill().value().underWay()).stream()
                 .map(drill -> drill(gateway, drill, commands)))
@@ -299,6 +300,7 @@ final class GatewayAttention {
         .named("UntriedStandby");
   }
 
+  /** Not for a single node: each kind of drill needs a standby. */
   private static Attention undrilled(Gateway gateway, GatewayCommands commands) {
     return info(
             gateway,

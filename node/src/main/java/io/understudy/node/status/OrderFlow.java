@@ -432,7 +432,11 @@ record OrderFlow(Level level, String orders, String because, String toDo) {
             new Need(
                 "another session uses the login",
                 "find out who it is, then " + login + " takes the session back");
-        case CODE_AWAITED, OPERATOR_CODE_NEEDED ->
+        case CODE_AWAITED ->
+            new Need(
+                "the login needs a one-time code",
+                "type it on the status page of " + node + ", or " + login + " asks for the code");
+        case OPERATOR_CODE_NEEDED ->
             new Need("the login needs a one-time code", pageOr(login) + " asks for the code");
         // The warning about the lock says the rest.
         case LOGINS_LOCKED, LOCKED_OUT -> new Need("logins are locked", "");

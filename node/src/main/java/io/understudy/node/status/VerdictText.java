@@ -26,6 +26,12 @@ public final class VerdictText {
   /** Alerts leave the cluster, and the words of IBKR or a database may name an account. */
   private static final Pattern ACCOUNT = Pattern.compile("\\b[A-Z]{1,3}\\d{5,}\\b");
 
+  /**
+   * The page and the command line show these in the reader's zone, which an alert does not know.
+   */
+  private static final Pattern TIME =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)(\\.\\d+)?Z");
+
   private VerdictText() {}
 
   public static ImmutableMap<String, String> byGateway(NodeStatus status) {
@@ -45,6 +51,7 @@ public final class VerdictText {
     String text =
         Stream.concat(Stream.of(gateway.getVerdict().getSentence()), advice)
             .map(part -> ACCOUNT.matcher(part).replaceAll("[account]"))
+            .map(part -> TIME.matcher(part).replaceAll("$1 $2 UTC"))
             .map(part -> Sentence.cut(BREAKS.trimAndCollapseFrom(part, ' '), PART_MAX))
             .collect(Collectors.joining(BULLET));
     return Sentence.cut(text, LENGTH_MAX);

@@ -267,13 +267,12 @@ class PageStreamTest {
   }
 
   @Test
-  void aLeaseThatRunsIsNoNewPictureAtEachPass() throws DriverException {
-    cluster.cell(B, Phase.SERVING, 7).elected(B, A).claimed(7).reason(A, "Standby", "standby");
+  void aHealthyStandbyKeepsItsOwnSentence() throws DriverException {
+    cluster.cell(B, Phase.SERVING, 7).elected(B, A).claimed(7).reason(A, "Standby", "b leads");
     control.publish(cluster.status());
     PageFeed feed = new PageFeed(control);
     try {
-      assertThat(feed.document())
-          .contains("\"why\":\"standby, the lease of node b runs\"", "\"leader\":\"b\"");
+      assertThat(feed.document()).contains("\"why\":\"b leads\"", "\"leader\":\"b\"");
     } finally {
       feed.close();
     }

@@ -157,10 +157,17 @@ class AttentionTest {
   }
 
   @Test
-  void aHealthyStandbySaysThatItIsReady() {
+  void aSingleNodeIsNotRemindedOfADrillThatItWouldRefuse() {
+    cluster.alone().servers(new ServerView("10.77.0.1:2281", true, "standalone"));
+    cluster.accepted("first-login", "login").after(Duration.ofDays(31));
+    assertThat(said()).singleElement().asString().contains("only one node");
+  }
+
+  @Test
+  void aHealthyStandbyNamesItsLeaderAndNoWait() {
     cluster.reason(B, "Standby", "standby, node a leads");
     Cell standby = ClusterView.of(cluster.status(), ImmutableMap.of()).getGateways(0).getCells(1);
-    assertThat(standby.getWhy().getSentence()).isEqualTo("standby, ready to take over from node a");
+    assertThat(standby.getWhy().getSentence()).isEqualTo("standby, node a leads");
     assertThat(standby.hasMayLeadIn()).isTrue();
   }
 
@@ -385,7 +392,7 @@ class AttentionTest {
     cluster.cell(A, Phase.LOGGING_IN, 7).reason(A, "CodeAwaited", "waits for a code");
     assertThat(said())
         .containsExactly(
-            "CRITICAL gateway live: \"Log in\" on the status page or `understudy login` asks for the code");
+            "CRITICAL gateway live: type it on the status page of a, or `understudy login` asks for the code");
   }
 
   @Test

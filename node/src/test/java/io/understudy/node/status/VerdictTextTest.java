@@ -91,12 +91,12 @@ class VerdictTextTest {
     cluster.at(IN_THE_WINDOW);
     assertThat(text())
         .isEqualTo(
-            "No orders pass yet: IBKR is in maintenance until 2026-11-22T00:45:00Z"
+            "No orders pass yet: IBKR is in maintenance until 2026-11-22 00:45:00 UTC"
                 + " • nothing to do yet, a continues by itself when IBKR is back");
 
     cluster.cell(A, Phase.SERVING, 7).session(A, SessionState.UNKNOWN);
     assertThat(text())
-        .contains("until 2026-11-22T00:45:00Z, and the session on a does not answer")
+        .contains("until 2026-11-22 00:45:00 UTC, and the session on a does not answer")
         .doesNotContain("doctor");
   }
 

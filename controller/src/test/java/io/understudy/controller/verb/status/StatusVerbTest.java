@@ -290,7 +290,7 @@ final class StatusVerbTest {
         .containsExactly("GATEWAY", "live", "live", "paper", "paper");
     assertThat(rows).extracting(row -> row[1]).containsExactly("NODE", "a", "b", "a", "b");
     assertThat(rows.get(2)[7]).isEqualTo("logged-out");
-    assertThat(rows.get(2)[8]).startsWith("standby, may lead");
+    assertThat(rows.get(2)[8]).startsWith("standby, node a leads");
   }
 
   @Test
