@@ -57,11 +57,13 @@ groups:
           summary: Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} has been without a brokerage session for 5 minutes
           description: >-
             No node is logged in. The leader keeps trying within the login budget, and hands over to a ready standby when it cannot.
+            If an order is urgent, call IBKR's trade desk.
           # Of at most three gateways, from the leader if it can be seen. A node of an older version has no verdict to show.
           now: &now >-
             {{ range $i, $verdict := query (printf "topk by (gateway) (1, understudy_verdict_message{cluster=%q, gateway=~%q}
-            * on (cluster, gateway, node) group_left () (understudy_cell_epoch + 1)
-            * on (cluster, node) group_left () understudy_coordination_connected)" $labels.cluster (or $labels.gateway ".+")) | sortByLabel "gateway" }}
+            * on (cluster, gateway, node) group_left () max by (cluster, gateway, node) (understudy_cell_epoch + 1)
+            * on (cluster, node) group_left () max by (cluster, node) (understudy_coordination_connected))"
+            $labels.cluster (or $labels.gateway ".+")) | sortByLabel "gateway" }}
             {{- if lt $i 3 }}{{ if $i }}{{ "\n" }}{{ end }}{{ $verdict.Labels.gateway }}: {{ $verdict.Labels.message }}
             {{- else if eq $i 3 }}{{ "\n" }}The status page has the other gateways.{{ end }}
             {{- else }}Leading:
@@ -82,7 +84,8 @@ groups:
             Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} was connected again
             {{ printf "%.0f" $value }} times within an hour
           description: >-
-            The session is lost and comes back. Each time the trading gate is shut until positions have been compared.
+            The session is lost and comes back. No order passes meanwhile.
+            If it happens on one node only, switch over. Otherwise suspect IBKR, or another login with the same username.
           now: *now
           runbook_url: runbooks/alerts/FrequentReconnects.md
 
@@ -129,6 +132,7 @@ groups:
             {{- range query (printf "max by (node) (ib_connection_up{cluster=%q, gateway=%q})" $labels.cluster $labels.gateway) | sortByLabel "node" -}}
             The brokerage session on {{ .Labels.node }} is {{ if eq .Value 1.0 }}up{{ else }}down{{ end }}. {{ end -}}
             The cluster keeps trying within the login budget.
+            If an order is urgent, call IBKR's trade desk.
           now: *now
           runbook_url: runbooks/alerts/LeaderWithoutGate.md
       # The node's message is no label of the alert: a new text would begin a new alert.
@@ -229,6 +233,7 @@ groups:
           description: >-
             Their answers to each other's probes name different leaders or epochs. The lease and custody still ensure a single session: one
             node's view is out of date, or this is a serious fault.
+            Open each node's status page: if two serve, stop the one with the lower epoch.
           now: *now
           runbook_url: runbooks/alerts/SplitView.md
       - alert: PeerUnreachable
@@ -321,7 +326,7 @@ groups:
           summary: >-
             The login of gateway {{ $labels.gateway }} on node {{ $labels.node }} of cluster {{ $labels.cluster }}
             {{ if eq $labels.certain "true" }}waits{{ else }}may be waiting{{ end }} for a tap on your phone
-          description: IBKR allows about three minutes, and counts a missed tap as a failed login.
+          description: Confirm it if IBKR Mobile asks. IBKR allows about three minutes, and counts a missed tap as a failed login.
           now: *now
           afterwards: If the tap was missed, another alert follows.
           runbook_url: runbooks/alerts/LoginAwaitsTap.md
@@ -349,7 +354,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} has {{ $value }} failed logins left before logins are locked
+            Gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} is close to a lock of its logins (attempts left: {{ $value }})
           description: The nodes wait longer before each further attempt. After the last one they stop, so that IBKR does not lock the user.
           now: *now
           runbook_url: runbooks/alerts/LoginBudgetLow.md
@@ -413,6 +418,7 @@ groups:
           summary: Another login uses the username of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }}
           description: >-
             IBKR ended the cluster's session. The node takes it back once, or logs in when the other has left, as cluster.yaml says.
+            If you do not know who it is, change the password and call IBKR.
           now: *now
           runbook_url: runbooks/alerts/CompetingSession.md
 
@@ -426,7 +432,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ $value }} positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} differ from what the trading engine expects
+            Positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} differ from what the trading engine expects ({{ $value }} in all)
           description: >-
             Node {{ $labels.node }} is logged in and lets no order pass until they agree or an operator accepts the differences.
             {{- with query (printf "understudy_positions_differ_message{cluster=%q, gateway=%q, node=%q}" $labels.cluster $labels.gateway $labels.node) }}
@@ -441,7 +447,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $value }} positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} have drifted from what the trading engine expects
+            Positions of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} have drifted from what the trading engine expects ({{ $value }} in all)
           description: >-
             Orders still pass through node {{ $labels.node }}. The next login or outage of IBKR may stop them.
             {{- with query (printf "understudy_positions_differ_message{cluster=%q, gateway=%q, node=%q}" $labels.cluster $labels.gateway $labels.node) }}
@@ -465,7 +471,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Trading through gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} is halted by an operator
-          description: The gateway stays logged in. The gate stays shut on every node, even after a takeover, until `understudy unhalt`.
+          description: >-
+            The gateway stays logged in. The gate stays shut on every node, even after a takeover, until you press "Unhalt" on the status page,
+            or run `understudy unhalt`.
           now: *now
           runbook_url: runbooks/alerts/TradingHalted.md
       - alert: StillLoggedOut
@@ -510,7 +518,9 @@ groups:
           summary: >-
             The relay of gateway {{ $labels.gateway }} on node {{ $labels.node }} of cluster {{ $labels.cluster }}
             {{ if eq $labels.reason "full" }}had no place for a trading program{{ else }}closed many connections that sent nothing{{ end }}
-          description: Programs that are connected continue to trade. The node's log names the addresses that were refused.
+          description: >-
+            Programs that are connected continue to trade. The node's log names the addresses that were refused.
+            Look for a program that opens connections and does not close them.
           now: *now
           runbook_url: runbooks/alerts/ClientsRefused.md
       - alert: ClientsRefused
@@ -551,7 +561,9 @@ groups:
           summary: >-
             Account {{ $labels.account }} behind gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} is
             {{ printf "%.1f" $value }} % below its highest value
-          description: Understudy only watches the account. It neither closes positions nor halts trading.
+          description: >-
+            Understudy only watches the account. It neither closes positions nor halts trading.
+            "Halt" on the status page stops all new orders, also those that would close positions.
           now: *now
           runbook_url: runbooks/alerts/Drawdown.md
       - alert: Drawdown
@@ -565,7 +577,9 @@ groups:
         annotations:
           summary: >-
             IBKR rejected {{ printf "%.0f" $value }} orders of gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} within 15 minutes
-          description: The gate stays open; the trading engine sees each rejection itself.
+          description: >-
+            The gate stays open; the trading engine sees each rejection itself.
+            Its log has IBKR's reasons. "Halt" on the status page stops its orders.
           now: *now
           runbook_url: runbooks/alerts/OrdersRejected.md
       # Tuesday to Friday: the day before was a weekday too. It may have been a holiday of the exchange: as long as a trading program is
@@ -585,7 +599,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: No order has gone through gateway {{ $labels.gateway }} of cluster {{ $labels.cluster }} for 24 hours
-          description: The engine may be idle on purpose, stopped, or connected to something else.
+          description: >-
+            The engine may be idle on purpose, stopped, or connected to something else.
+            Check it, or silence this alert if it seldom trades.
           now: *now
           runbook_url: runbooks/alerts/NoOrders.md
 
@@ -654,7 +670,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.node }} of cluster {{ $labels.cluster }} could not load your alert rules for the engine of gateway {{ $labels.gateway }}
-          description: It uses their last good version, if it has one. The cluster's own alerts work.
+          description: >-
+            It uses their last good version, if it has one. The cluster's own alerts work.
+            `journalctl -u understudy-prometheus` there says what to correct.
           now: *now
           runbook_url: runbooks/alerts/EngineRulesBroken.md
 
@@ -667,8 +685,8 @@ groups:
         annotations:
           summary: >-
             The certificate {{ $labels.certificate }} of node {{ $labels.node }} of cluster {{ $labels.cluster }} ends in
-            {{ $value | humanizeDuration }}
-          description: Everything works until then. It is not replaced automatically.
+            {{ $value | humanizeDuration | reReplaceAll "h .*" "h" }}
+          description: Everything works until then. `understudy cluster apply` renews it.
           now: *now
           runbook_url: runbooks/alerts/CertificateExpiring.md
       - alert: CertificateExpiring
@@ -678,8 +696,8 @@ groups:
         annotations:
           summary: >-
             The certificate {{ $labels.certificate }} of node {{ $labels.node }} of cluster {{ $labels.cluster }} ends in
-            {{ $value | humanizeDuration }}; then its node is cut off
-          description: Everything works until then. It is not replaced automatically.
+            {{ $value | humanizeDuration | reReplaceAll "h .*" "h" }}; then its node is cut off
+          description: Everything works until then. `understudy cluster apply` renews it.
           now: *now
           runbook_url: runbooks/alerts/CertificateExpiring.md
       - alert: IbkrDeadline
@@ -714,7 +732,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The disk of node {{ $labels.node }} of cluster {{ $labels.cluster }} has only {{ $value | humanize1024 }}B left
-          description: Everything works until it is full. The cluster's own files are bounded.
+          description: Everything works until it is full. The cluster's own files are bounded, so find what else grows there.
           now: *now
           runbook_url: runbooks/alerts/DiskFilling.md
       - alert: DiskFilling
@@ -726,13 +744,17 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The disk of node {{ $labels.node }} of cluster {{ $labels.cluster }} is nearly full, {{ $value | humanize1024 }}B are left
-          description: When it is full, the coordination server of that host ends, and a node there can neither log in nor take over.
+          description: >-
+            When it is full, the coordination server of that host ends, and a node there can neither log in nor take over.
+            Make room now, but remove nothing from /var/lib/understudy-zookeeper.
           now: *now
           runbook_url: runbooks/alerts/DiskFilling.md
+      # A single node is not reminded of a first drill: each kind needs a standby.
       - alert: DrillOverdue
         expr: >-
           time() - max by (cluster, gateway) (understudy_drill_last_timestamp_seconds) > 100 * 86400
           or time() - max by (cluster, gateway) (understudy_drill_none_since_timestamp_seconds) > 30 * 86400
+          unless on (cluster) count by (cluster) (max by (cluster, node) (up{job="understudy"})) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -747,7 +769,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The last drill of {{ $labels.gateway }} of cluster {{ $labels.cluster }} did not pass
-          description: A real takeover would probably fail too. This ends when a drill passes.
+          description: A real takeover would probably fail too. `understudy drill report` says why. This ends when a drill passes.
           now: *now
           runbook_url: runbooks/alerts/DrillFailed.md
       - alert: MonitoringDown
@@ -756,7 +778,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The monitoring ({{ $labels.job }}) on node {{ $labels.node }} of cluster {{ $labels.cluster }} does not answer
-          description: The other node still watches both. If it failed too, you would receive no alerts.
+          description: >-
+            The other node still watches both. If it failed too, you would receive no alerts.
+            `understudy cluster doctor` on that host finds the cause.
           now: *now
           runbook_url: runbooks/alerts/MonitoringDown.md
       # A witness in a container has no disk metrics, so only those count that have answered before.
@@ -768,7 +792,9 @@ groups:
         labels: {severity: warning, job: understudy-witness}
         annotations:
           summary: The disk metrics of witness {{ $labels.node }} of cluster {{ $labels.cluster }} do not answer
-          description: If its disk filled now, you would receive no alert before its coordination server ends.
+          description: >-
+            If its disk filled now, you would receive no alert before its coordination server ends.
+            `understudy cluster doctor` on that host finds the cause.
           now: *now
           runbook_url: runbooks/alerts/MonitoringDown.md
       - alert: NotificationsFailing
@@ -778,7 +804,9 @@ groups:
         annotations:
           summary: >-
             The Alertmanager on node {{ $labels.node }} of cluster {{ $labels.cluster }} could not deliver by {{ $labels.integration }}
-          description: It tries again. Messages by other channels, and by the other node, are not affected.
+          description: >-
+            It tries again. Messages by other channels, and by the other node, are not affected.
+            `sudo understudy alerts test` on that node says why it fails.
           now: *now
           runbook_url: runbooks/alerts/NotificationsFailing.md
       # The dead-man's switch: it fires while any node's daemon answers. The service that receives it warns an operator when it stops.

@@ -62,7 +62,7 @@ class AlertMessageTest {
     assertThat(
             message(
                 "resolved", Map.of("summary", "It waits", "now", "tap now", "afterwards", "Rest.")))
-        .contains("RESOLVED WindowOpen\nThis has ended: It waits. Rest.\n")
+        .contains("RESOLVED WindowOpen\nThe alert was: It waits. Rest.\n")
         .doesNotContain("tap now");
   }
 }

@@ -149,7 +149,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "Gateway live of cluster main has been without a brokerage session for 5 minutes"
-              description: "No node is logged in. The leader keeps trying within the login budget, and hands over to a ready standby when it cannot."
+              description: "No node is logged in. The leader keeps trying within the login budget, and hands over to a ready standby when it cannot. If an order is urgent, call IBKR's trade desk."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/GatewayDown.md"
 
@@ -175,7 +175,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "Gateway live of cluster main has a leader, and no order has passed for 3 minutes"
-              description: "The trading gate is shut. alpha is in the phase logging_in. The brokerage session on alpha is down. The cluster keeps trying within the login budget."
+              description: "The trading gate is shut. alpha is in the phase logging_in. The brokerage session on alpha is down. The cluster keeps trying within the login budget. If an order is urgent, call IBKR's trade desk."
               now: "Leading: alpha (live, epoch 7). Orders pass through: no node."
               runbook_url: "runbooks/alerts/LeaderWithoutGate.md"
       - alertname: LeaderWithoutGate

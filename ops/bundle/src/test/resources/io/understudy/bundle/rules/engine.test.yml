@@ -82,7 +82,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: beta, severity: warning}
             exp_annotations:
               summary: "Node beta of cluster main could not load your alert rules for the engine of gateway live"
-              description: "It uses their last good version, if it has one. The cluster's own alerts work."
+              description: "It uses their last good version, if it has one. The cluster's own alerts work. `journalctl -u understudy-prometheus` there says what to correct."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/EngineRulesBroken.md"
       - alertname: EngineRulesBroken

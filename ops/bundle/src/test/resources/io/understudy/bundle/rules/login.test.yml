@@ -25,7 +25,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
-              summary: "Gateway live of cluster main has 1 failed logins left before logins are locked"
+              summary: "Gateway live of cluster main is close to a lock of its logins (attempts left: 1)"
               description: "The nodes wait longer before each further attempt. After the last one they stop, so that IBKR does not lock the user."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/LoginBudgetLow.md"
@@ -234,7 +234,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "Another login uses the username of gateway live of cluster main"
-              description: "IBKR ended the cluster's session. The node takes it back once, or logs in when the other has left, as cluster.yaml says."
+              description: "IBKR ended the cluster's session. The node takes it back once, or logs in when the other has left, as cluster.yaml says. If you do not know who it is, change the password and call IBKR."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/CompetingSession.md"
       - alertname: CompetingSession

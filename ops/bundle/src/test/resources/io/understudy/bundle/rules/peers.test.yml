@@ -25,7 +25,7 @@ tests:
           - exp_labels: {cluster: main, severity: critical}
             exp_annotations:
               summary: "The nodes of cluster main disagree about who leads"
-              description: "Their answers to each other's probes name different leaders or epochs. The lease and custody still ensure a single session: one node's view is out of date, or this is a serious fault."
+              description: "Their answers to each other's probes name different leaders or epochs. The lease and custody still ensure a single session: one node's view is out of date, or this is a serious fault. Open each node's status page: if two serve, stop the one with the lower epoch."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/SplitView.md"
       - alertname: SplitView
@@ -52,7 +52,7 @@ tests:
           - exp_labels: {cluster: main, severity: critical}
             exp_annotations:
               summary: "The nodes of cluster main disagree about who leads"
-              description: "Their answers to each other's probes name different leaders or epochs. The lease and custody still ensure a single session: one node's view is out of date, or this is a serious fault."
+              description: "Their answers to each other's probes name different leaders or epochs. The lease and custody still ensure a single session: one node's view is out of date, or this is a serious fault. Open each node's status page: if two serve, stop the one with the lower epoch."
               now: "Leading: alpha (live, epoch 7) beta (live, epoch 8). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/SplitView.md"
       - alertname: SplitView

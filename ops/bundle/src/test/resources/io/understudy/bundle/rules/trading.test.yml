@@ -87,7 +87,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: critical}
             exp_annotations:
-              summary: "2 positions of gateway live of cluster main differ from what the trading engine expects"
+              summary: "Positions of gateway live of cluster main differ from what the trading engine expects (2 in all)"
               description: "Node alpha is logged in and lets no order pass until they agree or an operator accepts the differences. Look first at 265598 (AAPL), 8314 ({{ 1 }} <b>)."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/ReconciliationMismatch.md"
@@ -101,7 +101,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, gateway: live, node: alpha, severity: warning}
             exp_annotations:
-              summary: "1 positions of gateway live of cluster main have drifted from what the trading engine expects"
+              summary: "Positions of gateway live of cluster main have drifted from what the trading engine expects (1 in all)"
               description: "Orders still pass through node alpha. The next login or outage of IBKR may stop them."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/PositionsDrift.md"
@@ -159,7 +159,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "Trading through gateway live of cluster main is halted by an operator"
-              description: "The gateway stays logged in. The gate stays shut on every node, even after a takeover, until `understudy unhalt`."
+              description: "The gateway stays logged in. The gate stays shut on every node, even after a takeover, until you press \"Unhalt\" on the status page, or run `understudy unhalt`."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/TradingHalted.md"
       - alertname: TradingHalted
@@ -185,7 +185,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: beta, reason: silent, severity: warning}
             exp_annotations:
               summary: "The relay of gateway live on node beta of cluster main closed many connections that sent nothing"
-              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused. Look for a program that opens connections and does not close them."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/ClientsRefused.md"
       - alertname: ClientsRefused
@@ -196,7 +196,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, reason: full, severity: warning}
             exp_annotations:
               summary: "The relay of gateway live on node alpha of cluster main had no place for a trading program"
-              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused. Look for a program that opens connections and does not close them."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/ClientsRefused.md"
       - alertname: ClientsRefused
@@ -205,13 +205,13 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: alpha, reason: full, severity: warning}
             exp_annotations:
               summary: "The relay of gateway live on node alpha of cluster main had no place for a trading program"
-              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused. Look for a program that opens connections and does not close them."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/ClientsRefused.md"
           - exp_labels: {cluster: main, gateway: live, node: alpha, reason: full, severity: critical}
             exp_annotations:
               summary: "The relay of gateway live on node alpha of cluster main had no place for a trading program"
-              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused."
+              description: "Programs that are connected continue to trade. The node's log names the addresses that were refused. Look for a program that opens connections and does not close them."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/ClientsRefused.md"
       - alertname: ClientsRefused
@@ -238,7 +238,7 @@ tests:
           - exp_labels: {account: U1, cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "Account U1 behind gateway live of cluster main is 6.0 % below its highest value"
-              description: "Understudy only watches the account. It neither closes positions nor halts trading."
+              description: "Understudy only watches the account. It neither closes positions nor halts trading. \"Halt\" on the status page stops all new orders, also those that would close positions."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/Drawdown.md"
       - alertname: Drawdown
@@ -247,13 +247,13 @@ tests:
           - exp_labels: {account: U1, cluster: main, gateway: live, severity: critical}
             exp_annotations:
               summary: "Account U1 behind gateway live of cluster main is 12.0 % below its highest value"
-              description: "Understudy only watches the account. It neither closes positions nor halts trading."
+              description: "Understudy only watches the account. It neither closes positions nor halts trading. \"Halt\" on the status page stops all new orders, also those that would close positions."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/Drawdown.md"
           - exp_labels: {account: U1, cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "Account U1 behind gateway live of cluster main is 12.0 % below its highest value"
-              description: "Understudy only watches the account. It neither closes positions nor halts trading."
+              description: "Understudy only watches the account. It neither closes positions nor halts trading. \"Halt\" on the status page stops all new orders, also those that would close positions."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/Drawdown.md"
       - alertname: Drawdown

@@ -27,7 +27,7 @@ tests:
           - exp_labels: {cluster: main, job: understudy-alertmanager, node: beta, severity: warning}
             exp_annotations:
               summary: "The monitoring (understudy-alertmanager) on node beta of cluster main does not answer"
-              description: "The other node still watches both. If it failed too, you would receive no alerts."
+              description: "The other node still watches both. If it failed too, you would receive no alerts. `understudy cluster doctor` on that host finds the cause."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/MonitoringDown.md"
       - alertname: MonitoringDown
@@ -47,7 +47,7 @@ tests:
           - exp_labels: {cluster: main, node: alpha, severity: warning}
             exp_annotations:
               summary: "The disk of node alpha of cluster main has only 900MiB left"
-              description: "Everything works until it is full. The cluster's own files are bounded."
+              description: "Everything works until it is full. The cluster's own files are bounded, so find what else grows there."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DiskFilling.md"
       - alertname: DiskFilling
@@ -56,13 +56,13 @@ tests:
           - exp_labels: {cluster: main, node: alpha, severity: warning}
             exp_annotations:
               summary: "The disk of node alpha of cluster main has only 100MiB left"
-              description: "Everything works until it is full. The cluster's own files are bounded."
+              description: "Everything works until it is full. The cluster's own files are bounded, so find what else grows there."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DiskFilling.md"
           - exp_labels: {cluster: main, node: alpha, severity: critical}
             exp_annotations:
               summary: "The disk of node alpha of cluster main is nearly full, 100MiB are left"
-              description: "When it is full, the coordination server of that host ends, and a node there can neither log in nor take over."
+              description: "When it is full, the coordination server of that host ends, and a node there can neither log in nor take over. Make room now, but remove nothing from /var/lib/understudy-zookeeper."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DiskFilling.md"
       - alertname: DiskFilling
@@ -84,7 +84,7 @@ tests:
           - exp_labels: {cluster: main, node: gamma, severity: warning}
             exp_annotations:
               summary: "The disk of node gamma of cluster main has only 900MiB left"
-              description: "Everything works until it is full. The cluster's own files are bounded."
+              description: "Everything works until it is full. The cluster's own files are bounded, so find what else grows there."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DiskFilling.md"
       - alertname: DiskFilling
@@ -93,13 +93,13 @@ tests:
           - exp_labels: {cluster: main, node: gamma, severity: warning}
             exp_annotations:
               summary: "The disk of node gamma of cluster main has only 100MiB left"
-              description: "Everything works until it is full. The cluster's own files are bounded."
+              description: "Everything works until it is full. The cluster's own files are bounded, so find what else grows there."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DiskFilling.md"
           - exp_labels: {cluster: main, node: gamma, severity: critical}
             exp_annotations:
               summary: "The disk of node gamma of cluster main is nearly full, 100MiB are left"
-              description: "When it is full, the coordination server of that host ends, and a node there can neither log in nor take over."
+              description: "When it is full, the coordination server of that host ends, and a node there can neither log in nor take over. Make room now, but remove nothing from /var/lib/understudy-zookeeper."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DiskFilling.md"
       - alertname: DiskFilling
@@ -119,7 +119,7 @@ tests:
           - exp_labels: {cluster: main, job: understudy-witness, node: gamma, severity: warning}
             exp_annotations:
               summary: "The disk metrics of witness gamma of cluster main do not answer"
-              description: "If its disk filled now, you would receive no alert before its coordination server ends."
+              description: "If its disk filled now, you would receive no alert before its coordination server ends. `understudy cluster doctor` on that host finds the cause."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/MonitoringDown.md"
       - alertname: MonitoringDown
@@ -195,7 +195,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "The last drill of live of cluster main did not pass"
-              description: "A real takeover would probably fail too. This ends when a drill passes."
+              description: "A real takeover would probably fail too. `understudy drill report` says why. This ends when a drill passes."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/DrillFailed.md"
       - alertname: DrillFailed

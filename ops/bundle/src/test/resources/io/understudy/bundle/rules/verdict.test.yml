@@ -25,7 +25,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: beta, certain: "true", severity: critical}
             exp_annotations:
               summary: "The login of gateway live on node beta of cluster main waits for a tap on your phone"
-              description: "IBKR allows about three minutes, and counts a missed tap as a failed login."
+              description: "Confirm it if IBKR Mobile asks. IBKR allows about three minutes, and counts a missed tap as a failed login."
               now: "live: It waits • confirm {{ 1 }} <b>"
               afterwards: "If the tap was missed, another alert follows."
               runbook_url: "runbooks/alerts/LoginAwaitsTap.md"
@@ -49,7 +49,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, node: beta, certain: "false", severity: critical}
             exp_annotations:
               summary: "The login of gateway live on node beta of cluster main may be waiting for a tap on your phone"
-              description: "IBKR allows about three minutes, and counts a missed tap as a failed login."
+              description: "Confirm it if IBKR Mobile asks. IBKR allows about three minutes, and counts a missed tap as a failed login."
               now: "live: It may wait"
               afterwards: "If the tap was missed, another alert follows."
               runbook_url: "runbooks/alerts/LoginAwaitsTap.md"

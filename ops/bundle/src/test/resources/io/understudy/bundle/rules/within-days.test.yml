@@ -18,7 +18,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "No order has gone through gateway live of cluster main for 24 hours"
-              description: "The engine may be idle on purpose, stopped, or connected to something else."
+              description: "The engine may be idle on purpose, stopped, or connected to something else. Check it, or silence this alert if it seldom trades."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/NoOrders.md"
       - alertname: NoOrders
@@ -44,7 +44,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "No order has gone through gateway live of cluster main for 24 hours"
-              description: "The engine may be idle on purpose, stopped, or connected to something else."
+              description: "The engine may be idle on purpose, stopped, or connected to something else. Check it, or silence this alert if it seldom trades."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/NoOrders.md"
       - alertname: NoOrders
@@ -67,7 +67,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "No order has gone through gateway live of cluster main for 24 hours"
-              description: "The engine may be idle on purpose, stopped, or connected to something else."
+              description: "The engine may be idle on purpose, stopped, or connected to something else. Check it, or silence this alert if it seldom trades."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/NoOrders.md"
       - alertname: NoOrders
@@ -87,20 +87,20 @@ tests:
         exp_alerts:
           - exp_labels: {certificate: api, cluster: main, node: alpha, severity: warning}
             exp_annotations:
-              summary: "The certificate api of node alpha of cluster main ends in 19d 23h 30m 0s"
-              description: "Everything works until then. It is not replaced automatically."
+              summary: "The certificate api of node alpha of cluster main ends in 19d 23h"
+              description: "Everything works until then. `understudy cluster apply` renews it."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/CertificateExpiring.md"
           - exp_labels: {certificate: coordination, cluster: main, node: beta, severity: critical}
             exp_annotations:
-              summary: "The certificate coordination of node beta of cluster main ends in 4d 23h 30m 0s; then its node is cut off"
-              description: "Everything works until then. It is not replaced automatically."
+              summary: "The certificate coordination of node beta of cluster main ends in 4d 23h; then its node is cut off"
+              description: "Everything works until then. `understudy cluster apply` renews it."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/CertificateExpiring.md"
           - exp_labels: {certificate: coordination, cluster: main, node: beta, severity: warning}
             exp_annotations:
-              summary: "The certificate coordination of node beta of cluster main ends in 4d 23h 30m 0s"
-              description: "Everything works until then. It is not replaced automatically."
+              summary: "The certificate coordination of node beta of cluster main ends in 4d 23h"
+              description: "Everything works until then. `understudy cluster apply` renews it."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/CertificateExpiring.md"
 
@@ -164,14 +164,14 @@ tests:
         exp_alerts:
           - exp_labels: {certificate: api, cluster: main, node: alpha, severity: critical}
             exp_annotations:
-              summary: "The certificate api of node alpha of cluster main ends in 4d 23h 0m 0s; then its node is cut off"
-              description: "Everything works until then. It is not replaced automatically."
+              summary: "The certificate api of node alpha of cluster main ends in 4d 23h; then its node is cut off"
+              description: "Everything works until then. `understudy cluster apply` renews it."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/CertificateExpiring.md"
           - exp_labels: {certificate: api, cluster: main, node: alpha, severity: warning}
             exp_annotations:
-              summary: "The certificate api of node alpha of cluster main ends in 4d 23h 0m 0s"
-              description: "Everything works until then. It is not replaced automatically."
+              summary: "The certificate api of node alpha of cluster main ends in 4d 23h"
+              description: "Everything works until then. `understudy cluster apply` renews it."
               now: "Leading: no node that can be seen. Orders pass through: no node."
               runbook_url: "runbooks/alerts/CertificateExpiring.md"
       - alertname: CertificateExpiring
@@ -219,10 +219,12 @@ tests:
       - alertname: StillLoggedOut
         eval_time: 2h10m
 
-  # The first login was almost 30 days ago. The first drill begins after three hours.
+  # The first login was almost 30 days ago. The first drill begins after three hours. Another cluster has a single node.
   - interval: 10m
     input_series:
       - {series: 'understudy_drill_none_since_timestamp_seconds{cluster="main", gateway="live", node="alpha"}', values: '-2589000x17 stale'}
+      - {series: 'understudy_drill_none_since_timestamp_seconds{cluster="single", gateway="live", node="alpha"}', values: '-2589000x20'}
+      - {series: 'up{cluster="single", job="understudy", node="alpha"}', values: '1x20'}
     alert_rule_test:
       - alertname: DrillOverdue
         eval_time: 1h30m

@@ -115,7 +115,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "Gateway live of cluster main was connected again 5 times within an hour"
-              description: "The session is lost and comes back. Each time the trading gate is shut until positions have been compared."
+              description: "The session is lost and comes back. No order passes meanwhile. If it happens on one node only, switch over. Otherwise suspect IBKR, or another login with the same username."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/FrequentReconnects.md"
       - alertname: FrequentReconnects
@@ -193,7 +193,7 @@ tests:
           - exp_labels: {cluster: main, gateway: live, severity: warning}
             exp_annotations:
               summary: "IBKR rejected 3 orders of gateway live of cluster main within 15 minutes"
-              description: "The gate stays open; the trading engine sees each rejection itself."
+              description: "The gate stays open; the trading engine sees each rejection itself. Its log has IBKR's reasons. \"Halt\" on the status page stops its orders."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/OrdersRejected.md"
       - alertname: OrdersRejected
@@ -221,7 +221,7 @@ tests:
           - exp_labels: {cluster: main, integration: telegram, node: alpha, severity: warning}
             exp_annotations:
               summary: "The Alertmanager on node alpha of cluster main could not deliver by telegram"
-              description: "It tries again. Messages by other channels, and by the other node, are not affected."
+              description: "It tries again. Messages by other channels, and by the other node, are not affected. `sudo understudy alerts test` on that node says why it fails."
               now: "Leading: alpha (live, epoch 7). Orders pass through: alpha (live)."
               runbook_url: "runbooks/alerts/NotificationsFailing.md"
       - alertname: NotificationsFailing
