@@ -48,6 +48,7 @@ final class GatewayCounters {
         .self()
         .cell(gateway)
         .ifPresent(cell -> {
+          lastLed = cell.epoch();
           countSession(cell, first.at());
           countTaken(cell);
         });

@@ -4,6 +4,7 @@ import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.interruptions.Interruption;
@@ -18,10 +19,15 @@ import io.understudy.node.core.ports.Route;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.metrics.NodeMetrics;
+import io.understudy.node.metrics.ScrapeFormat;
 import io.understudy.node.status.VerdictText;
+import io.understudy.node.testing.ClusterScript;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -244,16 +250,31 @@ class TwoNodesTest extends LivePair {
   }
 
   @Test
-  void afterALogoutNobodyLogsInUntilLogin() throws Exception {
-    assertThat(a.ask(new Command.Logout(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    await("a is logged out")
-        .until(() ->
-            a.cell().phase() == Phase.STANDBY
-                && a.cell().reason().code().equals("LoggedOutByOperator"));
-    assertThat(broker.holder()).isEmpty();
-    assertThat(a.ask(new Command.Login(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
-    await("a serves").until(a::serves);
-    assertThat(broker.logins()).isEqualTo(2);
+  void afterALogoutNobodyLogsInUntilLoginAndTheLeaderHasNotChanged() throws Exception {
+    try (NodeMetrics metrics =
+        new NodeMetrics(
+            a.loop,
+            ImmutableList.of(ClusterScript.SETTINGS),
+            ImmutableMap.of(),
+            ImmutableMap.of(),
+            Path.of("."),
+            InstantSource.system())) {
+      assertThat(a.ask(new Command.Logout(meta("test"))))
+          .isInstanceOf(CommandAnswer.Accepted.class);
+      await("a is logged out")
+          .until(() ->
+              a.cell().phase() == Phase.STANDBY
+                  && a.cell().reason().code().equals("LoggedOutByOperator"));
+      assertThat(broker.holder()).isEmpty();
+      assertThat(a.ask(new Command.Login(meta("test")))).isInstanceOf(CommandAnswer.Accepted.class);
+      String serving = "understudy_transitions_total{gateway=\"live\",phase=\"serving\"} 1.0";
+      await("a serves").until(() -> metrics.scrape(ScrapeFormat.TEXT).contains(serving));
+      assertThat(broker.logins()).isEqualTo(2);
+      assertThat(metrics.scrape(ScrapeFormat.TEXT).lines())
+          .filteredOn(line -> line.startsWith("understudy_leader_changes_total"))
+          .isNotEmpty()
+          .allMatch(line -> line.endsWith(" 0.0"));
+    }
   }
 
   @Test

@@ -148,17 +148,15 @@ public final class Phone implements Callable<Integer> {
     narrator.chapter("Node " + leader.id() + " is lost, and the next login needs a tap");
     LabNode successor = cluster.other(leader);
     cluster.broker().change(LabCluster.USER, "{\"secondFactor\": {\"kind\": \"push\"}}");
+    int before = submissions(cluster);
     leader.kill();
-    var _ =
-        operator.waits(
-            MESSAGE_LIMIT,
-            "A login that waits for a tap",
-            view ->
-                view.cell(successor.id()).filter(cell -> cell.why().contains("a tap")).isPresent());
+    // The password brings the push, so the node's own time to notice it counts too.
+    if (!Waiting.until(MESSAGE_LIMIT, () -> submissions(cluster) > before)) {
+      throw new LabException("Node " + successor.id() + " began no login");
+    }
     long start = System.nanoTime();
     String message =
-        telegram.await(
-            TAP_LIMIT, "CRITICAL LoginAwaitsTap", "confirm the login in IBKR Mobile now");
+        telegram.await(TAP_LIMIT, "CRITICAL LoginAwaitsTap", "waits for a tap", "IBKR Mobile");
     narrator.say(
         "After "
             + Narrator.seconds(Duration.ofNanos(System.nanoTime() - start))
@@ -172,6 +170,10 @@ public final class Phone implements Callable<Integer> {
       throw new LabException("One push was several messages: " + telegram.messages());
     }
     bury(leader);
+  }
+
+  private static int submissions(LabCluster cluster) {
+    return cluster.broker().report().path("submissions").asInt();
   }
 
   private static void bury(LabNode fallen) {
