@@ -18,7 +18,8 @@ public record Interruptions(Instant from, Instant to, ImmutableList<Interruption
   private static final JsonMapper JSON = new JsonMapper();
 
   /** One interruption. */
-  public record Interruption(Instant from, Instant to, String kind, String cause, int logins) {
+  public record Interruption(
+      Instant from, Instant to, String kind, String cause, int logins, String sentence) {
     public boolean isUnknown() {
       return kind.equals("unknown");
     }
@@ -52,7 +53,8 @@ public record Interruptions(Instant from, Instant to, ImmutableList<Interruption
                     time(each, "to"),
                     each.path("kind").asText(),
                     each.path("cause").asText(),
-                    each.path("logins").asInt()))
+                    each.path("logins").asInt(),
+                    each.path("sentence").asText()))
             .collect(ImmutableList.toImmutableList()));
   }
 

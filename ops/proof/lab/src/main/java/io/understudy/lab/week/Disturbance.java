@@ -16,7 +16,11 @@ import java.time.Instant;
 record Disturbance(
     Range<Instant> time, ImmutableSet<String> causes, boolean silent, boolean stopsStarts) {
   private static final String DEATH = "LeaderLost Unseen Takeover ";
-  private static final String IBKR = "IbkrAway IbkrUnreachable Maintenance SessionEnded NoAnswer ";
+
+  /** A storm may fall into one of IBKR's windows. */
+  private static final String SILENCE = "NoAnswer Maintenance ";
+
+  private static final String IBKR = SILENCE + "IbkrAway IbkrUnreachable SessionEnded ";
 
   /** The next comparison may lack fills, and the next login may be slow. */
   private static final String AFTERMATH = "PositionsDiffer Stalled";
@@ -30,13 +34,13 @@ record Disturbance(
     String causes =
         switch (blow.kind()) {
           case KILL -> DEATH + "Stalled";
-          case FREEZE -> DEATH + "NoAnswer Stalled";
+          case FREEZE -> DEATH + SILENCE + "Stalled";
           case LOST_HOST, CUT_LINE -> DEATH + "NoQuorum Stalled";
           case CUT_FROM_IBKR -> IBKR + "CutOff " + AFTERMATH;
-          case NO_LISTS -> "Takeover GatewayStopped NoAnswer " + AFTERMATH;
+          case NO_LISTS -> "Takeover GatewayStopped " + SILENCE + AFTERMATH;
           case NO_NEW_CONNECTIONS -> "TurnedAway Takeover GatewayStopped " + AFTERMATH;
           case ODD_LOGIN_PAGE -> "IbkrAway Maintenance Stalled";
-          case COMPETING_SESSION -> "CompetingSession SessionEnded NoAnswer " + AFTERMATH;
+          case COMPETING_SESSION -> "CompetingSession SessionEnded " + SILENCE + AFTERMATH;
           case OUTAGE, UNSEEN_OUTAGE -> IBKR + AFTERMATH;
           case HALT -> "Halted";
           case EXPIRY,
@@ -72,6 +76,14 @@ record Disturbance(
           case PLANTED_DIFFERENCE -> restart + "PositionsDiffer";
         };
     return new Disturbance(time, words(causes), event == Event.LEADER_LOST, false);
+  }
+
+  /**
+   * A time in which the lab saw a node refuse orders. Fills that a fault has hidden may cause that
+   * long after it; whether a difference is false is judged elsewhere.
+   */
+  static Disturbance ofRefusal(Range<Instant> time) {
+    return new Disturbance(time, words("PositionsDiffer"), false, false);
   }
 
   private static ImmutableSet<String> words(String text) {

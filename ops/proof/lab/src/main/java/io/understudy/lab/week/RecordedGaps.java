@@ -2,33 +2,38 @@ package io.understudy.lab.week;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
+import com.google.common.collect.Streams;
 import com.google.common.collect.TreeRangeSet;
 import io.understudy.lab.cluster.Interruptions;
 import io.understudy.lab.cluster.Interruptions.Interruption;
 import io.understudy.lab.cluster.LabCluster;
-import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Compares the cluster's record of interruptions with what the programs saw. Each finding is one
  * sentence.
  *
+ * @param begin of the time that is judged
  * @param trades when IBKR confirmed a request of any program
  * @param open the times in which a node showed a session and a gate that lets orders pass
  */
 record RecordedGaps(
+    Instant begin,
     Interruptions record,
     ImmutableSortedSet<Instant> trades,
     RangeSet<Instant> open,
@@ -36,42 +41,70 @@ record RecordedGaps(
     Duration sessionTimeout) {
   private static final Duration TOLERANCE = Duration.ofSeconds(5);
 
-  /** Reads the record since the watch began, prints it, and fails on a finding. */
-  static void judge(
+  private record Line(Range<Instant> time, String text) {}
+
+  /**
+   * Reads the record since the watch began, and puts both sides and the findings on the timeline.
+   */
+  static RecordedGaps read(
       LabCluster cluster,
       StatusWatch watch,
-      EngineLog programs,
+      Supplier<EngineLog> programs,
       List<Disturbance> disturbances,
-      Narrator narrator) {
-    String since = "--since=" + watch.begin();
-    narrator.chapter("The record of interruptions");
+      Timeline timeline) {
+    String since = "--since=" + timeline.begin();
     Interruptions record =
         Interruptions.of(
             cluster.commandLine().run(Waiting.PATIENCE, "interruptions", since, "-o", "json"));
-    narrator.command(cluster.commandLine().run(Waiting.PATIENCE, "interruptions", since));
-    if (record.from().isAfter(watch.begin().plus(TOLERANCE))) {
-      throw new LabException("The record begins only at " + record.from());
-    }
-    Trading.expectNone(
+    RecordedGaps gaps =
         new RecordedGaps(
-                record,
-                ImmutableSortedSet.copyOf(programs.trades()),
-                watch.openTimes(),
-                disturbances,
-                cluster.sessionTimeout())
-            .findings());
-    narrator.say("The record agrees with what the programs saw.");
+            timeline.begin(),
+            record,
+            ImmutableSortedSet.copyOf(programs.get().trades()),
+            watch.openTimes(),
+            Stream.concat(
+                    disturbances.stream(),
+                    watch.refusalTimes().asRanges().stream().map(Disturbance::ofRefusal))
+                .toList(),
+            cluster.sessionTimeout());
+    timeline.event(
+        "the record of interruptions, and what the lab has seen since " + timeline.begin());
+    gaps.lines().forEach(timeline::note);
+    return gaps;
+  }
+
+  /** In the order of their beginnings, and then the findings. */
+  ImmutableList<String> lines() {
+    Stream<Line> recorded =
+        record.entries().stream()
+            .map(entry ->
+                new Line(
+                    time(entry),
+                    "RECORD %s (%s), %d logins: %s"
+                        .formatted(entry.cause(), entry.kind(), entry.logins(), entry.sentence())));
+    Range<Instant> all = Range.closed(record.from(), record.to());
+    return Stream.concat(
+            Streams.concat(
+                    recorded,
+                    gaps().map(gap -> new Line(gap, "no program traded")),
+                    open.complement().subRangeSet(all).asRanges().stream()
+                        .map(shut -> new Line(shut, "no gate was seen open")),
+                    disturbances.stream()
+                        .map(each -> new Line(each.time(), "explains " + each.causes())))
+                .sorted(Comparator.comparing(line -> line.time().lowerEndpoint()))
+                .map(line -> "%-34s %s".formatted(words(line.time()), line.text())),
+            findings().stream().map(finding -> "FINDING: " + finding))
+        .collect(ImmutableList.toImmutableList());
   }
 
   ImmutableList<String> findings() {
-    return Stream.of(
+    return Streams.concat(
+            Stream.of("the record begins only at " + record.from())
+                .filter(_ -> record.from().isAfter(begin.plus(TOLERANCE))),
             gaps().flatMap(this::missingAtShutGate),
             gaps().flatMap(this::missingAtOpenGate),
             record.entries().stream().flatMap(entry -> invented(entry).stream()),
-            record.entries().stream()
-                .filter(entry -> !isExplained(entry))
-                .map(entry -> "nothing that the lab did explains " + entry))
-        .flatMap(Function.identity())
+            unexplained())
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -87,29 +120,37 @@ record RecordedGaps(
     return gaps.stream().filter(gap -> isLonger(gap, TOLERANCE));
   }
 
+  /** Also finds a beginning that is too late, and an end that is too early. */
   private Stream<String> missingAtShutGate(Range<Instant> gap) {
-    RangeSet<Instant> recorded = recorded();
-    return open.complement().subRangeSet(gap).asRanges().stream()
-        .filter(shut -> isLonger(shut, tolerance(shut.lowerEndpoint())))
-        .filter(shut ->
-            !recorded.intersects(shut)
-                || inner(shut, this::tolerance)
-                    .filter(core -> !recorded.encloses(core))
-                    .isPresent())
-        .map(shut -> "the record lacks all or part of " + words(shut) + " with a shut gate");
+    RangeSet<Instant> missing = unrecorded(gap);
+    missing.removeAll(open);
+    return missing.asRanges().stream()
+        .filter(part -> isLonger(part, tolerance(part.lowerEndpoint())))
+        .map(part -> "the record lacks " + words(part) + " with a shut gate");
   }
 
-  /** A program's own start ends the gap, and has the limit that the storm gives it. */
   private Stream<String> missingAtOpenGate(Range<Instant> gap) {
-    RangeSet<Instant> missing = TreeRangeSet.create(List.of(gap));
-    missing.removeAll(recorded());
-    missing.remove(Range.atLeast(gap.upperEndpoint().minus(ProgramGaps.AFTER_OPENING_MAX)));
+    RangeSet<Instant> missing = unrecorded(gap);
     disturbances.stream()
         .filter(Disturbance::stopsStarts)
         .forEach(each -> missing.remove(each.time()));
     return missing.asRanges().stream()
-        .filter(part -> isLonger(part, sessionTimeout))
+        .filter(part -> isLonger(part, sessionTimeout.plus(ownStart(part, gap))))
         .map(part -> "the record lacks " + words(part) + " in which no program traded");
+  }
+
+  /** A program starts after an interruption, after the loss of its relay, and at a gap's end. */
+  private Duration ownStart(Range<Instant> part, Range<Instant> gap) {
+    boolean leadsIn =
+        part.lowerEndpoint().equals(gap.lowerEndpoint())
+            && part.upperEndpoint().isBefore(gap.upperEndpoint());
+    return leadsIn && !isSilentAround(part.lowerEndpoint())
+        ? Duration.ZERO
+        : ProgramGaps.AFTER_OPENING_MAX;
+  }
+
+  private RangeSet<Instant> unrecorded(Range<Instant> gap) {
+    return TreeRangeSet.create(recorded().complement().subRangeSet(gap));
   }
 
   /** Also finds an end that is too early or too late. */
@@ -122,19 +163,35 @@ record RecordedGaps(
         .map(_ -> "orders could pass during " + entry);
   }
 
+  /** Unknown time names no cause. A busy machine makes some, so only its sum is limited. */
+  private Stream<String> unexplained() {
+    List<Interruption> all =
+        record.entries().stream().filter(entry -> !isExplained(entry)).toList();
+    Duration unknown =
+        all.stream()
+            .filter(Interruption::isUnknown)
+            .map(entry -> Duration.between(entry.from(), entry.to()))
+            .reduce(Duration.ZERO, Duration::plus);
+    return all.stream()
+        .filter(entry -> !entry.isUnknown() || unknown.compareTo(sessionTimeout) > 0)
+        .map(entry -> "nothing that the lab did explains " + entry);
+  }
+
   /** What has begun an interruption may also explain the entries that follow it directly. */
   private boolean isExplained(Interruption entry) {
-    Instant begin = requireNonNull(recorded().rangeContaining(entry.from())).lowerEndpoint();
+    Instant first = requireNonNull(recorded().rangeContaining(entry.from())).lowerEndpoint();
     return disturbances.stream()
-        .filter(each -> each.time().isConnected(Range.closed(begin, entry.to())))
+        .filter(each -> each.time().isConnected(Range.closed(first, entry.to())))
         .anyMatch(each -> each.causes().contains(entry.cause()));
   }
 
   private Duration tolerance(Instant moment) {
+    return isSilentAround(moment) ? sessionTimeout : TOLERANCE;
+  }
+
+  private boolean isSilentAround(Instant moment) {
     Range<Instant> around = Range.closed(moment.minus(TOLERANCE), moment.plus(TOLERANCE));
-    return disturbances.stream().anyMatch(each -> each.silent() && each.time().isConnected(around))
-        ? sessionTimeout
-        : TOLERANCE;
+    return disturbances.stream().anyMatch(each -> each.silent() && each.time().isConnected(around));
   }
 
   private RangeSet<Instant> recorded() {
@@ -157,10 +214,18 @@ record RecordedGaps(
     return time.lowerEndpoint().plus(limit).isBefore(time.upperEndpoint());
   }
 
-  private static String words(Range<Instant> time) {
-    return "the %d s from %s"
+  private String words(Range<Instant> time) {
+    Instant end = time.upperEndpoint().equals(Instant.MAX) ? record.to() : time.upperEndpoint();
+    return "%s to %s (%s)"
         .formatted(
-            Duration.between(time.lowerEndpoint(), time.upperEndpoint()).toSeconds(),
-            time.lowerEndpoint());
+            clock(time.lowerEndpoint()),
+            clock(end),
+            Narrator.seconds(Duration.between(time.lowerEndpoint(), end)));
+  }
+
+  /** As on the timeline, with tenths. */
+  private String clock(Instant moment) {
+    Duration since = Comparators.max(Duration.between(begin, moment), Duration.ZERO);
+    return Blow.clock(since).strip() + "." + since.toMillisPart() / 100;
   }
 }

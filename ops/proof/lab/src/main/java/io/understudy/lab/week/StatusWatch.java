@@ -37,9 +37,8 @@ final class StatusWatch implements AutoCloseable {
   private static final int METRICS_EVERY = 5;
 
   private final Map<String, Status> statuses = new ConcurrentHashMap<>();
-  private final Map<String, Instant> openSince = new HashMap<>();
-  private final RangeSet<Instant> openTimes = TreeRangeSet.create();
-  private final Instant begin = Instant.now();
+  private final Times open = new Times();
+  private final Times refusing = new Times();
   private final Timeline timeline;
   private volatile Optional<String> operatorNeeded = Optional.empty();
   private volatile boolean closed;
@@ -105,6 +104,25 @@ final class StatusWatch implements AutoCloseable {
     }
   }
 
+  /** When some node gave an answer of one kind, from the first in a row to the last. */
+  private static final class Times {
+    private final Map<String, Instant> since = new HashMap<>();
+    private final RangeSet<Instant> times = TreeRangeSet.create();
+
+    synchronized void note(String node, boolean holds) {
+      if (holds) {
+        Instant now = Instant.now();
+        times.add(Range.closed(since.computeIfAbsent(node, _ -> now), now));
+      } else {
+        since.remove(node);
+      }
+    }
+
+    synchronized ImmutableRangeSet<Instant> all() {
+      return ImmutableRangeSet.copyOf(times);
+    }
+  }
+
   StatusWatch(LabCluster cluster, Timeline timeline) {
     this.timeline = timeline;
     Pager pager = new Pager(cluster);
@@ -126,13 +144,14 @@ final class StatusWatch implements AutoCloseable {
     return Optional.ofNullable(statuses.get(node));
   }
 
-  Instant begin() {
-    return begin;
+  /** When some node let orders pass. */
+  ImmutableRangeSet<Instant> openTimes() {
+    return open.all();
   }
 
-  /** When some node let orders pass, in two answers in a row. */
-  synchronized ImmutableRangeSet<Instant> openTimes() {
-    return ImmutableRangeSet.copyOf(openTimes);
+  /** When some node refused orders because positions differ. */
+  ImmutableRangeSet<Instant> refusalTimes() {
+    return refusing.all();
   }
 
   /** The first need for an operator that a node has shown. */
@@ -160,20 +179,12 @@ final class StatusWatch implements AutoCloseable {
         Probe.read(node.host(), node.endpoints().http(), "/health")
             .flatMap(text -> parse(node.id(), text));
     status.ifPresentOrElse(now -> statuses.put(node.id(), now), () -> statuses.remove(node.id()));
-    noteGate(node.id(), status.filter(now -> now.open() && !now.refuses()).isPresent());
+    open.note(node.id(), status.filter(now -> now.open() && !now.refuses()).isPresent());
+    refusing.note(node.id(), status.filter(Status::refuses).isPresent());
     timeline.status(node.id(), status.map(Status::toString).orElse("no answer"));
     status
         .filter(now -> now.phase().equals("NEEDS_OPERATOR"))
         .ifPresent(now -> need("Node " + node.id() + " needs an operator: " + now.why()));
-  }
-
-  private synchronized void noteGate(String node, boolean open) {
-    if (open) {
-      Instant now = Instant.now();
-      openTimes.add(Range.closed(openSince.computeIfAbsent(node, _ -> now), now));
-    } else {
-      openSince.remove(node);
-    }
   }
 
   private synchronized void need(String sentence) {

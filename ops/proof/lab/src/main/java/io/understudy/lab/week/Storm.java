@@ -11,7 +11,6 @@ import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
 import io.understudy.lab.fault.SupervisedHosts;
-import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
@@ -74,6 +73,7 @@ final class Storm {
   private final List<Instant> lostAnswers = new ArrayList<>();
   private final List<FalseAlarms.Cause> halts = new ArrayList<>();
   private Optional<Halt> halt = Optional.empty();
+  private boolean recordRead;
   private Instant nextLostAnswer;
   private Instant nextBooking = Instant.EPOCH;
   private Instant nextJudgement = Instant.EPOCH;
@@ -140,10 +140,13 @@ final class Storm {
 
   private void runAndReport(Alerts alerts, Narrator narrator) {
     try {
-      run(narrator);
-      Trading.expectNone(
+      run();
+      List<String> ofRecord = readRecord().findings();
+      compareViews();
+      List<String> ofAlerts =
           new FalseAlarms(Stream.concat(damage.causes(), changes.causes()).toList())
-              .among(alerts.critical()));
+              .among(alerts.critical());
+      Trading.expectNone(Stream.concat(ofAlerts.stream(), ofRecord.stream()).toList());
     } catch (RuntimeException e) {
       LabException failure =
           e instanceof LabException known
@@ -153,6 +156,7 @@ final class Storm {
         timeline.event("failed: " + failure.getMessage());
         try {
           explain(narrator);
+          readRecordAfterFailure();
           report(alerts, narrator);
         } catch (RuntimeException also) {
           narrator.say("The report is incomplete: " + also);
@@ -163,7 +167,7 @@ final class Storm {
     report(alerts, narrator);
   }
 
-  private void run(Narrator narrator) {
+  private void run() {
     while (Instant.now().isBefore(end) || !blows.isEmpty()) {
       step();
     }
@@ -181,14 +185,25 @@ final class Storm {
       step();
     }
     judge();
-    RecordedGaps.judge(cluster, watch, programs.log(), disturbances(), narrator);
-    compareViews();
   }
 
-  private List<Disturbance> disturbances() {
-    return Streams.concat(damage.causes(), changes.causes(), halts.stream())
-        .map(blow -> Disturbance.of(blow, cluster.sessionTimeout()))
-        .toList();
+  private RecordedGaps readRecord() {
+    recordRead = true;
+    List<Disturbance> disturbances =
+        Streams.concat(damage.causes(), changes.causes(), halts.stream())
+            .map(blow -> Disturbance.of(blow, cluster.sessionTimeout()))
+            .toList();
+    return RecordedGaps.read(cluster, watch, programs::log, disturbances, timeline);
+  }
+
+  private void readRecordAfterFailure() {
+    try {
+      if (!recordRead) {
+        var _ = readRecord();
+      }
+    } catch (LabException e) {
+      timeline.event("the record of interruptions cannot be read: " + e.getMessage());
+    }
   }
 
   private void step() {
@@ -438,18 +453,7 @@ final class Storm {
   }
 
   private Path writeTimeline() {
-    Path file =
-        Installation.find()
-            .root()
-            .resolve(
-                "target/lab/storm-%s-%d.txt"
-                    .formatted(cluster.settings().drivers().getFirst(), seed));
-    try {
-      Files.createDirectories(file.getParent());
-      return Files.write(file, timeline.since(Instant.EPOCH));
-    } catch (IOException e) {
-      throw new UncheckedIOException("Cannot write " + file, e);
-    }
+    return timeline.write("storm-%s-%d".formatted(cluster.settings().drivers().getFirst(), seed));
   }
 
   private String words(Gaps.Gap gap) {

@@ -1,7 +1,12 @@
 package io.understudy.lab.week;
 
 import com.google.common.collect.ImmutableList;
+import io.understudy.lab.process.Installation;
 import io.understudy.lab.process.Narrator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What happened in a storm, and what nodes and programs said meanwhile. Thread-safe. */
+/** What happened in a storm or a week, and what nodes and programs said meanwhile. Thread-safe. */
 final class Timeline {
   private record Entry(Instant at, String text) {}
 
@@ -34,6 +39,22 @@ final class Timeline {
   synchronized void event(String text) {
     entries.add(new Entry(Instant.now(), text));
     narrator.say(line(entries.getLast()));
+  }
+
+  /** A line below the last event. Prints it at once. */
+  void note(String text) {
+    event("    " + text);
+  }
+
+  /** Writes all of it to a file with that name in {@code target/lab}. */
+  Path write(String name) {
+    Path file = Installation.find().root().resolve("target/lab/" + name + ".txt");
+    try {
+      Files.createDirectories(file.getParent());
+      return Files.write(file, since(Instant.EPOCH));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write " + file, e);
+    }
   }
 
   /** Keeps it if it is news. */

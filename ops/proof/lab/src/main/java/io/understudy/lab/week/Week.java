@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -180,33 +181,50 @@ public final class Week implements Callable<Integer> {
 
   private void live(ImmutableList<Event> events, LabCluster cluster, SupervisedHosts hosts) {
     Savings savings = Savings.accepted(cluster, narrator);
-    try (Trading trading = new Trading(cluster, seed, narrator, Trading.Load.LIGHT);
-        StatusWatch watch = new StatusWatch(cluster, new Timeline(narrator))) {
+    try (Trading trading = new Trading(cluster, seed, narrator, Trading.Load.LIGHT)) {
       cluster.differences().lines().forEach(narrator::say);
       EventRunner.shortened().forEach(narrator::say);
       EventRunner happenings = new EventRunner(cluster, hosts, trading, narrator);
+      Timeline timeline = new Timeline(narrator);
       List<String> table = new ArrayList<>();
       List<Disturbance> disturbances = new ArrayList<>();
-      for (Event event : events) {
-        narrator.chapter(event.toString());
-        Instant begun = Instant.now();
-        try {
-          savings.reinvestDividend();
-          table.add("%-20s %s".formatted(event, happenings.play(event)));
-        } catch (LabException e) {
-          if (!cluster.processes().interrupted()) {
-            narrator.command(cluster.commandLine().run(Waiting.PATIENCE, "status"));
+      try (StatusWatch watch = new StatusWatch(cluster, timeline)) {
+        Supplier<RecordedGaps> record =
+            () -> RecordedGaps.read(cluster, watch, trading::log, disturbances, timeline);
+        for (Event event : events) {
+          narrator.chapter(event.toString());
+          timeline.status("lab", event.toString());
+          Instant begun = Instant.now();
+          try {
+            savings.reinvestDividend();
+            table.add("%-20s %s".formatted(event, happenings.play(event)));
+          } catch (LabException e) {
+            explain(cluster, record);
+            throw new LabException(event + ", seed " + seed + ": " + e.getMessage(), e);
           }
-          throw new LabException(event + ", seed " + seed + ": " + e.getMessage(), e);
+          disturbances.add(
+              Disturbance.of(
+                  event, Range.closed(begun, Instant.now()), cluster.settings().speaksTws()));
         }
-        disturbances.add(
-            Disturbance.of(
-                event, Range.closed(begun, Instant.now()), cluster.settings().speaksTws()));
+        narrator.chapter("Time without trading");
+        table.forEach(narrator::say);
+        narrator.say(trading.summary());
+        narrator.chapter("The record of interruptions");
+        Trading.expectNone(record.get().findings());
+      } finally {
+        narrator.say("What the nodes said is in " + timeline.write("week-" + driver + "-" + seed));
       }
-      RecordedGaps.judge(cluster, watch, trading.log(), disturbances, narrator);
-      narrator.chapter("Time without trading");
-      table.forEach(narrator::say);
-      narrator.say(trading.summary());
+    }
+  }
+
+  private void explain(LabCluster cluster, Supplier<RecordedGaps> record) {
+    if (!cluster.processes().interrupted()) {
+      narrator.command(cluster.commandLine().run(Waiting.PATIENCE, "status"));
+      try {
+        var _ = record.get();
+      } catch (LabException e) {
+        narrator.say("The record of interruptions cannot be read: " + e.getMessage());
+      }
     }
   }
 
