@@ -3,6 +3,7 @@ package io.understudy.node.loop;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.account.AccountReading;
+import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus;
 import io.understudy.node.core.gateway.LoginResult;
 import io.understudy.node.core.gateway.Reach;
@@ -27,6 +28,7 @@ import io.understudy.node.spi.PeerClient;
 import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -74,6 +76,9 @@ final class CellLanes implements AutoCloseable {
   private final Optional<EngineLanes> engine;
   private volatile Supplier<Reach> reach;
   private volatile @Nullable LoginTalk talk;
+
+  /** Written by the probe's lane. */
+  private volatile Optional<Instant> troubleSince = Optional.empty();
 
   /** What may keep the gateway busy; none once something else is asked of it. */
   private volatile @Nullable EffectId patient;
@@ -232,12 +237,22 @@ final class CellLanes implements AutoCloseable {
     probe.run(() -> {
       secrets.check();
       Reach ibkr = effect.probeIbkr() ? reach.get() : Reach.UNKNOWN;
+      Instant asked = clocks.now().wall();
       GatewayStatus status = trials.probed(cell.gateway().probe().with(ibkr));
+      troubleSince =
+          status.usable()
+              ? status.connectionTrouble().flatMap(ConnectionTrouble::turnsAwaySince)
+              : Optional.of(troubleSince.orElse(asked));
       LoginTalk current = talk;
       mailbox.post(
           new Observation.GatewayProbed(
               effect.id(), cell.id(), current == null ? status : current.added(status)));
     });
+  }
+
+  /** When the trouble began that the last probe found. A silence shows only after a timeout. */
+  Optional<Instant> troubleSince() {
+    return troubleSince;
   }
 
   void login(Effect.Login login) {

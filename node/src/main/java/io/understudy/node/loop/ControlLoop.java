@@ -31,6 +31,7 @@ import io.understudy.node.core.ports.UnusableInput;
 import io.understudy.node.core.positions.BooksState;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.records.NodeRecord;
+import io.understudy.node.core.records.Phase;
 import io.understudy.node.core.rules.NodeDecider;
 import io.understudy.node.core.rules.Routine;
 import io.understudy.node.desk.RestartDesk;
@@ -238,7 +239,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
           new InterruptionRecorder(
               cell, settings.lease().sessionTimeout(), stores.apply(cell.gateway()));
       recorders.put(cell.gateway(), recorder);
-      listeners.add(recorder::handOver);
+      listeners.add(next -> recorder.handOver(next, effects.troubleSince(cell.gateway())));
     }
   }
 
@@ -630,6 +631,10 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   @Override
   public void close() {
+    // Otherwise a successor waits for the end of this node's session.
+    if (status.self().cells().stream().allMatch(cell -> cell.phase() == Phase.STANDBY)) {
+      recorders.values().forEach(InterruptionRecorder::saveAll);
+    }
     recorders.values().forEach(InterruptionRecorder::close);
     servers.close();
     effects.close();

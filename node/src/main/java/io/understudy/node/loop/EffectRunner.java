@@ -20,6 +20,7 @@ import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.ProhibitionStore;
 import io.understudy.node.spi.Secret;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -223,6 +224,10 @@ final class EffectRunner implements AutoCloseable {
   ImmutableList<Discrepancy> discrepancies(GatewayId gateway) {
     CellLanes cell = cells.get(gateway);
     return cell == null ? ImmutableList.of() : cell.discrepancies();
+  }
+
+  Optional<Instant> troubleSince(GatewayId gateway) {
+    return Optional.ofNullable(cells.get(gateway)).flatMap(CellLanes::troubleSince);
   }
 
   byte[] picture(GatewayId gateway) throws DriverException {

@@ -53,8 +53,8 @@ final class InterruptionRecorder implements AutoCloseable {
   }
 
   /** On the loop's thread. */
-  void handOver(NodeStatus status) {
-    run(() -> follow(status));
+  void handOver(NodeStatus status, Optional<Instant> troubleSince) {
+    run(() -> follow(status, troubleSince));
   }
 
   private void run(Runnable task) {
@@ -68,8 +68,8 @@ final class InterruptionRecorder implements AutoCloseable {
     });
   }
 
-  private void follow(NodeStatus status) {
-    sightings.add(status);
+  private void follow(NodeStatus status, Optional<Instant> troubleSince) {
+    sightings.add(status, troubleSince);
     boolean leads = status.self().cell(gateway).filter(cell -> cell.phase().entitled()).isPresent();
     // The successor would fill the last seconds in from what it has seen from afar.
     boolean gaveUp = led && !leads;
@@ -107,13 +107,15 @@ final class InterruptionRecorder implements AutoCloseable {
     return current ? known : known.unseenUntil(now).between(Instant.MIN, now);
   }
 
-  /** Saves all that this node has seen, unless coordination is slow. */
-  @Override
-  public void close() {
+  /** Before the end: saves all that this node has seen, unless coordination is slow. */
+  void saveAll() {
     run(() -> save(Instant.MAX));
     lane.shutdown();
-    if (!Uninterruptibles.awaitTerminationUninterruptibly(lane, LAST_SAVE_MAX)) {
-      var _ = lane.shutdownNow();
-    }
+    var _ = Uninterruptibles.awaitTerminationUninterruptibly(lane, LAST_SAVE_MAX);
+  }
+
+  @Override
+  public void close() {
+    var _ = lane.shutdownNow();
   }
 }

@@ -4,8 +4,11 @@ import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.interruptions.Cause;
+import io.understudy.node.core.leadership.Custody;
 import io.understudy.node.core.leadership.Directives;
 import io.understudy.node.core.leadership.Prohibition;
+import io.understudy.node.core.login.LoginAttempt.Verdict;
+import io.understudy.node.core.login.LoginLedger;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.model.Reason;
@@ -53,7 +56,9 @@ record Sighting(
             && (silence.compareTo(sessionTimeout) > 0
                 || leading.filter(cell -> cell.phase().entitled()).isEmpty());
     Instant asOf = blind ? status.at() : status.at().minus(silence);
-    if (!blind && leading.filter(Sighting::passesOrders).isPresent()) {
+    // The record of a leader that has handed over may lag behind its custody.
+    boolean hasCustody = records.custody().value().map(Custody::node).equals(leader);
+    if (!blind && hasCustody && leading.filter(Sighting::passesOrders).isPresent()) {
       return new Sighting(asOf, Optional.empty(), "", leading.map(CellRecord::phaseSince));
     }
     Why why =
@@ -62,7 +67,8 @@ record Sighting(
                 blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells))
             .or(() -> handedOver(records.directives().value(), leading))
             .or(() ->
-                leader.flatMap(node -> leading.map(cell -> ofLeader(node, cell, maintenance))))
+                leader.flatMap(
+                    node -> leading.map(cell -> ofLeader(node, cell, records, maintenance))))
             .orElse(new Why(Cause.TAKEOVER, "no node led"));
     return new Sighting(asOf, Optional.of(why.cause()), why.sentence(), Optional.empty());
   }
@@ -129,8 +135,9 @@ record Sighting(
             new Why(Cause.SWITCHOVER, "switchover from " + order.from() + " to " + order.target()));
   }
 
-  private static Why ofLeader(NodeId node, CellRecord cell, boolean maintenance) {
-    Cause cause = certain(cell).orElseGet(() -> symptom(cell));
+  private static Why ofLeader(
+      NodeId node, CellRecord cell, GatewayRecords records, boolean maintenance) {
+    Cause cause = certain(cell, records.ledger().value()).orElseGet(() -> symptom(cell));
     if (maintenance
         && (cause == Cause.IBKR_AWAY
             || cause == Cause.IBKR_UNREACHABLE
@@ -144,7 +151,7 @@ record Sighting(
     return new Why(cause, "node " + node + ": " + words);
   }
 
-  private static Optional<Cause> certain(CellRecord cell) {
+  private static Optional<Cause> certain(CellRecord cell, LoginLedger ledger) {
     Reason reason = cell.reason();
     if (cell.phase() == Phase.CEDING) {
       return StandbyObstacle.STOPPING.matches(reason)
@@ -170,12 +177,22 @@ record Sighting(
     if (cell.access().shutOutUntil().isPresent()) {
       return Optional.of(Cause.SHUT_OUT);
     }
-    if (reason.is(ReasonCode.IBKR_AWAY) || reason.is(ReasonCode.MAINTENANCE)) {
+    // The pause after a login that a crash has cut short has the same reason.
+    boolean ibkrsDoing = !cell.access().reachesIbkr().orElse(true) || !wasCutShort(ledger);
+    if ((reason.is(ReasonCode.IBKR_AWAY) && ibkrsDoing) || reason.is(ReasonCode.MAINTENANCE)) {
       return Optional.of(Cause.IBKR_AWAY);
     }
     String detail = cell.gatewayDetail();
     return Optional.of(Cause.RESTART)
         .filter(_ -> detail.equals(RestartDetail.CLOSING) || detail.equals(RestartDetail.ENDED));
+  }
+
+  private static boolean wasCutShort(LoginLedger ledger) {
+    return ledger.attempts().reverse().stream()
+        .limit(1)
+        .anyMatch(last ->
+            last.verdict() == Verdict.OPEN
+                || (last.verdict() == Verdict.UNKNOWN && !last.ibkrFault()));
   }
 
   private static Cause symptom(CellRecord cell) {

@@ -9,6 +9,8 @@ import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.MaintenanceWindow;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.records.GatewayRecords;
+import io.understudy.node.core.records.NodeRecord.CellRecord;
+import io.understudy.node.core.records.Phase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,11 +36,15 @@ final class Sightings {
   private final Duration sessionTimeout;
   private final List<Stretch> stretches = new ArrayList<>();
 
+  /** Those that began before this node, as the leader, noticed them. */
+  private final List<Stretch> late = new ArrayList<>();
+
   /** The present state, which has no length yet. */
   private Optional<Stretch> present = Optional.empty();
 
   private List<Instant> logins = List.of();
   private Instant now = Instant.EPOCH;
+  private Instant awakeSince = Instant.EPOCH;
   private Instant ledUntil = Instant.EPOCH;
   private Instant recoveryBegan = Instant.EPOCH;
 
@@ -48,7 +54,10 @@ final class Sightings {
     this.sessionTimeout = sessionTimeout;
   }
 
-  synchronized void add(NodeStatus status) {
+  /**
+   * @param troubleSince as the probes of this node's gateway know it
+   */
+  synchronized void add(NodeStatus status, Optional<Instant> troubleSince) {
     Optional<GatewayRecords> records = status.records(gateway);
     if (records.isEmpty()) {
       return;
@@ -56,16 +65,30 @@ final class Sightings {
     if (Duration.between(now, status.at()).abs().compareTo(SILENCE_MAX) > 0) {
       // This node was frozen, or its clock was set.
       present = Optional.empty();
+      awakeSince = status.at();
       recoveryBegan = status.at();
       ledUntil = Comparators.min(ledUntil, status.at());
     }
     now = status.at();
-    if (status.self().cell(gateway).filter(cell -> cell.phase().entitled()).isPresent()) {
+    Optional<Phase> phase = status.self().cell(gateway).map(CellRecord::phase);
+    if (phase.filter(Phase::entitled).isPresent()) {
       ledUntil = now;
     }
     logins = submitted(records.get().ledger().value().attempts());
     boolean maintenance = windows.stream().anyMatch(window -> window.contains(status.at()));
-    add(Sighting.of(status, gateway, records.get(), sessionTimeout, maintenance));
+    Sighting seen = Sighting.of(status, gateway, records.get(), sessionTimeout, maintenance);
+    if (phase.filter(Phase::mayAct).isPresent()) {
+      troubleSince.ifPresent(since -> backdate(seen, Comparators.max(since, awakeSince)));
+    }
+    add(seen);
+  }
+
+  private void backdate(Sighting seen, Instant since) {
+    boolean begins = seen.cause().isPresent() && present.flatMap(Stretch::cause).isEmpty();
+    Instant from = since.truncatedTo(ChronoUnit.MILLIS);
+    if (begins && from.isBefore(now) && late.size() < STRETCHES_MAX) {
+      late.add(new Stretch(from, now, seen.cause(), seen.sentence()));
+    }
   }
 
   private void add(Sighting seen) {
@@ -132,10 +155,14 @@ final class Sightings {
         filled = filled.with(each.until(Comparators.min(each.to(), end)));
       }
     }
+    for (Stretch each : late) {
+      filled = filled.withLate(each);
+    }
     return RecordBound.apply(filled.withLogins(logins), now);
   }
 
   synchronized void savedUntil(Instant end) {
     stretches.removeIf(each -> each.to().isBefore(end));
+    late.removeIf(each -> each.to().isBefore(end));
   }
 }

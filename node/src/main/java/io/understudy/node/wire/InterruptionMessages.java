@@ -1,5 +1,6 @@
 package io.understudy.node.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.base.Ascii;
@@ -8,16 +9,21 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.understudy.node.core.interruptions.Cause;
 import io.understudy.node.core.interruptions.Interruption;
 import io.understudy.node.core.interruptions.InterruptionRecord;
+import io.understudy.node.core.interruptions.RecordBound;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.v1.InterruptionReport;
 import io.understudy.v1.InterruptionTotal;
 import io.understudy.v1.StoredInterruptions;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** The record of interruptions, as it is stored and as operators get it. */
 public final class InterruptionMessages {
+  /** What this node writes back must stay below ZooKeeper's limit, or the server disconnects it. */
+  private static final int BYTES_MAX = 256 * 1024;
+
   private InterruptionMessages() {}
 
   public static byte[] encode(InterruptionRecord record) {
@@ -32,9 +38,16 @@ public final class InterruptionMessages {
   public static InterruptionRecord decode(byte[] bytes) throws MalformedMessageException {
     try {
       StoredInterruptions stored = StoredInterruptions.parseFrom(bytes);
+      Instant from = WireTimes.instant(stored.getFrom());
+      Instant to = WireTimes.instant(stored.getTo());
+      checkArgument(
+          bytes.length <= BYTES_MAX
+              && stored.getInterruptionsCount() <= RecordBound.ENTRIES_MAX
+              && !from.isAfter(to),
+          "its size or its period is impossible");
       return new InterruptionRecord(
-          WireTimes.instant(stored.getFrom()),
-          WireTimes.instant(stored.getTo()),
+          from,
+          to,
           stored.getInterruptionsList().stream()
               .map(InterruptionMessages::interruption)
               .collect(toImmutableList()));

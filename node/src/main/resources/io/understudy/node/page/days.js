@@ -92,7 +92,7 @@ function drawLines(day) {
     make("li", {class: "day"}, `${wholeDay(day.begin)}: ${share(day)}`),
     ...day.parts.map((part) => make("li", {},
       make("time", {datetime: new Date(part.from).toISOString()}, clock(part.from)),
-      make("p", {}, swatch(part.kind), make("b", {}, `${span(part.lost / 1000)}, ${KIND[part.kind]}`), ` ${part.sentence} `,
+      make("p", {}, swatch(part.kind), make("b", {}, `${span(part.lost / 1000)}, ${KIND[part.kind]}`), ` · ${part.sentence} `,
         make("span", {class: "soft"}, `(${part.cause}${part.logins > 0 ? `, ${part.logins} login${part.logins > 1 ? "s" : ""}` : ""})`)))),
   ];
 }

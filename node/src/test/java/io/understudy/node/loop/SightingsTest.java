@@ -19,6 +19,7 @@ import io.understudy.node.testing.ClusterScript;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What node a makes of the statuses of some minutes. It saves after each step. */
@@ -26,13 +27,14 @@ class SightingsTest {
   private final ClusterScript cluster = new ClusterScript().lastContact(Duration.ZERO);
   private final Sightings sightings =
       new Sightings(LIVE, ClusterScript.SETTINGS.maintenance(), Duration.ofSeconds(30));
+  private Optional<Instant> troubleSince = Optional.empty();
   private Instant begin = cluster.now();
   private InterruptionRecord saved = InterruptionRecord.EMPTY;
 
   private void goOn(int seconds) {
-    sightings.add(cluster.status());
+    sightings.add(cluster.status(), troubleSince);
     for (int i = 0; i < seconds; i++) {
-      sightings.add(cluster.after(Duration.ofSeconds(1)).status());
+      sightings.add(cluster.after(Duration.ofSeconds(1)).status(), troubleSince);
     }
     saved = sightings.fill(saved, sightings.due());
     sightings.savedUntil(sightings.due());
@@ -41,7 +43,8 @@ class SightingsTest {
   private void bIsSilent(int seconds) {
     for (int i = 1; i <= seconds; i++) {
       sightings.add(
-          cluster.after(Duration.ofSeconds(1)).lastContact(Duration.ofSeconds(i)).status());
+          cluster.after(Duration.ofSeconds(1)).lastContact(Duration.ofSeconds(i)).status(),
+          Optional.empty());
     }
   }
 
@@ -56,6 +59,12 @@ class SightingsTest {
         new LoginAttempt("" + cluster.now(), A, new Epoch(2), cluster.now(), verdict);
     cluster.ledger(cluster.ledger().withAttempt(attempt));
     goOn(seconds);
+  }
+
+  private void aPausesAfterALogin(boolean ibkrFault) {
+    LoginAttempt attempt = new LoginAttempt("x", A, new Epoch(1), cluster.now(), Verdict.UNKNOWN);
+    cluster.ledger(cluster.ledger().withAttempt(attempt.withIbkrFault(ibkrFault)));
+    cluster.elected(A).custody(A, 1).cell(A, Phase.LOGGING_IN, 1).reason(A, "IbkrAway", "a pause");
   }
 
   private void aSays(SessionState session, String detail) {
@@ -141,11 +150,11 @@ class SightingsTest {
     serves(A, 1);
     aSays(SessionState.UNKNOWN, "no answer");
     goOn(20);
-    cluster.cell(A, Phase.LOGGING_IN, 1).reason(A, "IbkrAway", "IBKR is away");
+    aPausesAfterALogin(/* ibkrFault= */ true);
     goOn(600);
     aLogsIn(20, Verdict.SUCCEEDED);
     serves(A, 2);
-    assertThat(lines()).containsExactly("10-14 unknown NoAnswer 0", "24-664 ibkr IbkrAway 1");
+    assertThat(lines()).containsExactly("10-14 unknown NoAnswer 0", "24-664 ibkr IbkrAway 2");
   }
 
   @Test
@@ -153,10 +162,52 @@ class SightingsTest {
     serves(A, 1);
     cluster.reason(A, "NoNewConnections", "no greeting");
     goOn(20);
+    Instant firstTry = cluster.now();
+    goOn(40);
+    troubleSince = Optional.of(firstTry);
     cluster.reason(A, "ProgramsTurnedAway", "no greeting");
     goOn(30);
     serves(A, 1);
-    assertThat(lines()).containsExactly("30-60 fault TurnedAway 0");
+    assertThat(lines()).containsExactly("30-100 fault TurnedAway 0");
+  }
+
+  @Test
+  void aSilenceBeginsWithItsProbeButNotBeforeTheClockWasSet() {
+    serves(A, 1);
+    troubleSince = Optional.of(begin.plusSeconds(2));
+    aSays(SessionState.UNKNOWN, "no answer");
+    goOn(5);
+    serves(A, 1);
+    cluster.after(Duration.ofSeconds(100));
+    goOn(5);
+    aSays(SessionState.UNKNOWN, "no answer");
+    goOn(5);
+    assertThat(lines())
+        .containsExactly(
+            "2-15 unknown NoAnswer 0", "25-125 unknown Unseen 0", "125-135 unknown NoAnswer 0");
+  }
+
+  @Test
+  void aPauseAfterALoginThatWasCutShortIsNotIbkrs() {
+    serves(B, 1);
+    cluster.gone(B);
+    goOn(1);
+    aPausesAfterALogin(/* ibkrFault= */ false);
+    goOn(90);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-101 fault LeaderLost 1");
+  }
+
+  @Test
+  void aLaggingRecordOfTheFormerLeaderDoesNotSplitASwitchover() {
+    serves(B, 1);
+    cluster.switchover(B, A, 1, "r").noCustody();
+    goOn(2);
+    cluster.cell(B, Phase.CEDING, 1);
+    goOn(1);
+    cluster.cell(B, Phase.STANDBY, 0);
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-13 planned Switchover 0");
   }
 
   @Test

@@ -91,7 +91,9 @@ class TwoNodesTest extends LivePair {
         .isInstanceOf(CommandAnswer.Accepted.class);
     await("a knows that b serves").until(() -> leadsTo(a, b));
     await("a stands by").until(a::standsBy);
+    nodes.remove(b.id);
     b.die();
+    b.coordination().close();
     await("a serves again").until(a::serves);
     Instant served = Instant.now();
     await("a has seen that").until(() -> a.loop.interruptions(TestNode.LIVE).to().isAfter(served));

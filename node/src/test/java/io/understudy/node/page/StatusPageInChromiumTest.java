@@ -479,7 +479,7 @@ class StatusPageInChromiumTest {
     days.get(87).click();
     browser.driver.switchTo().activeElement().sendKeys(Keys.ARROW_LEFT);
     assertThat(browser.text("days"))
-        .contains("18 Nov 2026", "62 s, fault the leader b died", "halted by anna: <b>test</b>");
+        .contains("18 Nov 2026", "62 s, fault · the leader b", "halted by anna: <b>test</b>");
     assertThat(problems()).isEmpty();
     keep("days-bad");
     browser.prefers("dark", "reduce");

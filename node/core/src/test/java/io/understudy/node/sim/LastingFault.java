@@ -146,9 +146,12 @@ final class LastingFault {
     Optional<Instant> admitted = Optional.of(Instant.MAX);
     for (ConnectionTrouble harmless :
         List.of(
-            new ConnectionTrouble("no program tries", false, false, false, admitted),
-            new ConnectionTrouble("a connected program trades", false, true, true, admitted),
-            new ConnectionTrouble("the gateway is full", true, true, false, admitted))) {
+            new ConnectionTrouble(
+                "no program tries", false, false, false, admitted, Optional.empty()),
+            new ConnectionTrouble(
+                "a connected program trades", false, true, true, admitted, Optional.empty()),
+            new ConnectionTrouble(
+                "the gateway is full", true, true, false, admitted, Optional.empty()))) {
       if (program.life() != life || !leader.alive()) {
         // An earlier fault has struck late.
         return;
@@ -160,7 +163,8 @@ final class LastingFault {
       }
     }
     program.connectionTrouble =
-        Optional.of(new ConnectionTrouble("no greeting", false, true, false, admitted));
+        Optional.of(
+            new ConnectionTrouble("no greeting", false, true, false, admitted, Optional.empty()));
     var _ = tradesWithin(MAKING_WAY_SECONDS_MAX, "programs were turned away");
   }
 

@@ -51,6 +51,7 @@ public final class AdmissionWatch {
   private Optional<Refusal> refusal = Optional.empty();
   private Optional<MonotonicTime> troubleBegan = Optional.empty();
   private Optional<MonotonicTime> turnedAwayAt = Optional.empty();
+  private Optional<Instant> turnsAwaySince = Optional.empty();
   private Optional<Instant> lastAdmitted = Optional.empty();
 
   public AdmissionWatch() {
@@ -131,7 +132,7 @@ public final class AdmissionWatch {
     programs.stream()
         .filter(program -> !now.isBefore(program.begunAt.plus(WAIT_MAX)))
         .forEach(this::noteIfWaiting);
-    boolean turnsAway = turnedAwayAt.filter(at -> now.isBefore(at.plus(LATELY))).isPresent();
+    boolean turnsAway = turnsAway(now);
     Duration pause = turnsAway || !proven ? CHECK_IN_DOUBT_EVERY : CHECK_EVERY;
     if (!checking && !now.isBefore(checkedAt.plus(failures == 1 ? CONFIRM_AFTER : pause))) {
       checking = true;
@@ -141,7 +142,16 @@ public final class AdmissionWatch {
         .filter(_ -> failures > 1)
         .map(last ->
             new ConnectionTrouble(
-                last.sentence(), last.mayBeFull(), turnsAway, othersTrade(), lastAdmitted));
+                last.sentence(),
+                last.mayBeFull(),
+                turnsAway,
+                othersTrade(),
+                lastAdmitted,
+                turnsAwaySince.filter(_ -> turnsAway)));
+  }
+
+  private boolean turnsAway(MonotonicTime now) {
+    return turnedAwayAt.filter(at -> now.isBefore(at.plus(LATELY))).isPresent();
   }
 
   private boolean othersTrade() {
@@ -165,7 +175,11 @@ public final class AdmissionWatch {
 
   private void noteIfWaiting(Program program) {
     if (program.waits && !program.begunAt.isBefore(clearedAt)) {
-      turnedAwayAt = Optional.of(clock.get());
+      MonotonicTime now = clock.get();
+      if (!turnsAway(now)) {
+        turnsAwaySince = Optional.of(wall.instant().minus(now.since(program.begunAt)));
+      }
+      turnedAwayAt = Optional.of(now);
       noteTrouble(program.begunAt);
     }
   }

@@ -16,7 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -35,7 +35,8 @@ final class AdmissionWatchTest {
 
   private MonotonicTime now = new MonotonicTime(0);
   private final AdmissionWatch watch =
-      new AdmissionWatch(() -> now, InstantSource.system(), Runnable::run);
+      new AdmissionWatch(
+          () -> now, () -> Instant.EPOCH.plus(now.since(new MonotonicTime(0))), Runnable::run);
   private final OrderIdKeeper ids =
       new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true);
   private final TwsTap tap =
@@ -172,6 +173,7 @@ final class AdmissionWatchTest {
 
     ConnectionTrouble trouble = after(20).orElseThrow();
     assertThat(trouble.turnsAway()).isTrue();
+    assertThat(trouble.turnsAwaySince()).contains(Instant.ofEpochSecond(60));
     assertThat(trouble.othersTrade()).isFalse();
     order(old);
     assertThat(after(1).orElseThrow().othersTrade()).isTrue();

@@ -11,6 +11,7 @@ import io.understudy.node.core.interruptions.RecordBound;
 import io.understudy.node.core.interruptions.Stretch;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.InterruptionStore;
+import io.understudy.node.wire.InterruptionMessages;
 import io.understudy.testing.SystemTier;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,14 @@ final class InterruptionPathsTest {
         InterruptionRecord again = a.update(record -> record.with(passing(longer.to())));
         assertThat(again.from()).as("a damaged record begins again").isEqualTo(longer.to());
         assertThat(b.update(same -> same)).isEqualTo(again);
+
+        ImmutableList<Interruption> huge =
+            ImmutableList.of(largest.interruptions().getFirst().withCode("x".repeat(900_000)));
+        raw.setData(
+            EARLIER, InterruptionMessages.encode(new InterruptionRecord(BEGIN, BEGIN, huge)), -1);
+        assertThat(a.update(record -> record.with(passing(again.to()))).interruptions())
+            .as("a huge one is not written back")
+            .isEmpty();
       } finally {
         raw.close();
       }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param turnsAway trading programs have lately tried in vain
  * @param othersTrade one that is still connected has sent an order since the trouble began
  * @param lastAdmitted when a trading program last began; a younger one has no connection
+ * @param turnsAwaySince the first of those tries
  */
 @Immutable
 public record ConnectionTrouble(
@@ -20,7 +21,8 @@ public record ConnectionTrouble(
     boolean mayBeFull,
     boolean turnsAway,
     boolean othersTrade,
-    Optional<Instant> lastAdmitted) {
+    Optional<Instant> lastAdmitted,
+    Optional<Instant> turnsAwaySince) {
   public ConnectionTrouble {
     sentence = Sentence.cut(sentence);
   }

@@ -2,26 +2,27 @@ package io.understudy.node.core.interruptions;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CaseFormat;
+import java.time.Duration;
 
 /**
  * Why orders could not pass. Many states are only a symptom or a step of a recovery, so an
  * interruption takes its name from the strongest evidence in it.
  */
 public enum Cause {
-  DRILL(Kind.PLANNED, Evidence.CERTAIN),
-  SWITCHOVER(Kind.PLANNED, Evidence.CERTAIN),
-  NODE_STOPPED(Kind.PLANNED, Evidence.CERTAIN),
+  DRILL(Kind.PLANNED, Evidence.EVENT),
+  SWITCHOVER(Kind.PLANNED, Evidence.EVENT),
+  NODE_STOPPED(Kind.PLANNED, Evidence.EVENT),
   RESTART(Kind.PLANNED, Evidence.CERTAIN),
   TOOL_RESTART(Kind.PLANNED, Evidence.GUESS),
-  HALTED(Kind.OPERATOR, Evidence.CERTAIN),
-  LOGGED_OUT(Kind.OPERATOR, Evidence.CERTAIN),
-  PAUSED(Kind.OPERATOR, Evidence.CERTAIN),
+  HALTED(Kind.OPERATOR, Evidence.EVENT),
+  LOGGED_OUT(Kind.OPERATOR, Evidence.EVENT),
+  PAUSED(Kind.OPERATOR, Evidence.EVENT),
   MAINTENANCE(Kind.IBKR, Evidence.CERTAIN),
   IBKR_AWAY(Kind.IBKR, Evidence.CERTAIN),
   IBKR_UNREACHABLE(Kind.IBKR, Evidence.SYMPTOM),
   SESSION_ENDED(Kind.IBKR, Evidence.SYMPTOM),
-  LEADER_LOST(Kind.FAULT, Evidence.CERTAIN),
-  NO_QUORUM(Kind.FAULT, Evidence.CERTAIN),
+  LEADER_LOST(Kind.FAULT, Evidence.EVENT),
+  NO_QUORUM(Kind.FAULT, Evidence.EVENT),
   CUT_OFF(Kind.FAULT, Evidence.CERTAIN),
   SHUT_OUT(Kind.FAULT, Evidence.CERTAIN),
   COMPETING_SESSION(Kind.FAULT, Evidence.CERTAIN),
@@ -58,8 +59,13 @@ public enum Cause {
     HINT,
     GUESS,
     SYMPTOM,
-    CERTAIN
+    CERTAIN,
+    /** Certain, but it has its own beginning, and does not explain the trouble before it. */
+    EVENT
   }
+
+  /** The first step of an event may show so long before its cause. */
+  private static final Duration LEAD_IN_MAX = Duration.ofSeconds(5);
 
   private final Kind kind;
   private final Evidence evidence;
@@ -89,7 +95,7 @@ public enum Cause {
   }
 
   public boolean isCertain() {
-    return evidence == Evidence.CERTAIN;
+    return evidence.compareTo(Evidence.CERTAIN) >= 0;
   }
 
   boolean outweighs(Cause other) {
@@ -97,12 +103,12 @@ public enum Cause {
   }
 
   /** Whether this state goes on with an interruption of that cause, or begins another one. */
-  boolean continues(Cause earlier) {
+  boolean continues(Cause earlier, Duration lasted) {
     if (this == UNSEEN || earlier == UNSEEN) {
       return this == earlier;
     }
     if (!earlier.isCertain()) {
-      return kind != Kind.OPERATOR;
+      return evidence != Evidence.EVENT || lasted.compareTo(LEAD_IN_MAX) <= 0;
     }
     boolean intended = earlier.kind == Kind.PLANNED || earlier.kind == Kind.OPERATOR;
     return isCertain() ? this == earlier : !(this == STALLED && intended);

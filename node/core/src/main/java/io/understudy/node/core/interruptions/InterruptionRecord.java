@@ -4,15 +4,20 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import com.google.errorprone.annotations.Immutable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The interruptions of one gateway in a period. At all its other times, orders passed. A node only
- * fills in time that no node has seen, so any node may write, and a wrong clock changes no entry.
+ * The interruptions of one gateway in a period. At all its other times, orders passed. A node never
+ * replaces what another has seen of one, so any node may write, and a wrong clock changes no entry.
  *
  * @param interruptions oldest first
  */
@@ -43,6 +48,20 @@ public record InterruptionRecord(
       }
     }
     return new InterruptionRecord(from, longer.to, ImmutableList.copyOf(all));
+  }
+
+  /** With a trouble that the leader has noticed late: it also replaces time with orders. */
+  public InterruptionRecord withLate(Stretch seen) {
+    RangeSet<Instant> withOrders = TreeRangeSet.create(List.of(Range.closedOpen(from, to)));
+    interruptions.forEach(each -> withOrders.remove(Range.closedOpen(each.from(), each.to())));
+    Stream<Interruption> doubted =
+        withOrders.subRangeSet(Range.closedOpen(seen.from(), seen.to())).asRanges().stream()
+            .map(time -> Interruption.unseen(time.lowerEndpoint(), time.upperEndpoint()));
+    ImmutableList<Interruption> all =
+        Stream.concat(interruptions.stream(), doubted)
+            .sorted(Comparator.comparing(Interruption::from))
+            .collect(toImmutableList());
+    return new InterruptionRecord(from, to, all).with(seen);
   }
 
   /** Reaches at least to that moment. */
@@ -76,7 +95,7 @@ public record InterruptionRecord(
       return;
     }
     Interruption last = all.getLast();
-    if (next.cause().continues(last.cause())) {
+    if (next.cause().continues(last.cause(), last.lost())) {
       all.set(size - 1, next.cause().outweighs(last.cause()) ? next.plus(last) : last.plus(next));
     } else if (last.cause() == Cause.UNSEEN
         && !next.cause().isCertain()

@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class InterruptionRecordTest {
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
@@ -35,6 +37,33 @@ class InterruptionRecordTest {
     assertThat(filled.interruptions())
         .containsExactly(
             Interruption.of(BEGIN.plusSeconds(20), BEGIN.plusSeconds(60), Cause.LEADER_LOST, ""));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SWITCHOVER", "HALTED", "LEADER_LOST"})
+  void anEventDoesNotExplainTheTroubleBeforeIt(Cause event) {
+    InterruptionRecord record =
+        InterruptionRecord.EMPTY
+            .with(seen(0, 10, Optional.empty()))
+            .with(seen(10, 600, Optional.of(Cause.IBKR_UNREACHABLE)))
+            .with(seen(600, 620, Optional.of(event)));
+    assertThat(record.interruptions())
+        .extracting(Interruption::cause)
+        .containsExactly(Cause.IBKR_UNREACHABLE, event);
+  }
+
+  @Test
+  void aTroubleThatIsNoticedLateReplacesOnlyTimeWithOrders() {
+    InterruptionRecord record =
+        InterruptionRecord.EMPTY
+            .with(seen(0, 20, Optional.empty()))
+            .with(seen(20, 30, Optional.of(Cause.HALTED)))
+            .with(seen(30, 60, Optional.empty()))
+            .withLate(seen(15, 70, Optional.of(Cause.TURNED_AWAY)));
+    assertThat(record.interruptions())
+        .extracting(Interruption::cause)
+        .containsExactly(Cause.TURNED_AWAY, Cause.HALTED, Cause.TURNED_AWAY);
+    assertThat(record.withOrders()).hasSeconds(15);
   }
 
   @Test

@@ -32,7 +32,8 @@ final class ConnectionRulesTest {
   private static Optional<ConnectionTrouble> trouble(
       boolean full, boolean turnsAway, boolean othersTrade) {
     return Optional.of(
-        new ConnectionTrouble("no greeting", full, turnsAway, othersTrade, Optional.empty()));
+        new ConnectionTrouble(
+            "no greeting", full, turnsAway, othersTrade, Optional.empty(), Optional.empty()));
   }
 
   private static int secondsServed(OneNode node) {
@@ -129,7 +130,8 @@ final class ConnectionRulesTest {
     node.ends(Effect.StartEngine.class);
     Instant started = node.record().engine().orElseThrow().startedAt().orElseThrow();
     Optional<Instant> admitted = Optional.of(started.plusSeconds(admittedAfterItsStart));
-    node.connectionsFail(Optional.of(new ConnectionTrouble("none", false, true, true, admitted)));
+    node.connectionsFail(
+        Optional.of(new ConnectionTrouble("none", false, true, true, admitted, Optional.empty())));
 
     assertThat(secondsServed(node) < LONG).isEqualTo(makesWay);
   }
