@@ -15,15 +15,29 @@ import java.util.regex.Pattern;
 /** A running example of the manual's page for trading programs. */
 public final class Example implements AutoCloseable {
   private static final Path PAGE = Path.of("../../../docs/connect/trading.md");
+  private static final Path TRADER = Path.of("../../../docs/sample/trader/trader.py");
   private static final Pattern BLOCK = Pattern.compile("```\\w+\n(.*?)```", Pattern.DOTALL);
 
   private final Path log;
   private final Process process;
 
   public Example(ProcessBuilder interpreter, String source, Path folder) throws IOException {
+    this(interpreter, Files.writeString(folder.resolve("example"), source), folder);
+  }
+
+  private Example(ProcessBuilder interpreter, Path program, Path folder) throws IOException {
     log = folder.resolve("log");
-    interpreter.command().add(Files.writeString(folder.resolve("example"), source).toString());
+    interpreter.command().add(program.toString());
     process = interpreter.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+  }
+
+  /** The sample project's program, unchanged. It calls the relays 127.0.0.1 and localhost. */
+  public static Example trader(FakeRelay first, FakeRelay second, Path folder) throws IOException {
+    ProcessBuilder python = python();
+    python
+        .environment()
+        .put("IB_ADDRESSES", "127.0.0.1:%d,localhost:%d".formatted(first.port(), second.port()));
+    return new Example(python, TRADER, folder);
   }
 
   /** The block that uses this library. It calls the relays 127.0.0.1 and localhost. */

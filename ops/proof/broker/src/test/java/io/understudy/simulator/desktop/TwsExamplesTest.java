@@ -25,7 +25,8 @@ final class TwsExamplesTest {
   void stoqeyFollowsTakeovers(@TempDir Path folder) throws Exception {
     ForeignClientTest.theClientIsInstalled();
 
-    followsTakeovers(ForeignClientTest.node(), "@stoqey/ib", folder);
+    followsTakeovers((first, second) ->
+        new Example(ForeignClientTest.node(), Example.source("@stoqey/ib", first, second), folder));
   }
 
   /** No registry that CI reaches has this library. */
@@ -36,17 +37,20 @@ final class TwsExamplesTest {
         Example.succeeds("python3", "-c", "import ib_async"),
         "skipped without the client: pip install ib_async==2.0.1");
 
-    followsTakeovers(Example.python(), "ib_async", folder);
+    followsTakeovers((first, second) -> Example.trader(first, second, folder));
   }
 
-  private static void followsTakeovers(ProcessBuilder interpreter, String library, Path folder)
-      throws IOException {
+  @FunctionalInterface
+  private interface Program {
+    Example start(FakeRelay first, FakeRelay second) throws IOException;
+  }
+
+  private static void followsTakeovers(Program program) throws IOException {
     try (DesktopWorld world = DesktopWorld.withoutSecondFactor()) {
       BrokerLink link = world.logIn("a");
       try (FakeRelay first = new FakeRelay(world.serve(link, 187, false).port(), Mode.SILENT);
           FakeRelay second = new FakeRelay(world.serve(link, 187, false).port(), Mode.RESETTING);
-          Example example =
-              new Example(interpreter, Example.source(library, first, second), folder)) {
+          Example example = program.start(first, second)) {
         second.awaitAttempts(example);
         second.set(Mode.PASSING);
         example.awaitOutput(FROM_SECOND);
