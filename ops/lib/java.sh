@@ -69,7 +69,8 @@ find_jdk() {
   local jdk
   locate_jdk || die "no JDK $JDK_MIN was found; ./ops/demo installs one, or set JAVA_HOME to yours"
   export JAVA_HOME=$jdk
-  export MAVEN_OPTS="${MAVEN_OPTS:-} ${QUIET_JVM[*]}"
+  # Maven's library Jansi 2.4.0 resets the colours whenever it lets go of a stream, even if that is no terminal.
+  export MAVEN_OPTS="${MAVEN_OPTS:-} ${QUIET_JVM[*]} -Djansi.noreset=true"
 }
 
 find_maven() {

@@ -4,7 +4,8 @@
 # The caller defines three functions of a part's name:
 #   kind_of     prints `lab` (two run at once), `search` (one runs beside the labs) or `alone`
 #   seed_of     prints the part's seed, or - if it has none; its second argument is a random one
-#   run_part    runs it, with SEED set, with LAB_SLOT, in which two labs differ, and with LAB_OUTPUT, a folder for its tables
+#   run_part    runs it, with SEED set, with LAB_SLOT, in which two labs differ, and with LAB_OUTPUT, a folder for its tables.
+#               It writes its whole output to $RESULTS/PART.log, and prints a summary
 
 RESULTS=$ROOT/target/test-results
 # A line for each run: part, result, seed, commit, seconds, end.
@@ -49,7 +50,7 @@ record_result() { # PART RESULT SEED COMMIT SECONDS
 
 # A part that has failed keeps its seed, so that a second try cannot hide the failure.
 run_and_record() { # PART SLOT
-  local result seed commit status begun=$SECONDS log=$RESULTS/$1.log
+  local result seed commit status begun=$SECONDS log=$RESULTS/$1.log summary=$RESULTS/$1.summary
   read -r _ result seed _ < <(last_result "$1")
   [[ ($result == FAILED || $result == unfinished) && $seed != - ]] || seed=$(seed_of "$1" $((SRANDOM % 1000000)))
   commit=$(tested_commit)
@@ -63,12 +64,20 @@ run_and_record() { # PART SLOT
     export LAB_SLOT=$2 LAB_OUTPUT=$RESULTS/$1
     [ "$seed" = - ] || declare -gx "SEED=$seed"
     run_part "$1"
-  ) </dev/null >"$log" 2>&1
+  ) </dev/null >"$summary" 2>&1
   status=$? result=passed
-  ! grep -aq '^SKIPPED ' "$log" || result=skipped
+  ! grep -aq '^SKIPPED ' "$summary" || result=skipped
   [ "$status" -eq 0 ] || result=FAILED
   record_result "$1" "$result" "$seed" "$commit" $((SECONDS - begun))
   echo "$1 $result after $((SECONDS - begun)) s"
+  [ "$result" != FAILED ] || sed -E '/^(Tests run: |[0-9]+ passed, |  \.\.\. )/d; s/^./  &/' "$summary"
+}
+
+add_counts() { # PART...
+  local part
+  for part in "$@"; do grep -ahs '^Tests run: ' "$RESULTS/$part.summary" || :; done | awk -F'[:,]' '
+    { run += $2; failures += $4; errors += $6; skipped += $8 }
+    END { printf "Tests run: %d, Failures: %d, Errors: %d, Skipped: %d\n", run, failures, errors, skipped }'
 }
 
 # free_slot KIND: prints the slot in which such a part can begin now; fails when it has to wait.
@@ -124,6 +133,7 @@ run_parts() {
   print_results "$@"
   [ ${#skipped[@]} -eq 0 ] || echo "These parts SKIPPED checks, and their output says why: ${skipped[*]}"
   [ ${#failed[@]} -eq 0 ] || echo "After a fix, repeat the parts that FAILED: ./ops/test all ${failed[*]}"
+  add_counts "$@"
   echo "$(($# - ${#failed[@]} - ${#skipped[@]})) passed, ${#failed[@]} failed, ${#skipped[@]} skipped"
   [ ${#failed[@]} -eq 0 ]
 }
