@@ -171,7 +171,8 @@ function drawNodes(picture) {
       node.registered ? "" : make("p", {class: "wrong"}, "not registered"),
       make("p", {class: "soft", "data-measures": node.id, "data-self": node.self}),
       ...node.wrong.map((sentence) => make("p", {class: "wrong"}, ...prose(sentence, true))))));
+  // ZooKeeper calls one of its servers the leader, but on this page only a node leads.
   $("servers").replaceChildren(...picture.servers.map((server) =>
-    make("span", {class: server.up ? null : "wrong"}, `${server.host || server.server} ${server.up ? server.mode : "takes no part"}`)));
+    make("span", {class: server.up ? null : "wrong"}, `${server.host || server.server} ${server.up ? "takes part" : "takes no part"}`)));
   $("servers-part").hidden = picture.servers.length === 0;
 }

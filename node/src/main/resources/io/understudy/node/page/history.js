@@ -42,13 +42,15 @@ export function drawHistory(timeline, several, phone) {
 function drawLine(line, several, fresh) {
   const command = line.kind === "Command";
   const tone = command ? "note" : /^(Claimed|Ceded|Login|Serving|SwitchoverDone|Drill|.*Over)$/.test(line.kind) ? "" : "bad";
+  // A sentence that begins with its kind says it once: "Claimed epoch 2".
+  const rest = line.sentence.toLowerCase().startsWith(`${line.kind.toLowerCase()} `) ? line.sentence.slice(line.kind.length + 1) : line.sentence;
   return make("li", {class: `${tone} ${fresh ? "new" : ""}`},
     make("time", {datetime: line.at}, clock(line.at)),
     make("p", {},
       make("span", {class: "who"}, [line.node, several && line.gateway].filter(Boolean).join(" · ") + " "),
       make("b", {class: "kind"}, command ? line.actor : line.kind), " ",
       // An operator's reason stays as it was written.
-      ...(command ? [line.sentence] : prose(line.sentence, true))));
+      ...(command ? [line.sentence] : prose(rest, true))));
 }
 
 function drawLines(lines, firstDay, several) {

@@ -45,8 +45,8 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /**
- * The page as a person meets it. With {@code -Dunderstudy.pictures=DIRECTORY} it draws the pictures
- * of docs/operate/status-page.md anew.
+ * The page as a person meets it. With {@code -Dunderstudy.pictures=DIRECTORY} it keeps pictures of
+ * played states, for a review of the design.
  */
 @LongTier
 class StatusPageInChromiumTest {
@@ -224,7 +224,9 @@ class StatusPageInChromiumTest {
     assertThat(browser.text("verdict")).isEqualTo("Orders pass through b to IBKR");
     assertThat(browser.text("drills-none")).startsWith("None yet.");
     assertThat(browser.text("nodes")).contains("round trip 11.4 ms, clock 3 ms behind");
-    assertThat(browser.text("servers")).contains("10.77.0.2:2281 leader");
+    assertThat(browser.text("servers"))
+        .contains("10.77.0.2:2281 takes part")
+        .doesNotContain("leader");
     assertThat(browser.text("gateways")).contains("14 compared on b, none differs");
     assertThat(browser.driver.getTitle()).isEqualTo("● Orders pass through b to IBKR (demo)");
 
@@ -233,7 +235,7 @@ class StatusPageInChromiumTest {
         .until(() -> browser.text("verdict").equals("No orders pass yet: a logs in to IBKR"));
     await("the takeover")
         .until(() -> browser.text("takeovers").contains("a takes over gateway live"));
-    await("the line").until(() -> browser.text("timeline").contains("claimed epoch 2"));
+    await("the line").until(() -> browser.text("timeline").contains("a Claimed epoch 2"));
     assertThat(browser.text("takeovers")).contains("claim 34 ms", "fence 0.3 s", "former leader");
     assertThat(browser.text("to-do"))
         .contains("gateway live: nothing to do yet", "node b: it is down or cut off");
