@@ -152,17 +152,24 @@ public record LabSettings(
 
   /** For programs that send an unanswered order again. */
   public LabSettings withOrdersOnce() {
-    return with(sessionTimeout, ImmutableList.of("orders-once"));
+    return with(nodes, sessionTimeout, ImmutableList.of("orders-once"));
   }
 
   /** The same with this T; when empty, with that of an installed cluster. */
   public LabSettings withSessionTimeout(Optional<Duration> timeout) {
-    return with(timeout, switchedOn);
+    return with(nodes, timeout, switchedOn);
   }
 
-  private LabSettings with(Optional<Duration> timeout, ImmutableList<String> keys) {
+  /** The same with nodes of these names on this machine. {@link #daemonOptions} keeps its keys. */
+  public LabSettings withLoopbackNodes(String first, String second) {
+    return with(
+        ImmutableList.of(Host.loopback(first), Host.loopback(second)), sessionTimeout, switchedOn);
+  }
+
+  private LabSettings with(
+      ImmutableList<Host> hosts, Optional<Duration> timeout, ImmutableList<String> keys) {
     return new LabSettings(
-        nodes,
+        hosts,
         witness,
         broker,
         secondFactor,

@@ -2,6 +2,8 @@ package io.understudy.lab.demo;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableSet;
 import io.understudy.lab.cluster.Differences;
 import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
@@ -17,9 +19,15 @@ import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
 import io.understudy.lab.trading.TakeoverFigures;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,6 +38,10 @@ import picocli.CommandLine.Option;
     description =
         "A cluster of real processes on this machine: login, crash, takeover, switchover.")
 public final class Demo implements Callable<Integer> {
+  private static final int CALLED_WRONGLY = 2;
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
+  private static final ImmutableSet<String> NAMES_TAKEN =
+      ImmutableSet.of("witness", "broker", "alice");
 
   @Option(names = "--keep", description = "Leave the cluster running until Ctrl-C.")
   private boolean keep;
@@ -49,6 +61,18 @@ public final class Demo implements Callable<Integer> {
       description = "The gateway program: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}")
   private Driver driver = Driver.CLIENT_PORTAL;
 
+  @Option(
+      names = "--nodes",
+      paramLabel = "NAME,NAME",
+      description = "The names of the two nodes. Default: ${DEFAULT-VALUE}")
+  private String nodes = "a,b";
+
+  @Option(
+      names = "--pictures",
+      paramLabel = "FOLDER",
+      description = "Draw the manual's pictures of the status page into this folder.")
+  private @Nullable Path pictures;
+
   private final PrintStream out = System.out;
 
   private Demo() {}
@@ -59,6 +83,11 @@ public final class Demo implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    Optional<String> objection = objection();
+    if (objection.isPresent()) {
+      System.err.println("demo: " + objection.get());
+      return CALLED_WRONGLY;
+    }
     Narrator narrator = new Narrator(out, verbose);
     if (paper) {
       return LoopbackRun.of(out, this::keepOnPaper);
@@ -67,14 +96,60 @@ public final class Demo implements Callable<Integer> {
         out, (processes, directory) -> summary(narrator, tell(processes, directory, narrator)));
   }
 
+  private Optional<String> objection() {
+    List<String> names = names();
+    if (names.size() != 2
+        || names.getFirst().equals(names.getLast())
+        || !names.stream().allMatch(name -> NAME.matcher(name).matches())) {
+      return Optional.of(
+          "--nodes is '%s' (expected: two different names of a-z 0-9 -, such as alpha,beta)"
+              .formatted(nodes));
+    }
+    if (names.stream().anyMatch(NAMES_TAKEN::contains)) {
+      return Optional.of("the demo uses the names " + NAMES_TAKEN + " itself; give --nodes others");
+    }
+    if (pictures != null && paper) {
+      return Optional.of("--pictures needs the story, which --paper leaves out");
+    }
+    if (pictures != null && !Files.isDirectory(pictures)) {
+      return Optional.of("--pictures is '" + pictures + "' (expected: a folder that exists)");
+    }
+    return Optional.empty();
+  }
+
+  private List<String> names() {
+    return Splitter.on(',').splitToList(nodes);
+  }
+
+  private LabSettings named(LabSettings settings) {
+    return settings.withLoopbackNodes(names().getFirst(), names().getLast());
+  }
+
+  private Story.Figures story(LabCluster cluster, Narrator narrator) {
+    if (pictures == null) {
+      return Story.tell(cluster, narrator, (_, _) -> {});
+    }
+    Path home = cluster.directory().resolve("camera");
+    try (PageCamera camera =
+        new PageCamera(cluster.processes(), home, cluster.viewerTokenFile(), pictures)) {
+      return Story.tell(
+          cluster,
+          narrator,
+          (picture, node) -> camera.take(picture, node.endpoints().pageAddress()));
+    }
+  }
+
   private Story.Figures tell(LabProcesses processes, LabDirectory directory, Narrator narrator) {
     narrator.chapter("Start a cluster");
     long start = System.nanoTime();
     try (LabCluster cluster =
         LabCluster.start(
-            processes, Installation.find(), directory.path(), LabSettings.asInstalled(driver))) {
+            processes,
+            Installation.find(),
+            directory.path(),
+            named(LabSettings.asInstalled(driver)))) {
       introduce(narrator, cluster, Duration.ofNanos(System.nanoTime() - start));
-      Story.Figures figures = Story.tell(cluster, narrator);
+      Story.Figures figures = story(cluster, narrator);
       if (keep) {
         figures.differences().lines().forEach(narrator::say);
         sayHowToUse(cluster);
@@ -88,7 +163,7 @@ public final class Demo implements Callable<Integer> {
   private void keepOnPaper(LabProcesses processes, LabDirectory directory) {
     try (LabCluster cluster =
         LabCluster.start(
-            processes, Installation.find(), directory.path(), LabSettings.onPaper(driver))) {
+            processes, Installation.find(), directory.path(), named(LabSettings.onPaper(driver)))) {
       PaperCluster.prepare(cluster);
       sayHowToUse(cluster);
       PaperCluster.supervise(cluster);

@@ -7,6 +7,7 @@ import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.LabPositions;
 import io.understudy.lab.cluster.Operator;
+import io.understudy.lab.demo.PageCamera.Picture;
 import io.understudy.lab.process.LabException;
 import io.understudy.lab.process.Narrator;
 import io.understudy.lab.process.PrivateFiles;
@@ -19,6 +20,7 @@ import io.understudy.lab.trading.TakeoverFigures;
 import io.understudy.lab.trading.TradingClient;
 import io.understudy.lab.trading.TradingClients;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 
 /**
  * The chapters of the demo, each run against the real programs and with a limit. A chapter that
@@ -35,10 +37,14 @@ final class Story implements AutoCloseable {
   private final TradingClients clients;
   private final Handovers handovers;
 
+  /** Is told the moment for each picture, and the node whose page shows it. */
+  private final BiConsumer<Picture, LabNode> camera;
+
   /** What the engine's books say. */
   private int shares = LabPositions.expectedShares();
 
-  private Story(LabCluster cluster, Narrator narrator) {
+  private Story(LabCluster cluster, Narrator narrator, BiConsumer<Picture, LabNode> camera) {
+    this.camera = camera;
     this.cluster = cluster;
     this.narrator = narrator;
     this.operator = new Operator(cluster.commandLine(), narrator);
@@ -54,14 +60,15 @@ final class Story implements AutoCloseable {
       int violations,
       Differences differences) {}
 
-  static Figures tell(LabCluster cluster, Narrator narrator) {
-    try (Story story = new Story(cluster, narrator)) {
+  static Figures tell(LabCluster cluster, Narrator narrator, BiConsumer<Picture, LabNode> camera) {
+    try (Story story = new Story(cluster, narrator, camera)) {
       LabNode leader = story.logIn();
       RestingOrder order = story.trade(leader);
       LabNode successor = cluster.other(leader);
       TakeoverFigures crash = story.crash(leader, successor, order);
       story.recover(leader, successor);
       TakeoverFigures switchover = story.switchBack(successor, leader);
+      camera.accept(Picture.CALM, leader);
       story.mismatch(leader);
       story.halt(leader);
       return story.judge(crash, switchover);
@@ -142,6 +149,7 @@ final class Story implements AutoCloseable {
             () -> {
               leader.kill();
               order.fill();
+              camera.accept(Picture.TAKEOVER, successor);
             });
     explain("Orders pass again, through node " + successor.id() + ",", "after the kill", figures);
     explainFill();
@@ -215,6 +223,7 @@ final class Story implements AutoCloseable {
     narrator.say(
         "Programs can still read. An order gets: " + RestingOrder.refused(cluster, leader));
     var _ = operator.status(3);
+    camera.accept(Picture.PHONE, leader);
     narrator.say("The engine could correct its books now. Here the operator accepts instead.");
     String discrepancy =
         refusing.cell(leader.id()).orElseThrow().discrepancies().stream()
