@@ -161,7 +161,8 @@ final class ChannelsTest {
         .extracting(each -> each.channel() + ": " + each.failure().orElseThrow())
         .satisfiesExactly(
             first -> assertThat(first).matches("receiver \\(slack\\): .*404: channel_not_found"),
-            second -> assertThat(second).matches("receiver \\(webhook 2\\): .*503: ADDRESS: away"));
+            second ->
+                assertThat(second).matches("receiver \\(webhook 2\\): .*503: (ADDRESS: )?away"));
     assertThat(services.accepted())
         .allMatch(
             message -> message.text().contains("This is a test of the alerts of cluster main"))

@@ -140,7 +140,7 @@ class SecretSetScriptTest {
           discord_configs:~  - hunter2                             | line 2: cannot unmarshal
           discord_configs: [{webhook_url:hunter2}]                 | line 1: field ... not found
           discord_configs:~  - webhook_url: *hunter2               | unknown anchor
-          discord_configs:~  - title: hunter2                      | no discord webhook URL
+          discord_configs:~  - title: hunter2                      | amtool refuses it
           discord_configs:                                         | names no channel
           https://x.invalid/hunter2                                | names no channel
           name: mine~slack_configs: [{api_url: hunter2}]           | has a name

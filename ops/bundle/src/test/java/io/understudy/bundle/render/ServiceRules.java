@@ -26,10 +26,6 @@ final class ServiceRules {
   /** The one token, key and topic that exists. Pushover's have 30 letters and digits. */
   static final String TOKEN = "secret0123456789secret01234567";
 
-  /** Alertmanager reads only Telegram's answer. */
-  static final String ACCEPTED =
-      "{\"ok\": true, \"result\": {\"message_id\": 1, \"chat\": {\"id\": -1001}}}";
-
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern ACTION = Pattern.compile("\\{\\{(.*?)}}");
 
@@ -61,6 +57,13 @@ final class ServiceRules {
       case WEBHOOK, HEARTBEAT -> new Message(request.host(), "", json(request).toString());
       default -> throw new Refusal(503, "away");
     };
+  }
+
+  /** Alertmanager reads only the answers of Telegram and Slack. */
+  static String acceptance(Request request) {
+    return request.host().equals(TELEGRAM)
+        ? "{\"ok\": true, \"result\": {\"message_id\": 1, \"chat\": {\"id\": -1001}}}"
+        : "ok";
   }
 
   /** Execute Webhook, and the limits of embeds. */

@@ -94,7 +94,7 @@ final class StandInServices implements AutoCloseable {
         Request request = read(secure.getInputStream());
         try {
           accepted.add(ServiceRules.take(request));
-          answer(secure, 200, ServiceRules.ACCEPTED);
+          answer(secure, 200, ServiceRules.acceptance(request));
         } catch (Refusal refusal) {
           refused.add(request.host() + ": " + refusal.getMessage());
           answer(secure, refusal.status, String.valueOf(refusal.getMessage()));
