@@ -209,7 +209,13 @@ final class Portfolio {
     // The hardest case looks like the fill before, which the books may or may not have.
     long before = executions.get(executions.size() - 2).quantity().longValueExact();
     long lot = lots.of(0.6) ? before : -10L * (1 + lots.below(3));
-    return lots.of(0.2) || mayPass().contains(lot) ? 1 : lot;
+    Set<Long> mayPass = mayPass();
+    // A fill that has hidden an odd share makes one share look like a lag too.
+    long odd = 1;
+    while (mayPass.contains(odd)) {
+      odd++;
+    }
+    return lots.of(0.2) || mayPass.contains(lot) ? odd : lot;
   }
 
   /**
