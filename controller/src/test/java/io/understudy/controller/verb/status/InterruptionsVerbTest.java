@@ -12,6 +12,7 @@ import io.understudy.v1.InterruptionReport;
 import io.understudy.v1.InterruptionTotal;
 import io.understudy.v1.ListInterruptionsRequest;
 import java.nio.file.Path;
+import java.text.ParseException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,13 +87,13 @@ final class InterruptionsVerbTest {
     "2026-11-02, 2026-11-02T00:00:00Z",
     "2026-11-02T09:30-05:00, 2026-11-02T14:30:00Z"
   })
-  void thePeriodBeginsSomeTimeAgoOrAtADate(String since, String expected) {
+  void thePeriodBeginsSomeTimeAgoOrAtADate(String since, String expected) throws ParseException {
     assertThat(harness.run("interruptions", "-g", "paper", "--since", since).exitCode()).isZero();
     assertThat(node.requests)
         .contains(
             ListInterruptionsRequest.newBuilder()
                 .setGateway("paper")
-                .setSince(Timestamps.parseUnchecked(expected))
+                .setSince(Timestamps.parse(expected))
                 .build());
   }
 

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -220,7 +219,9 @@ final class AdmissionWatchTest {
 
   @Test
   void theCheckNeverTakesTheLastPlace() {
-    IntStream.range(0, 30).forEach(_ -> admitted());
+    for (int i = 0; i < 30; i++) {
+      var _ = admitted();
+    }
     program().end();
 
     assertThat(after(600)).isEmpty();

@@ -132,8 +132,9 @@ final class TestRunnerTest {
     String script =
         """
         tier 'stage First tests quick "$PASSES"; %s Second tests system "$FAILS" "$BREAKS" "$PASSES"'
-        """;
-    assertThat(run(TESTS + script.formatted(stage)))
+        """
+            .formatted(stage);
+    assertThat(run(TESTS + script))
         .containsSubsequence(
             "FAILED SomeTest.fails\n",
             "Expecting 1 to be 2",
@@ -172,8 +173,9 @@ final class TestRunnerTest {
         signs() { grep -c 'so far' shown || :; }
         long() { local before=$(signs); until [ "$(signs)" -gt "$before" ]; do sleep 0.05; done; }
         tier '%s Long long' >shown; cat shown
-        """;
-    assertThat(run(script.formatted(stage))).containsSubsequence("so far", "passed", "status 0");
+        """
+            .formatted(stage);
+    assertThat(run(script)).containsSubsequence("so far", "passed", "status 0");
   }
 
   @Test
