@@ -21,6 +21,8 @@ public record Stall(
   static final Stall NONE = new Stall(Optional.empty(), Optional.empty(), 0, Optional.empty());
 
   /**
+   * After this leader has made way.
+   *
    * @param replaced the time, if its gateway takes no new connection
    */
   public Stall madeWay(Optional<MonotonicTime> replaced) {
