@@ -70,7 +70,8 @@ record Overrides(LabSettings settings, Pace pace, boolean hasChromium) {
   private void stretch(YamlTree gateway, Driver driver) {
     Duration start = driver.speaksTws() ? IB_GATEWAY_START_TIMEOUT : START_TIMEOUT;
     gateway.set("timings.start-timeout", seconds(pace.stretchToSeconds(start)));
-    if (driver != Driver.EXTERNAL) {
+    // With a push, the default has minutes to spare.
+    if (driver != Driver.EXTERNAL && settings.secondFactor() != LabSettings.SecondFactor.PUSH) {
       gateway.set("timings.login-timeout", seconds(pace.stretchToSeconds(LOGIN_TIMEOUT)));
     }
     gateway.set("timings.verify-timeout", seconds(pace.stretchToSeconds(VERIFY_TIMEOUT)));
