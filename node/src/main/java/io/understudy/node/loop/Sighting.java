@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one status says about a gateway's orders. Pure.
@@ -62,10 +63,10 @@ record Sighting(
       return new Sighting(asOf, Optional.empty(), "", leading.map(CellRecord::phaseSince));
     }
     Why why =
-        ordered(records)
+        ordered(records, cells)
             .or(() ->
                 blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells))
-            .or(() -> handedOver(records.directives().value(), leading))
+            .or(() -> handedOver(records.directives().value(), leading, cells))
             .or(() ->
                 leader.flatMap(
                     node -> leading.map(cell -> ofLeader(node, cell, records, maintenance))))
@@ -82,13 +83,14 @@ record Sighting(
   }
 
   /** An operator's request stops orders, whatever else happens meanwhile. */
-  private static Optional<Why> ordered(GatewayRecords records) {
+  private static Optional<Why> ordered(
+      GatewayRecords records, NavigableMap<NodeId, CellRecord> cells) {
     Directives directives = records.operatorsDirectives();
     if (directives.loggedOut()) {
-      return why(Cause.LOGGED_OUT, "logged out" + by(directives, Prohibition.Kind.LOGOUT));
+      return why(Cause.LOGGED_OUT, "logged out" + by(directives, cells, Prohibition.Kind.LOGOUT));
     }
     if (directives.tradingHalted()) {
-      return why(Cause.HALTED, "halted" + by(directives, Prohibition.Kind.HALT));
+      return why(Cause.HALTED, "halted" + by(directives, cells, Prohibition.Kind.HALT));
     }
     return records
         .drill()
@@ -97,13 +99,22 @@ record Sighting(
         .map(drill -> new Why(Cause.DRILL, drill.plan().kind().word() + " drill"));
   }
 
-  private static String by(Directives directives, Prohibition.Kind kind) {
-    return directives
-        .inForce(kind)
+  /** A node obeys a request before it is on record, and an entry keeps its first sentence. */
+  private static String by(
+      Directives directives, NavigableMap<NodeId, CellRecord> cells, Prohibition.Kind kind) {
+    Stream<String> held =
+        cells.values().stream()
+            .flatMap(cell -> cell.held().stream())
+            .filter(given -> given.kind() == kind)
+            .map(given -> by(given.operator(), given.reason()));
+    return Stream.concat(
+            directives.inForce(kind).map(given -> by(given.operator(), given.reason())), held)
         .findFirst()
-        .map(given ->
-            " by " + given.operator() + (given.reason().isEmpty() ? "" : ": ") + given.reason())
         .orElse(" by an operator");
+  }
+
+  private static String by(String operator, String reason) {
+    return " by " + operator + (reason.isEmpty() ? "" : ": ") + reason;
   }
 
   /** A leader that gives up cleanly clears its custody first. */
@@ -123,10 +134,11 @@ record Sighting(
   }
 
   /** The directive outlasts the former leader's own words, which another node may miss. */
-  private static Optional<Why> handedOver(Directives directives, Optional<CellRecord> leading) {
+  private static Optional<Why> handedOver(
+      Directives directives, Optional<CellRecord> leading, NavigableMap<NodeId, CellRecord> cells) {
     Phase phase = leading.map(CellRecord::phase).orElse(Phase.STANDBY);
     if (phase == Phase.STANDBY && directives.paused()) {
-      return why(Cause.PAUSED, "paused" + by(directives, Prohibition.Kind.PAUSE));
+      return why(Cause.PAUSED, "paused" + by(directives, cells, Prohibition.Kind.PAUSE));
     }
     return directives
         .switchover()
@@ -143,6 +155,9 @@ record Sighting(
             || cause == Cause.IBKR_UNREACHABLE
             || cause == Cause.NO_ANSWER)) {
       return new Why(Cause.MAINTENANCE, "IBKR was away in a maintenance window");
+    }
+    if (cause == Cause.POSITIONS_DIFFER && !cell.reason().is(ReasonCode.POSITIONS_DIFFER)) {
+      return new Why(cause, "node " + node + ": positions differ from the books");
     }
     boolean detailSaysMore =
         cause == Cause.RESTART

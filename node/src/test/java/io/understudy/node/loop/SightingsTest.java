@@ -5,10 +5,12 @@ import static io.understudy.node.testing.ClusterScript.B;
 import static io.understudy.node.testing.ClusterScript.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
 import io.understudy.node.core.gateway.RestartDetail;
 import io.understudy.node.core.interruptions.Interruption;
 import io.understudy.node.core.interruptions.InterruptionRecord;
+import io.understudy.node.core.leadership.Compliance;
 import io.understudy.node.core.leadership.Prohibition;
 import io.understudy.node.core.login.LoginAttempt;
 import io.understudy.node.core.login.LoginAttempt.Verdict;
@@ -140,6 +142,29 @@ class SightingsTest {
     serves(A, 2);
     assertThat(lines()).containsExactly("10-460 operator Halted 1");
     assertThat(all().getFirst().sentence()).isEqualTo("halted by anna: news");
+  }
+
+  @Test
+  void aHaltHasItsOperatorBeforeItIsOnRecord() {
+    serves(A, 1);
+    ImmutableList<Prohibition> held =
+        ImmutableList.of(
+            new Prohibition(LIVE, Prohibition.Kind.HALT, "r", "anna", "news", cluster.now()));
+    cluster
+        .complies(
+            A, Optional.of(new Compliance(ImmutableList.of(), ImmutableList.of(), held, true, "")))
+        .directives(all -> all.withHeld(held))
+        .gate(A, false);
+    goOn(5);
+    assertThat(all().getFirst().sentence()).isEqualTo("halted by anna: news");
+  }
+
+  @Test
+  void ordersThatAreRefusedBeforeTheVerdictDoNotReadAsServing() {
+    serves(A, 1);
+    cluster.refusesOrders(A).reason(A, "Serving", "holds the lease, epoch 1, serving");
+    goOn(5);
+    assertThat(all().getFirst().sentence()).isEqualTo("node a: positions differ from the books");
   }
 
   @Test
