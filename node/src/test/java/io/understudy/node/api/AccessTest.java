@@ -92,7 +92,12 @@ class AccessTest {
             .toList();
     assertThat(forOthers)
         .containsExactlyInAnyOrder(
-            "GetCluster", "WatchEvents", "ListHistory", "ListDiscrepancies", "GetHoldings");
+            "GetCluster",
+            "WatchEvents",
+            "ListHistory",
+            "ListInterruptions",
+            "ListDiscrepancies",
+            "GetHoldings");
     assertThat(
             DrillsGrpc.getServiceDescriptor().getMethods().stream()
                 .filter(method -> AccessTable.allowed(method).contains(CallerRole.VIEWER))

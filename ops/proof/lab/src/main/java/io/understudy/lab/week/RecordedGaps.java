@@ -37,7 +37,7 @@ record RecordedGaps(
     Interruptions record,
     ImmutableSortedSet<Instant> trades,
     RangeSet<Instant> open,
-    List<Disturbance> disturbances,
+    List<GapExplanation> disturbances,
     Duration sessionTimeout) {
   private static final Duration TOLERANCE = Duration.ofSeconds(5);
 
@@ -50,7 +50,7 @@ record RecordedGaps(
       LabCluster cluster,
       StatusWatch watch,
       Supplier<EngineLog> programs,
-      List<Disturbance> disturbances,
+      List<GapExplanation> disturbances,
       Timeline timeline) {
     String since = "--since=" + timeline.begin();
     Interruptions record =
@@ -64,7 +64,7 @@ record RecordedGaps(
             watch.openTimes(),
             Stream.concat(
                     disturbances.stream(),
-                    watch.refusalTimes().asRanges().stream().map(Disturbance::ofRefusal))
+                    watch.refusalTimes().asRanges().stream().map(GapExplanation::ofRefusal))
                 .toList(),
             cluster.sessionTimeout());
     timeline.event(
@@ -132,7 +132,7 @@ record RecordedGaps(
   private Stream<String> missingAtOpenGate(Range<Instant> gap) {
     RangeSet<Instant> missing = unrecorded(gap);
     disturbances.stream()
-        .filter(Disturbance::stopsStarts)
+        .filter(GapExplanation::stopsStarts)
         .forEach(each -> missing.remove(each.time()));
     return missing.asRanges().stream()
         .filter(part -> isLonger(part, sessionTimeout.plus(ownStart(part, gap))))

@@ -189,9 +189,9 @@ final class Storm {
 
   private RecordedGaps readRecord() {
     recordRead = true;
-    List<Disturbance> disturbances =
+    List<GapExplanation> disturbances =
         Streams.concat(damage.causes(), changes.causes(), halts.stream())
-            .map(blow -> Disturbance.of(blow, cluster.sessionTimeout()))
+            .map(blow -> GapExplanation.of(blow, cluster.sessionTimeout()))
             .toList();
     return RecordedGaps.read(cluster, watch, programs::log, disturbances, timeline);
   }

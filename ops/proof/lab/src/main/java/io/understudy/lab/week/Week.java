@@ -187,7 +187,7 @@ public final class Week implements Callable<Integer> {
       EventRunner happenings = new EventRunner(cluster, hosts, trading, narrator);
       Timeline timeline = new Timeline(narrator);
       List<String> table = new ArrayList<>();
-      List<Disturbance> disturbances = new ArrayList<>();
+      List<GapExplanation> disturbances = new ArrayList<>();
       try (StatusWatch watch = new StatusWatch(cluster, timeline)) {
         Supplier<RecordedGaps> record =
             () -> RecordedGaps.read(cluster, watch, trading::log, disturbances, timeline);
@@ -203,7 +203,7 @@ public final class Week implements Callable<Integer> {
             throw new LabException(event + ", seed " + seed + ": " + e.getMessage(), e);
           }
           disturbances.add(
-              Disturbance.of(
+              GapExplanation.of(
                   event, Range.closed(begun, Instant.now()), cluster.settings().speaksTws()));
         }
         narrator.chapter("Time without trading");

@@ -65,7 +65,7 @@ class RecordedGapsTest {
                     .toList()),
             ImmutableRangeSet.unionOf(
                 List.of(Range.closed(at(0), at(100)), Range.closed(at(opens), at(300)))),
-            List.of(Disturbance.of(new FalseAlarms.Cause(blow, "a", at(100), at(110)), timeout)),
+            List.of(GapExplanation.of(new FalseAlarms.Cause(blow, "a", at(100), at(110)), timeout)),
             timeout);
     List<String> findings = gaps.findings();
 

@@ -13,7 +13,7 @@ import java.time.Instant;
  * @param silent whether a host is lost, frozen or cut off
  * @param stopsStarts whether programs cannot finish their own start, although orders pass
  */
-record Disturbance(
+record GapExplanation(
     Range<Instant> time, ImmutableSet<String> causes, boolean silent, boolean stopsStarts) {
   private static final String DEATH = "LeaderLost Unseen Takeover ";
 
@@ -30,7 +30,7 @@ record Disturbance(
    *
    * @param sessionTimeout its effect may begin so long after its end
    */
-  static Disturbance of(FalseAlarms.Cause blow, Duration sessionTimeout) {
+  static GapExplanation of(FalseAlarms.Cause blow, Duration sessionTimeout) {
     String causes =
         switch (blow.kind()) {
           case KILL -> DEATH + "Stalled";
@@ -54,7 +54,7 @@ record Disturbance(
         };
     Instant end =
         blow.until().equals(Instant.MAX) ? Instant.MAX : blow.until().plus(sessionTimeout);
-    return new Disturbance(
+    return new GapExplanation(
         Range.closed(blow.from(), end),
         words(causes),
         blow.kind().silences(),
@@ -62,7 +62,7 @@ record Disturbance(
   }
 
   /** A week's event, from its beginning until the cluster is whole again. */
-  static Disturbance of(Event event, Range<Instant> time, boolean speaksTws) {
+  static GapExplanation of(Event event, Range<Instant> time, boolean speaksTws) {
     String restart = speaksTws ? "Restart ToolRestart " : IBKR;
     String causes =
         switch (event) {
@@ -75,15 +75,15 @@ record Disturbance(
           case STANDBY_LOST, WITNESS_LOST -> "";
           case PLANTED_DIFFERENCE -> restart + "PositionsDiffer";
         };
-    return new Disturbance(time, words(causes), event == Event.LEADER_LOST, false);
+    return new GapExplanation(time, words(causes), event == Event.LEADER_LOST, false);
   }
 
   /**
    * A time in which the lab saw a node refuse orders. Fills that a fault has hidden may cause that
    * long after it; whether a difference is false is judged elsewhere.
    */
-  static Disturbance ofRefusal(Range<Instant> time) {
-    return new Disturbance(time, words("PositionsDiffer"), false, false);
+  static GapExplanation ofRefusal(Range<Instant> time) {
+    return new GapExplanation(time, words("PositionsDiffer"), false, false);
   }
 
   private static ImmutableSet<String> words(String text) {
