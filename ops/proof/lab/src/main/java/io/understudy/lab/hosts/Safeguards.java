@@ -64,7 +64,8 @@ record Safeguards(KeptGateway stack) {
         !stack.orders("engine-" + world().other(origin).id(), begun).isEmpty(),
         "The engine has not traded on the other node");
     var _ = stack.day().types("ls drills/*switchover.md");
-    return "the engine traded on both nodes";
+    EngineSights.expect(reader().types("interruptions"), "Switchover", "PositionsDiffer", "Drill");
+    return "the engine traded on both nodes, and the interruptions are listed";
   }
 
   private void awaitCall(String call) {
