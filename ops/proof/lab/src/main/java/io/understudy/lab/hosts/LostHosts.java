@@ -30,7 +30,6 @@ final class LostHosts {
         day.types(
             "understudy cluster init --primary alpha=198.51.100.1 --standby beta=198.51.100.2"
                 + " --witness gamma=198.51.100.3 --operator anna --operator-host alpha");
-    var _ = day.types("echo 'timings: {session-timeout-alone: 30s}' >>cluster.yaml");
     expect(day.terminal(), FirstDayUse.APPLY, REFUSED, "another authority", RECOVER);
     var _ = day.types("cd");
     if (!installed(world).equals(before)) {
