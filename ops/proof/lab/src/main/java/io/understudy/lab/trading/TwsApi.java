@@ -36,6 +36,10 @@ final class TwsApi implements TradingApi {
   private static final String ORDER_STATUS = "3";
   private static final String NOTICE = "4";
   private static final String LOST = "1100";
+
+  /** The status of a new order that IBKR or the relay has refused. */
+  private static final String REJECTED = "Inactive";
+
   private static final Set<String> RESTORED = Set.of("1101", "1102");
   private static final int PLACING_CLIENT = 3;
   private static final int MESSAGE_MAX = 1 << 20;
@@ -94,6 +98,7 @@ final class TwsApi implements TradingApi {
 
     private String nextOrderId = "";
     private String lastOrderId = "";
+    private String lastStatus = "";
 
     Connection(Socket socket, int clientId) throws IOException {
       this.socket = socket;
@@ -114,13 +119,13 @@ final class TwsApi implements TradingApi {
       }
     }
 
-    /** Returns when the program has reported the state of this order. */
+    /** Waits for the state of this order. Returns whether it has reached IBKR. */
     boolean place(String reference, int shares) throws IOException {
       String id = sendOrder(reference, shares);
       while (!(next().equals(ORDER_STATUS) && lastOrderId.equals(id))) {
         // The states of earlier orders come in between.
       }
-      return connected;
+      return connected && !lastStatus.equals(REJECTED);
     }
 
     /** Sends an order, and returns the first notice about it. */
@@ -174,6 +179,7 @@ final class TwsApi implements TradingApi {
       }
       if (kind.equals(ORDER_STATUS)) {
         lastOrderId = message.get(1);
+        lastStatus = message.get(2);
       }
       return kind;
     }
