@@ -16,6 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * What a scenario expects to see from outside: through the trading clients' connections, the
@@ -230,16 +233,16 @@ final class Expectations {
   /** Commands at bad moments, by three operators at once; any answer will do, but an answer. */
   void storm(Duration time) {
     long end = System.nanoTime() + time.toNanos();
-    List<Thread> operators =
-        List.of(1L, 2L, 3L).stream()
-            .map(seed -> Thread.ofPlatform().start(() -> typeUntil(end, new Random(seed))))
-            .toList();
-    for (Thread operator : operators) {
-      try {
-        operator.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new LabException("Interrupted", e);
+    List<Future<?>> operators = new ArrayList<>();
+    // Closing waits for all of them.
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (long seed : List.of(1L, 2L, 3L)) {
+        operators.add(threads.submit(() -> typeUntil(end, new Random(seed))));
+      }
+    }
+    for (Future<?> operator : operators) {
+      if (operator.state() == Future.State.FAILED) {
+        throw new LabException(String.valueOf(operator.exceptionNow().getMessage()));
       }
     }
   }
@@ -247,7 +250,9 @@ final class Expectations {
   private void typeUntil(long endNanos, Random random) {
     while (System.nanoTime() - endNanos < 0) {
       String command = STORM.get(random.nextInt(STORM.size()));
-      CommandLine.Ran ran = world.cluster().commandLine().run(Waiting.PATIENCE, words(command));
+      // Another operator may put its goal out of reach, and the default wait outlasts the lab's.
+      String[] words = words(command + " --wait-timeout 3m");
+      CommandLine.Ran ran = world.cluster().commandLine().run(Waiting.PATIENCE, words);
       if (ran.exitCode() > OUTCOME_UNKNOWN + 1) {
         throw new LabException(ran.shown() + " ended with status " + ran.exitCode());
       }

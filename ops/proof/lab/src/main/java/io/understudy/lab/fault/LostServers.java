@@ -29,10 +29,9 @@ final class LostServers {
 
   /** Waits until all of them belong to the quorum, and remembers who leads it. */
   void awaitAll() {
-    if (!Waiting.until(
-        Waiting.PATIENCE, POLL_PAUSE, () -> HOSTS.stream().allMatch(ensemble::serves))) {
+    if (!Waiting.until(Waiting.PATIENCE, POLL_PAUSE, ensemble::isWhole)) {
       throw new LabException(
-          "Within %d s not all ZooKeeper servers were back: %s are away"
+          "Within %d s the ZooKeeper servers did not form one quorum: %s are away"
               .formatted(
                   Waiting.PATIENCE.toSeconds(),
                   HOSTS.stream().filter(host -> !ensemble.serves(host)).toList()));
