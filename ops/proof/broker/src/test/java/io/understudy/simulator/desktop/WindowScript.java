@@ -182,6 +182,7 @@ public final class WindowScript {
           for (Component item : menu.getMenuComponents()) {
             if (menu.getText().equals(names[0])
                 && item instanceof JMenuItem entry
+                && entry.isEnabled()
                 && entry.getText().equals(names[1])) {
               SwingUtilities.invokeLater(entry::doClick);
               return true;

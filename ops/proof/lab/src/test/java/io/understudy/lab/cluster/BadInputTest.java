@@ -164,7 +164,10 @@ final class BadInputTest {
 
     String output = refused(second, NO_START);
 
-    assertThat(output).contains("node a").doesNotContain("NodeExists");
+    // If the first node is calm, the second cannot tell it from a previous run, and names both.
+    assertThat(output)
+        .containsPattern("node (named )?'a'.* stop it,? or give this (node|one) another")
+        .doesNotContain("NodeExists");
     assertThat(running.daemon().isAlive()).isTrue();
   }
 
