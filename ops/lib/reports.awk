@@ -42,6 +42,8 @@ quoted && failing { remember($0) }
 !quoted && /^ *<testcase / {
   tests++
   test = attribute("classname")
+  # Surefire appends the reports' name in brackets.
+  sub(/\(.*/, "", test)
   sub(/.*\./, "", test)
   if (attribute("name") != "") test = test "." attribute("name")
 }

@@ -72,8 +72,8 @@ measure_stage() { # NUMBER COMMAND...
   set +e
   { time { (set -e && "$@") </dev/null 2>&1; }; } 2>"$STAGE_FILES/$number.time"
   status=$?
-  [ "$status" -eq 0 ] || return "$status"
-  touch "$STAGE_FILES/$number.passed"
+  if [ "$status" -eq 0 ]; then touch "$STAGE_FILES/$number.passed"; else touch "$STAGE_FILES/$number.failed"; fi
+  return "$status"
 }
 
 turn_to_stage() { # NUMBER
@@ -143,19 +143,23 @@ print_excerpt() { # NUMBER LINES
   LC_ALL=C awk -v last="$2" -f "$ROOT/ops/lib/excerpt.awk" "$STAGE_FILES/$1.log"
 }
 
+print_failure() { # NUMBER
+  print_stage "$1" FAILED
+  # Of tests that failed, the reports say more than Maven's last lines.
+  print_excerpt "$1" "$([ -z "$(read_reports_of_stages failed "$1")" ] && echo 90 || echo 12)"
+}
+
 print_details() { # STATUS
   if [ "$1" -eq 130 ]; then
     echo "The last output of this stage: ${STAGE_TITLES[CURRENT_STAGE]}"
     print_excerpt "$CURRENT_STAGE" 12
   else
-    print_stage "$CURRENT_STAGE" FAILED
-    # Of tests that failed, the reports say more than Maven's last lines.
-    print_excerpt "$CURRENT_STAGE" "$([ -z "$(read_reports_of_stages failed "$CURRENT_STAGE")" ] && echo 90 || echo 12)"
+    print_failure "$CURRENT_STAGE"
   fi
 }
 
 print_summary() { # STATUS
-  local skipped verdict
+  local skipped verdict number
   mapfile -t skipped < <(grep -ahs '^SKIPPED ' "$STAGE_FILES"/*.log | sort -u)
   case $1 in
     0)
@@ -165,6 +169,10 @@ print_summary() { # STATUS
     130) verdict="was interrupted after $SECONDS s" ;;
     *) verdict="FAILED after $SECONDS s${CURRENT_STAGE:+, in this stage: ${STAGE_TITLES[CURRENT_STAGE]}}" ;;
   esac
+  # A stage may have failed in the background before another one ended the script.
+  for number in "${!STAGE_GROUPS[@]}"; do
+    [ ! -e "$STAGE_FILES/$number.failed" ] || print_failure "$number"
+  done
   [ -z "$CURRENT_STAGE" ] || print_details "$1"
   read_reports_of_stages failed
   echo

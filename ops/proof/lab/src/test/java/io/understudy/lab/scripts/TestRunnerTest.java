@@ -39,7 +39,7 @@ final class TestRunnerTest {
       SKIPS='  <testcase name="skips" classname="io.understudy.SomeTest" time="0">
           <skipped message="no browser"/>
         </testcase>'
-      FAILS='  <testcase name="fails" classname="io.understudy.SomeTest" time="0.1">
+      FAILS='  <testcase name="fails" classname="io.understudy.SomeTest(system)" time="0.1">
           <failure message="&#10;Expecting 1" type="java.lang.AssertionError"><![CDATA[java.lang.AssertionError:
       Expecting 1 to be 2
       \tat org.junit.Runner.run(Runner.java:1)
@@ -162,6 +162,17 @@ final class TestRunnerTest {
         .doesNotContain("\033", "went on", "Later", "still busy")
         .hasSizeLessThan(2500);
     assertThat(folder.resolve("target/whole.log")).content().contains("\n2500\n", "still busy");
+  }
+
+  @Test
+  void aFailureDoesNotHideOneInTheBackground() {
+    String script =
+        """
+        bad() { echo "because of $1"; false; }
+        tier 'stage_in_background Behind bad one; wait $! || :; stage Front bad two'
+        """;
+    assertThat(run(script))
+        .containsPattern("FAILED .* Behind\n +because of one\nFAILED .* Front\n +because of two\n");
   }
 
   @ParameterizedTest
