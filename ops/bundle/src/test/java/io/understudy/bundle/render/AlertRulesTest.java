@@ -48,7 +48,8 @@ class AlertRulesTest {
         Rendered.file(Rendered.bundle(Clusters.ALPHA), PrometheusConf.RULES)
             .replaceAll("(?m)^ +page_url: .*\n", ""));
     ImmutableList.Builder<String> command = ImmutableList.builder();
-    command.add("promtool", "test", "rules");
+    // By default, Go spends a fifth of the time on collecting a small heap.
+    command.add("env", "GOGC=800", "promtool", "test", "rules");
     for (Path file : testFiles()) {
       command.add(Files.copy(file, root.resolve(file.getFileName())).toString());
     }
