@@ -328,7 +328,7 @@ final class KeptGateway {
     ImmutableList.Builder<String> changes = ImmutableList.builder();
     changes.add(
         "Your containers run on until `understudy login`, which stops and recreates them. From then on they run only on the leader, without their restart policies. There, `docker compose up -d` still deploys, at the cost of a login if it replaces the gateway, and `down` stops trading on all nodes until the next `up -d`.",
-        "%s gets a network of its own, and only the daemon reaches its API. Programs on this host connect to the relay at 127.0.0.1:%d. Its screen stays published%s."
+        "%s gets a network of its own, and only the daemon reaches its API. Programs on this host connect to the relay at 127.0.0.1:%d. A published screen stays published%s."
             .formatted(
                 kept.gateway,
                 ports.relay,
