@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import io.understudy.node.core.engine.EngineSettings;
 import io.understudy.node.core.engine.EngineStatus;
+import io.understudy.node.core.engine.EngineStatus.Activity;
+import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.gateway.GatewayStatus.ProcessState;
 import io.understudy.node.core.gateway.GatewayStatus.SessionState;
@@ -122,18 +124,54 @@ final class ConnectionRulesTest {
   @CsvSource({"-1, true", "1, false"})
   void besideAProgramThatTradesItMakesWayOnlyForAnEngineThatIsOutside(
       int admittedAfterItsStart, boolean makesWay) throws DriverException {
+    OneNode node = jammedWhileAProgramTrades(admittedAfterItsStart);
+
+    assertThat(secondsServed(node) < LONG).isEqualTo(makesWay);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RUNNING, HEALTHY, side has ended, false",
+    "RUNNING, UNCHECKED, side has ended, false",
+    "STARTING, UNCHECKED, its only service has ended, true",
+    "RUNNING, UNHEALTHY, '', true"
+  })
+  void aFailingSideServiceDoesNotPutTheEngineOutside(
+      Activity activity, Health health, String failing, boolean makesWay) throws DriverException {
+    OneNode node = jammedWhileAProgramTrades(1);
+    Optional<String> none = Optional.empty();
+    node.engineIs(new EngineStatus(activity, health, "", Optional.of(failing), none, none, none));
+
+    assertThat(secondsServed(node) < LONG).isEqualTo(makesWay);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RUNNING, UNHEALTHY, HEALTHY, false", "STARTING, UNCHECKED, UNCHECKED, true"})
+  void afterAShortFailureOnlyItsHealthUrlShowsThatTheEngineIsInside(
+      Activity activity, Health during, Health after, boolean makesWay) throws DriverException {
+    OneNode node = jammedWhileAProgramTrades(1);
+    Optional<String> none = Optional.empty();
+    Optional<String> failing = Optional.of("it has ended").filter(_ -> makesWay);
+    node.engineIs(new EngineStatus(activity, during, "", failing, none, none, none));
+    node.waits(Duration.ofSeconds(3));
+    node.engineIs(Activity.RUNNING, after);
+
+    assertThat(secondsServed(node) < LONG).isEqualTo(makesWay);
+  }
+
+  private OneNode jammedWhileAProgramTrades(int admittedAfterItsStart) throws DriverException {
     OneNode node =
         OneNode.begunWith(
             ensemble, new EngineSettings(Duration.ofSeconds(2), false, 1, Optional.empty()));
     node.serves();
-    node.engineIs(EngineStatus.Activity.RUNNING);
+    node.engineIs(Activity.RUNNING);
     node.ends(Effect.StartEngine.class);
+    node.waits(Duration.ofSeconds(40));
     Instant started = node.record().engine().orElseThrow().startedAt().orElseThrow();
     Optional<Instant> admitted = Optional.of(started.plusSeconds(admittedAfterItsStart));
     node.connectionsFail(
         Optional.of(new ConnectionTrouble("none", false, true, true, admitted, Optional.empty())));
-
-    assertThat(secondsServed(node) < LONG).isEqualTo(makesWay);
+    return node;
   }
 
   @Test

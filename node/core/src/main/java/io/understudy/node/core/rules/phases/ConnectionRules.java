@@ -1,6 +1,7 @@
 package io.understudy.node.core.rules.phases;
 
 import io.understudy.node.core.cell.CellPass;
+import io.understudy.node.core.engine.EngineStatus.Health;
 import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.model.ReasonCode;
@@ -60,10 +61,14 @@ final class ConnectionRules {
             || EnginePass.of(cell).filter(engine -> isOutside(engine, trouble)).isPresent());
   }
 
-  /** A client that gets no greeting never names itself, so the engine's own state must show it. */
+  /**
+   * A client that gets no greeting never names itself, so the engine's own state must show it. A
+   * failing side service does not, nor a health URL that answers again: the program that trades may
+   * be the engine.
+   */
   private static boolean isOutside(EnginePass engine, ConnectionTrouble trouble) {
-    return engine.cell.engine().trouble().isPresent()
-        || engine.status().failingService().isPresent()
+    return (engine.cell.engine().trouble().isPresent()
+            && engine.status().health() != Health.HEALTHY)
         || engine
             .run()
             .instance()
