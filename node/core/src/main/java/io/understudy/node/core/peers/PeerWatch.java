@@ -203,7 +203,10 @@ public record PeerWatch(
   public PeerView view(Instant now) {
     ImmutableList.Builder<PeerCondition> conditions = ImmutableList.builder();
     doubts.forEach((type, doubt) -> {
-      if (doubt.condition()) {
+      // A condition takes seconds to end, but a session that has ended must not be called alive.
+      boolean refuted =
+          type == PeerCondition.Type.PEER_UNREACHABLE_BUT_REGISTERED && goneSince.isPresent();
+      if (doubt.condition() && !refuted) {
         conditions.add(new PeerCondition(type, doubt.sentence()));
       }
     });

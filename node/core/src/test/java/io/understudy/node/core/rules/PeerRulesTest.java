@@ -220,6 +220,14 @@ class PeerRulesTest {
   }
 
   @Test
+  void aSessionThatHasEndedIsNoLongerShownAsAlive() {
+    probes(3, Optional.empty());
+    assertThat(node.peer(B).watch().view(node.now().wall()).conditions()).hasSize(1);
+    takesOver();
+    assertThat(node.peer(B).watch().view(node.now().wall()).conditions()).isEmpty();
+  }
+
+  @Test
   void aConditionThatComesAndGoesDoesNotFillTheHistory() throws DriverException {
     for (int i = 0; i < 10; i++) {
       probes(3, Optional.empty());
