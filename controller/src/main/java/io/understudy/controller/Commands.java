@@ -72,6 +72,11 @@ final class Commands {
     "130:cancelled at a prompt or interrupted"
   };
 
+  /** An error repeats a value up to this length in full, so that a long path stays readable. */
+  private static final int VALUE_MAX = 300;
+
+  private static final int VALUE_BEGINNING = 60;
+
   private final Understudy root;
 
   Commands(Environment environment) {
@@ -128,7 +133,7 @@ final class Commands {
         // `--reason @anna` is a reason and no file of arguments.
         .setExpandAtFiles(false)
         .setParameterExceptionHandler(this::misused)
-        .setExecutionExceptionHandler((cause, _, _) -> ended(cause));
+        .setExecutionExceptionHandler((cause, _, _) -> ended(cause, arguments));
     line.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n");
     line.getCommandSpec().usageMessage().exitCodeList(exitCodes());
     return line;
@@ -207,7 +212,7 @@ final class Commands {
 
   private int misused(ParameterException failure, String[] arguments) {
     CommandLine line = failure.getCommandLine();
-    root.environment().tell(String.valueOf(failure.getMessage()));
+    root.environment().tell(shortened(String.valueOf(failure.getMessage()), arguments));
     String verb = line.getParent() == null ? afterOptions(line.getCommandSpec(), arguments) : "";
     if (MEAN_HALT.contains(verb)) {
       line.getErr().println("Nothing was stopped. To stop all orders, run: understudy halt");
@@ -221,16 +226,30 @@ final class Commands {
     return ExitCode.USAGE.number();
   }
 
-  private int ended(Exception cause) throws Exception {
+  /** The sentence, with only the beginning of each huge value that it repeats. */
+  private static String shortened(String sentence, String... arguments) {
+    String shown = sentence;
+    for (String argument : arguments) {
+      String value = argument.replaceFirst("^(--[a-z-]+=|-[a-zA-Z]=?)", "");
+      if (value.length() > VALUE_MAX) {
+        String beginning = value.substring(0, value.offsetByCodePoints(0, VALUE_BEGINNING));
+        shown = shown.replace(value, beginning + "...");
+      }
+    }
+    return shown;
+  }
+
+  private int ended(Exception cause, String[] arguments) throws Exception {
     if (cause instanceof Failure failure) {
-      return failed(failure);
+      return failed(failure, arguments);
     }
     throw cause;
   }
 
-  private int failed(Failure failure) {
+  private int failed(Failure failure, String... arguments) {
     Environment environment = root.environment();
-    environment.tell(heading(failure) + failure.sentence());
+    String sentence = shortened(failure.sentence(), arguments);
+    environment.tell(heading(failure) + sentence);
     failure
         .earliest()
         .ifPresent(span ->
@@ -244,7 +263,7 @@ final class Commands {
                         + "."));
     if (root.output() != OutputFormat.table) {
       new DocumentPrinter(environment.out(), root.output() == OutputFormat.yaml, false)
-          .fact("", data(failure));
+          .fact("", data(failure, sentence));
     }
     return failure.exitCode().number();
   }
@@ -259,8 +278,8 @@ final class Commands {
     };
   }
 
-  private static Fields data(Failure failure) {
-    Fields error = Fields.of("reason", failure.reason()).put("sentence", failure.sentence());
+  private static Fields data(Failure failure, String sentence) {
+    Fields error = Fields.of("reason", failure.reason()).put("sentence", sentence);
     failure
         .earliest()
         .ifPresent(span ->

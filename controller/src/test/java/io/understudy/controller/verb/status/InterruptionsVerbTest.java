@@ -13,6 +13,7 @@ import io.understudy.v1.InterruptionTotal;
 import io.understudy.v1.ListInterruptionsRequest;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,5 +105,26 @@ final class InterruptionsVerbTest {
     Harness.Run run = harness.run("interruptions", option);
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains(option.replace('=', ' '));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "interruptions --since VALUE -o json, is not a time: write 60d",
+    "interruptions --until=VALUE, is not a time: write 60d",
+    "interruptions -gVALUE, paper",
+    "interruptions VALUE, --help",
+    "halt --timeout VALUE, expected: a time such as"
+  })
+  void anErrorRepeatsOnlyTheBeginningOfAHugeValue(String command, String advice) {
+    String value = "a line of a 𠮷 file\n".repeat(2500);
+    Harness.Run run =
+        harness.run(
+            Stream.of(command.split(" ", -1))
+                .map(word -> word.replace("VALUE", value))
+                .toArray(String[]::new));
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err().length() + run.out().length()).isLessThan(1000);
+    assertThat(run.err()).contains("a line of a 𠮷 file", "...", advice);
   }
 }
