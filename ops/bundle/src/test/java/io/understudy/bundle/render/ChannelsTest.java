@@ -114,7 +114,9 @@ final class ChannelsTest {
     post(alertmanager, alerts("Watchdog", "none", 1, ""));
     post(alertmanager, alerts("Flood", "warning", 40, ""));
     post(alertmanager, alerts("Note", "info", 3, ""));
+    post(alertmanager, wideAlerts());
     for (String service : RECIPES) {
+      var _ = awaitMessage(service, "Wide 𠮷");
       var _ = awaitMessage(service, "(?s)40 firing.*Flood number|Flood number.*And 37 more");
       var _ = awaitMessage(service, "(?s)Note number.*live: Orders pass");
     }
@@ -316,6 +318,18 @@ final class ChannelsTest {
             """
                 .formatted(
                     name, severity, number, "<!here> wörd ".repeat(200), times, LONGEST_VERDICTS))
+        .collect(joining(",", "[", "]"));
+  }
+
+  /** Each character takes four bytes, and ntfy counts those. */
+  private static String wideAlerts() {
+    return IntStream.range(0, 4)
+        .mapToObj(number ->
+            """
+            {"labels": {"alertname": "Wide", "severity": "warning", "cluster": "main", "n": "%1$d"},
+             "annotations": {"summary": "Wide %2$s", "description": "%2$s", "now": "%2$s"}}
+            """
+                .formatted(number, "𠮷".repeat(400)))
         .collect(joining(",", "[", "]"));
   }
 

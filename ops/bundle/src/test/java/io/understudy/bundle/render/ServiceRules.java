@@ -10,6 +10,7 @@ import java.net.URLDecoder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -124,7 +125,10 @@ final class ServiceRules {
     return new Message(NTFY, filled(given.getOrDefault("title", ""), json(request)), text);
   }
 
-  /** Go's templates, as far as fields, range, with, if eq and printf with a precision go. */
+  /**
+   * Go's templates, as far as fields, range, with, if eq, if gt (len), else and printf with a
+   * precision go.
+   */
   private static String filled(String template, JsonNode dot) throws Refusal {
     Matcher action = ACTION.matcher(template);
     if (!action.find()) {
@@ -143,14 +147,19 @@ final class ServiceRules {
       return text + filled(template.substring(action.end()), dot);
     }
     int from = action.end();
+    MatchResult otherwise = null;
     for (int depth = 1; depth > 0; ) {
       demand(action.find(), 400, "could not parse template");
+      if (depth == 1 && action.group(1).equals("else")) {
+        otherwise = action.toMatchResult();
+      }
       depth +=
           action.group(1).equals("end")
               ? -1
               : action.group(1).matches("(range|with|if) .*") ? 1 : 0;
     }
-    String inner = template.substring(from, action.start());
+    String inner = template.substring(from, otherwise == null ? action.start() : otherwise.start());
+    String other = otherwise == null ? "" : template.substring(otherwise.end(), action.start());
     switch (words.getFirst()) {
       case "range" -> {
         for (JsonNode each : field(dot, words.get(1))) {
@@ -164,13 +173,18 @@ final class ServiceRules {
                 ? ""
                 : filled(inner, value));
       }
-      default -> {
-        demand(words.size() == 4 && words.get(1).equals("eq"), 400, "could not parse template");
-        boolean equal = field(dot, words.get(2)).toString().equals(words.get(3));
-        text.append(equal ? filled(inner, dot) : "");
-      }
+      default -> text.append(filled(holds(words, dot) ? inner : other, dot));
     }
     return text + filled(template.substring(action.end()), dot);
+  }
+
+  /** Go's len counts bytes, but a precision counts characters. */
+  private static boolean holds(List<String> words, JsonNode dot) throws Refusal {
+    if (String.join(" ", words).matches("if gt \\(len \\.\\) \\d+")) {
+      return dot.asText().getBytes(UTF_8).length > Integer.parseInt(words.getLast());
+    }
+    demand(words.size() == 4 && words.get(1).equals("eq"), 400, "could not parse template");
+    return field(dot, words.get(2)).toString().equals(words.get(3));
   }
 
   private static JsonNode field(JsonNode dot, String name) throws Refusal {
