@@ -49,7 +49,8 @@ class AlertRulesTest {
             .replaceAll("(?m)^ +page_url: .*\n", ""));
     ImmutableList.Builder<String> command = ImmutableList.builder();
     // By default, Go spends a fifth of the time on collecting a small heap.
-    command.add("env", "GOGC=800", "promtool", "test", "rules");
+    // If promtool is killed, it leaves its storage in the temporary folder.
+    command.add("env", "GOGC=800", "TMPDIR=" + root, "promtool", "test", "rules");
     for (Path file : testFiles()) {
       command.add(Files.copy(file, root.resolve(file.getFileName())).toString());
     }

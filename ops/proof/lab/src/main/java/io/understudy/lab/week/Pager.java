@@ -97,9 +97,13 @@ final class Pager {
         .put("labels", "{}")
         .put("value", 1);
     Path path = PrivateFiles.write(cluster.directory().resolve("alert.json"), file.toString());
+    // If promtool is killed, it leaves its storage in the temporary folder.
+    String temporary = "TMPDIR=" + cluster.directory();
     Finished tested =
         Finished.run(
-            Waiting.PATIENCE, "promtool", List.of("promtool", "test", "rules", path.toString()));
+            Waiting.PATIENCE,
+            "promtool",
+            List.of("env", temporary, "promtool", "test", "rules", path.toString()));
     if (tested.exitCode() != 0) {
       throw new LabException("The alert " + alert + " does not fire: " + tested.output().strip());
     }
