@@ -29,11 +29,16 @@ import java.util.stream.Stream;
  * @param asOf by this node's clock; for another node's cell, its last sign of life
  * @param cause empty if orders pass
  * @param servesSince when the leader began to serve, if orders pass
+ * @param loss of the leader or the quorum, even if another cause goes first
  */
 record Sighting(
-    Instant asOf, Optional<Cause> cause, String sentence, Optional<Instant> servesSince) {
+    Instant asOf,
+    Optional<Cause> cause,
+    String sentence,
+    Optional<Instant> servesSince,
+    Optional<Why> loss) {
 
-  private record Why(Cause cause, String sentence) {}
+  record Why(Cause cause, String sentence) {}
 
   /**
    * @param maintenance whether one of IBKR's windows is open
@@ -60,18 +65,20 @@ record Sighting(
     // The record of a leader that has handed over may lag behind its custody.
     boolean hasCustody = records.custody().value().map(Custody::node).equals(leader);
     if (!blind && hasCustody && leading.filter(Sighting::passesOrders).isPresent()) {
-      return new Sighting(asOf, Optional.empty(), "", leading.map(CellRecord::phaseSince));
+      return new Sighting(
+          asOf, Optional.empty(), "", leading.map(CellRecord::phaseSince), Optional.empty());
     }
+    Optional<Why> loss =
+        blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells);
     Why why =
         ordered(records, cells)
-            .or(() ->
-                blind ? why(Cause.NO_QUORUM, "coordination did not answer") : lost(records, cells))
+            .or(() -> loss)
             .or(() -> handedOver(records.directives().value(), leading, cells))
             .or(() ->
                 leader.flatMap(
                     node -> leading.map(cell -> ofLeader(node, cell, records, maintenance))))
             .orElse(new Why(Cause.TAKEOVER, "no node led"));
-    return new Sighting(asOf, Optional.of(why.cause()), why.sentence(), Optional.empty());
+    return new Sighting(asOf, Optional.of(why.cause()), why.sentence(), Optional.empty(), loss);
   }
 
   private static boolean passesOrders(CellRecord cell) {
@@ -180,7 +187,8 @@ record Sighting(
     if (cell.turnsProgramsAway()) {
       return Optional.of(Cause.TURNED_AWAY);
     }
-    if (reason.is(ReasonCode.COMPETING_SESSION)) {
+    if (reason.is(ReasonCode.COMPETING_SESSION)
+        || (cell.phase() == Phase.SERVING && cell.session() == SessionState.COMPETING)) {
       return Optional.of(Cause.COMPETING_SESSION);
     }
     if (cell.phase() == Phase.NEEDS_OPERATOR) {

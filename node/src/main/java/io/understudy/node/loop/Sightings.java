@@ -48,6 +48,9 @@ final class Sightings {
   private Instant ledUntil = Instant.EPOCH;
   private Instant recoveryBegan = Instant.EPOCH;
 
+  /** When this node first saw the present cause. */
+  private Instant causeSince = Instant.EPOCH;
+
   Sightings(GatewayId gateway, List<MaintenanceWindow> windows, Duration sessionTimeout) {
     this.gateway = gateway;
     this.windows = windows;
@@ -99,10 +102,19 @@ final class Sightings {
     } else if (now.isAfter(recoveryBegan.plus(RECOVERY_MAX))) {
       cause = Optional.of(Cause.STALLED);
     }
+    if (!cause.equals(present.flatMap(Stretch::cause))) {
+      causeSince = now;
+    }
     Instant from = present.map(Stretch::from).orElse(asOf);
     if (asOf.isAfter(from)) {
       boolean silent = Duration.between(from, asOf).compareTo(SILENCE_MAX) > 0;
-      if (cause.equals(Optional.of(Cause.LEADER_LOST)) || (silent && cause.isPresent())) {
+      boolean haltedLater =
+          causeSince.isAfter(from)
+              && cause.filter(each -> each.kind() == Cause.Kind.OPERATOR).isPresent();
+      if (silent && haltedLater && seen.loss().isPresent()) {
+        Sighting.Why loss = seen.loss().orElseThrow();
+        append(new Stretch(from, asOf, Optional.of(loss.cause()), loss.sentence()));
+      } else if (cause.equals(Optional.of(Cause.LEADER_LOST)) || (silent && cause.isPresent())) {
         append(new Stretch(from, asOf, cause, seen.sentence()));
       } else if (!silent) {
         append(present.orElseThrow().until(asOf));

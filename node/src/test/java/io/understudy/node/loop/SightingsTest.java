@@ -145,6 +145,29 @@ class SightingsTest {
   }
 
   @Test
+  void aHaltAfterTheLeadersLastSignDoesNotHideItsLoss() {
+    serves(B, 1);
+    cluster.prohibited(
+        new Prohibition(LIVE, Prohibition.Kind.HALT, "r", "anna", "news", cluster.now()));
+    bIsSilent(30);
+    cluster.gone(B);
+    goOn(1);
+    aLogsIn(20, Verdict.SUCCEEDED);
+    cluster.directives(all -> all.withTradingHalted(false));
+    serves(A, 2);
+    assertThat(lines()).containsExactly("10-40 fault LeaderLost 0", "40-61 operator Halted 1");
+  }
+
+  @Test
+  void aSessionThatAnotherProgramTakesForAMomentIsNotIbkrsDoing() {
+    serves(A, 1);
+    aSays(SessionState.COMPETING, "another login took the session");
+    goOn(2);
+    serves(A, 1);
+    assertThat(lines()).containsExactly("10-12 fault CompetingSession 0");
+  }
+
+  @Test
   void aHaltHasItsOperatorBeforeItIsOnRecord() {
     serves(A, 1);
     ImmutableList<Prohibition> held =

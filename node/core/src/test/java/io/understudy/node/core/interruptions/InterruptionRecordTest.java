@@ -40,7 +40,7 @@ class InterruptionRecordTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SWITCHOVER", "HALTED", "LEADER_LOST"})
+  @EnumSource(names = {"SWITCHOVER", "HALTED", "LEADER_LOST", "POSITIONS_DIFFER"})
   void anEventDoesNotExplainTheTroubleBeforeIt(Cause event) {
     InterruptionRecord record =
         InterruptionRecord.EMPTY
