@@ -42,6 +42,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -152,6 +153,11 @@ final class Daemon {
 
   NodeRecord.CellRecord cell(GatewayId gateway) {
     return self.cell(gateway).orElseThrow();
+  }
+
+  /** Whether it has given up a gateway that took no new connection, by a handover or a restart. */
+  boolean hasReplaced(GatewayId gateway) {
+    return Objects.requireNonNull(state.cells().get(gateway)).stall().replacedAt().isPresent();
   }
 
   /** Where its relay leads as a standby. */

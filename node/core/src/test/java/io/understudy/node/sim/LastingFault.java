@@ -158,7 +158,7 @@ final class LastingFault {
       }
       world.note(() -> gateway + " takes no new connection, and " + harmless.sentence());
       program.connectionTrouble = Optional.of(harmless);
-      if (runUntil(STAYS_SECONDS, () -> madeWay(leader))) {
+      if (runUntil(STAYS_SECONDS, () -> madeWay(leader) || leader.hasReplaced(gateway))) {
         throw broken("the leader has made way although " + harmless.sentence());
       }
     }
