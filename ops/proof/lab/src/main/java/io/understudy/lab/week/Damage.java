@@ -36,6 +36,9 @@ final class Damage implements AutoCloseable {
   /** A person whose session was taken back logs in again after this time. */
   private static final Duration PERSON_RETURNS = Duration.ofSeconds(8);
 
+  /** The lab sees within this time that a node has begun to lead. */
+  private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
+
   private static final ImmutableList<String> LISTS =
       ImmutableList.of("/portfolio", "/iserver/account/orders", "/iserver/account/trades");
 
@@ -76,7 +79,9 @@ final class Damage implements AutoCloseable {
     Instant end = blow.lasts().map(Instant.now()::plus).orElse(Instant.MAX);
     timeline.event(blow.kind() + (host.equals(EVERYBODY) ? "" : ": " + host));
     harms.add(harm(blow, host, () -> !Instant.now().isBefore(end)));
-    dealt.put(harms.getLast(), new FalseAlarms.Cause(blow.kind(), host));
+    FalseAlarms.Role role =
+        blow.victim() == Blow.Victim.LEADER ? FalseAlarms.Role.LEADER : FalseAlarms.Role.ANY;
+    dealt.put(harms.getLast(), new FalseAlarms.Cause(blow.kind(), host).as(role));
     lastTouched = Instant.now();
     lastStruck = blow.victim() == Blow.Victim.LEADER ? host : lastStruck;
     return bystander ? Span.Hit.PROGRAMS : Span.Hit.LEADER;
@@ -159,7 +164,15 @@ final class Damage implements AutoCloseable {
 
   /** Every fault so far. */
   Stream<FalseAlarms.Cause> causes() {
-    return dealt.values().stream();
+    return dealt.values().stream()
+        .map(cause -> hasHitBystander(cause) ? cause.as(FalseAlarms.Role.BYSTANDER) : cause);
+  }
+
+  private boolean hasHitBystander(FalseAlarms.Cause cause) {
+    return cause.role() == FalseAlarms.Role.ANY
+        && !cause.host().equals(EVERYBODY)
+        && watch.openTimes().contains(cause.from())
+        && !watch.leadTimes(cause.host()).intersects(cause.timeAnd(SEEN_WITHIN));
   }
 
   /** Whether no fault was in force since that moment. */

@@ -1,6 +1,7 @@
 package io.understudy.lab.week;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Range;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,31 +23,48 @@ record FalseAlarms(List<Cause> causes) {
   /** As in the rule of LeadershipFlapping. */
   private static final int FLAPS = 3;
 
+  /** What the host of a fault had to do with the trading. */
+  enum Role {
+    LEADER,
+    /** Another node let orders pass, and this host did not come to lead meanwhile. */
+    BYSTANDER,
+    ANY
+  }
+
   /**
    * A fault, or a change of positions that the books lack.
    *
    * @param until {@link Instant#MAX} while it lasts
    */
-  record Cause(Blow.Kind kind, String host, Instant from, Instant until) {
+  record Cause(Blow.Kind kind, String host, Role role, Instant from, Instant until) {
     Cause(Blow.Kind kind, String host) {
-      this(kind, host, Instant.now(), Instant.MAX);
+      this(kind, host, Role.ANY, Instant.now(), Instant.MAX);
     }
 
     Cause ended() {
-      return new Cause(kind, host, from, Instant.now());
+      return new Cause(kind, host, role, from, Instant.now());
+    }
+
+    Cause as(Role other) {
+      return new Cause(kind, host, other, from, until);
+    }
+
+    /** While it lasts, and so much longer. */
+    Range<Instant> timeAnd(Duration after) {
+      return Range.closed(from, until.equals(Instant.MAX) ? until : until.plus(after));
     }
 
     private boolean stopsNode() {
       return kind == Blow.Kind.KILL || kind.silences();
     }
 
-    private boolean isFault() {
-      return !kind.changesPositions();
+    private boolean mayStopTrading() {
+      return !kind.changesPositions() && role != Role.BYSTANDER;
     }
 
     /** Without the fills, a busy account differs from its books. */
     private boolean makesDifference() {
-      return !stopsNode() && kind != Blow.Kind.ODD_LOGIN_PAGE;
+      return !stopsNode() && kind != Blow.Kind.ODD_LOGIN_PAGE && role != Role.BYSTANDER;
     }
   }
 
@@ -70,14 +88,14 @@ record FalseAlarms(List<Cause> causes) {
       case "QuorumLost" -> count(cause -> cause.kind().takesVote(), at, AFTER_A_NODE) > 0;
       case "WindowOpen" ->
           count(there.and(cause -> cause.kind() == Blow.Kind.ODD_LOGIN_PAGE), at, AFTER_A_NODE) > 0;
-      case "GatewayDown" -> precedes(Cause::isFault, at, Duration.ofMinutes(5));
-      case "LeaderWithoutGate" -> precedes(Cause::isFault, at, Duration.ofMinutes(3));
+      case "GatewayDown" -> precedes(Cause::mayStopTrading, at, Duration.ofMinutes(5));
+      case "LeaderWithoutGate" -> precedes(Cause::mayStopTrading, at, Duration.ofMinutes(3));
       case "ReconciliationMismatch" -> precedes(Cause::makesDifference, at, Duration.ofSeconds(30));
       case "NewConnectionsFail" ->
           count(there.and(cause -> cause.kind() == Blow.Kind.NO_NEW_CONNECTIONS), at, AFTER_A_NODE)
               > 0;
       case "LeadershipFlapping" ->
-          count(Cause::isFault, at, Duration.ofHours(1).plus(AFTER_A_SESSION)) >= FLAPS;
+          count(Cause::mayStopTrading, at, Duration.ofHours(1).plus(AFTER_A_SESSION)) >= FLAPS;
       default -> false;
     };
   }

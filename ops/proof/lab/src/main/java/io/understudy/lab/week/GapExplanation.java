@@ -3,6 +3,7 @@ package io.understudy.lab.week;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
+import io.understudy.lab.cluster.Driver;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -10,80 +11,89 @@ import java.time.Instant;
  * Something that the lab has done to the cluster, and the causes that the record of interruptions
  * may give for it.
  *
+ * @param causes empty if it must not interrupt the orders
  * @param silent whether a host is lost, frozen or cut off
- * @param stopsStarts whether programs cannot finish their own start, although orders pass
  */
 record GapExplanation(
-    Range<Instant> time, ImmutableSet<String> causes, boolean silent, boolean stopsStarts) {
-  private static final String DEATH = "LeaderLost Unseen Takeover ";
+    Range<Instant> time, ImmutableSet<String> causes, boolean silent, Hidden hidden) {
+  /** What the leader's status does not show. */
+  enum Hidden {
+    NOTHING,
+    /** Programs cannot finish their own start, although orders pass. */
+    STARTS_FAIL,
+    /** No order reaches IBKR, and the gate stays open until a probe has timed out. */
+    ORDERS_FAIL
+  }
 
-  /** A storm may fall into one of IBKR's windows. */
-  private static final String SILENCE = "NoAnswer Maintenance ";
+  private static final String DEATH = "LeaderLost Unseen ";
+  private static final String IBKR = "NoAnswer IbkrAway IbkrUnreachable SessionEnded ";
 
-  private static final String IBKR = SILENCE + "IbkrAway IbkrUnreachable SessionEnded ";
-
-  /** The next comparison may lack fills, and the next login may be slow. */
-  private static final String AFTERMATH = "PositionsDiffer Stalled";
+  /** A storm may fall into one of IBKR's windows. A week has none. */
+  private static final String WINDOW = "Maintenance ";
 
   /**
    * A storm's blow.
    *
    * @param sessionTimeout its effect may begin so long after its end
    */
-  static GapExplanation of(FalseAlarms.Cause blow, Duration sessionTimeout) {
-    String causes =
-        switch (blow.kind()) {
-          case KILL -> DEATH + "Stalled";
-          case FREEZE -> DEATH + SILENCE + "Stalled";
-          case LOST_HOST, CUT_LINE -> DEATH + "NoQuorum Stalled";
-          case CUT_FROM_IBKR -> IBKR + "CutOff " + AFTERMATH;
-          case NO_LISTS -> "Takeover GatewayStopped " + SILENCE + AFTERMATH;
-          case NO_NEW_CONNECTIONS -> "TurnedAway Takeover GatewayStopped " + AFTERMATH;
-          case ODD_LOGIN_PAGE -> "IbkrAway Maintenance Stalled";
-          case COMPETING_SESSION -> "CompetingSession SessionEnded " + SILENCE + AFTERMATH;
-          case OUTAGE, UNSEEN_OUTAGE -> IBKR + AFTERMATH;
-          case HALT -> "Halted";
-          case EXPIRY,
-              ASSIGNMENT,
-              SPLIT,
-              CURRENCY_CONVERSION,
-              PLANTED_LOTS,
-              UNADOPTED_LOTS,
-              UNADOPTED_SHARES ->
-              "PositionsDiffer";
-        };
-    Instant end =
-        blow.until().equals(Instant.MAX) ? Instant.MAX : blow.until().plus(sessionTimeout);
+  static GapExplanation of(FalseAlarms.Cause blow, Duration sessionTimeout, Driver driver) {
+    Range<Instant> time = blow.timeAnd(sessionTimeout);
+    if (blow.role() == FalseAlarms.Role.BYSTANDER) {
+      return new GapExplanation(time, ImmutableSet.of(), blow.kind().silences(), Hidden.NOTHING);
+    }
+    Hidden hidden = Hidden.NOTHING;
+    if (blow.kind() == Blow.Kind.NO_LISTS) {
+      hidden = Hidden.STARTS_FAIL;
+    } else if (blow.kind() == Blow.Kind.CUT_FROM_IBKR && blow.role() == FalseAlarms.Role.LEADER) {
+      hidden = Hidden.ORDERS_FAIL;
+    }
     return new GapExplanation(
-        Range.closed(blow.from(), end),
-        words(causes),
-        blow.kind().silences(),
-        blow.kind() == Blow.Kind.NO_LISTS);
+        time, words(causes(blow.kind(), driver)), blow.kind().silences(), hidden);
+  }
+
+  private static String causes(Blow.Kind kind, Driver driver) {
+    return switch (kind) {
+      case KILL -> DEATH + "Stalled";
+      // A daemon that thaws may give up before its successor has seen it lost.
+      case FREEZE -> DEATH + WINDOW + "Takeover NoAnswer Stalled";
+      case LOST_HOST, CUT_LINE -> DEATH + "Takeover NoQuorum Stalled";
+      // One node alone cannot tell this from an outage.
+      case CUT_FROM_IBKR -> IBKR + WINDOW + "CutOff Stalled";
+      case NO_LISTS -> WINDOW + "Takeover GatewayStopped NoAnswer Stalled";
+      case NO_NEW_CONNECTIONS -> "TurnedAway";
+      case ODD_LOGIN_PAGE -> WINDOW + "IbkrAway Stalled";
+      // The user's tool takes the session back, and the node sees only that IBKR was missing.
+      case COMPETING_SESSION ->
+          driver == Driver.EXTERNAL ? WINDOW + "NoAnswer" : "CompetingSession";
+      case OUTAGE, UNSEEN_OUTAGE -> IBKR + WINDOW + "Stalled";
+      case HALT -> "Halted";
+      case EXPIRY, CURRENCY_CONVERSION -> "";
+      case ASSIGNMENT, SPLIT, PLANTED_LOTS, UNADOPTED_LOTS, UNADOPTED_SHARES -> "PositionsDiffer";
+    };
   }
 
   /** A week's event, from its beginning until the cluster is whole again. */
-  static GapExplanation of(Event event, Range<Instant> time, boolean speaksTws) {
-    String restart = speaksTws ? "Restart ToolRestart " : IBKR;
+  static GapExplanation of(Event event, Range<Instant> time, Driver driver) {
+    String restart = driver == Driver.IB_GATEWAY ? "Restart " : IBKR;
     String causes =
         switch (event) {
-          case DAILY_RESTART -> restart;
-          case WEEKLY_LOGIN -> restart + "SessionEnded";
+          case DAILY_RESTART, WEEKLY_LOGIN -> restart;
           case WEEKEND -> IBKR;
           case SWITCHOVER -> "Switchover";
           case MIDNIGHT -> restart + "Switchover";
-          case DAEMON_KILLED, LEADER_LOST -> "LeaderLost";
+          case DAEMON_KILLED, LEADER_LOST -> DEATH;
           case STANDBY_LOST, WITNESS_LOST -> "";
           case PLANTED_DIFFERENCE -> restart + "PositionsDiffer";
         };
-    return new GapExplanation(time, words(causes), event == Event.LEADER_LOST, false);
+    return new GapExplanation(time, words(causes), event == Event.LEADER_LOST, Hidden.NOTHING);
   }
 
   /**
-   * A time in which the lab saw a node refuse orders. Fills that a fault has hidden may cause that
-   * long after it; whether a difference is false is judged elsewhere.
+   * A time of a storm in which the lab saw a node refuse orders. Fills that a fault has hidden may
+   * cause that long after it; {@link FalseDifferences} judges whether the difference is false.
    */
   static GapExplanation ofRefusal(Range<Instant> time) {
-    return new GapExplanation(time, words("PositionsDiffer"), false, false);
+    return new GapExplanation(time, words("PositionsDiffer"), false, Hidden.NOTHING);
   }
 
   private static ImmutableSet<String> words(String text) {

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,6 +39,17 @@ record RecordedGaps(
     List<GapExplanation> disturbances,
     Duration sessionTimeout) {
   private static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+  /** An event takes over the first seconds of the trouble before it. */
+  private static final Duration BEFORE_ITS_CAUSE = TOLERANCE.plusSeconds(5);
+
+  /** A leader saves every 10 s. A standby that has just started cannot fill in the rest. */
+  private static final Duration UNSAVED_MAX = TOLERANCE.plusSeconds(10);
+
+  /** A probe times out sooner, and a leader that is cut off from IBKR hands over later. */
+  private static final Duration NOTICED_WITHIN = Duration.ofSeconds(20);
+
+  private static final Duration STALLED_AFTER = Duration.ofMinutes(3);
 
   private record Line(Range<Instant> time, String text) {}
 
@@ -62,10 +72,7 @@ record RecordedGaps(
             record,
             ImmutableSortedSet.copyOf(programs.get().trades()),
             watch.openTimes(),
-            Stream.concat(
-                    disturbances.stream(),
-                    watch.refusalTimes().asRanges().stream().map(GapExplanation::ofRefusal))
-                .toList(),
+            List.copyOf(disturbances),
             cluster.sessionTimeout());
     timeline.event(
         "the record of interruptions, and what the lab has seen since " + timeline.begin());
@@ -104,7 +111,9 @@ record RecordedGaps(
             gaps().flatMap(this::missingAtShutGate),
             gaps().flatMap(this::missingAtOpenGate),
             record.entries().stream().flatMap(entry -> invented(entry).stream()),
-            unexplained())
+            record.entries().stream()
+                .filter(entry -> !isExplained(entry))
+                .map(entry -> "nothing that the lab did explains " + entry))
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -123,7 +132,7 @@ record RecordedGaps(
   /** Also finds a beginning that is too late, and an end that is too early. */
   private Stream<String> missingAtShutGate(Range<Instant> gap) {
     RangeSet<Instant> missing = unrecorded(gap);
-    missing.removeAll(open);
+    missing.removeAll(passing());
     return missing.asRanges().stream()
         .filter(part -> isLonger(part, tolerance(part.lowerEndpoint())))
         .map(part -> "the record lacks " + words(part) + " with a shut gate");
@@ -132,7 +141,7 @@ record RecordedGaps(
   private Stream<String> missingAtOpenGate(Range<Instant> gap) {
     RangeSet<Instant> missing = unrecorded(gap);
     disturbances.stream()
-        .filter(GapExplanation::stopsStarts)
+        .filter(each -> each.hidden() == GapExplanation.Hidden.STARTS_FAIL)
         .forEach(each -> missing.remove(each.time()));
     return missing.asRanges().stream()
         .filter(part -> isLonger(part, sessionTimeout.plus(ownStart(part, gap))))
@@ -144,7 +153,7 @@ record RecordedGaps(
     boolean leadsIn =
         part.lowerEndpoint().equals(gap.lowerEndpoint())
             && part.upperEndpoint().isBefore(gap.upperEndpoint());
-    return leadsIn && !isSilentAround(part.lowerEndpoint())
+    return leadsIn && silencesAround(part.lowerEndpoint()).findAny().isEmpty()
         ? Duration.ZERO
         : ProgramGaps.AFTER_OPENING_MAX;
   }
@@ -155,43 +164,61 @@ record RecordedGaps(
 
   /** Also finds an end that is too early or too late. */
   private Optional<String> invented(Interruption entry) {
-    return inner(time(entry), entry.isUnknown() ? _ -> sessionTimeout : this::tolerance)
+    Duration unsaved = isUnseen(entry) ? UNSAVED_MAX : Duration.ZERO;
+    Instant from = entry.from().plus(Comparators.max(unsaved, tolerance(entry.from())));
+    Instant to = entry.to().minus(tolerance(entry.to()));
+    return Optional.of(from)
+        .filter(to::isAfter)
+        .map(_ -> Range.closedOpen(from, to))
         .filter(core ->
             // Programs are turned away behind an open gate.
-            (open.intersects(core) && !entry.cause().equals("TurnedAway"))
+            (passing().intersects(core) && !entry.cause().equals("TurnedAway"))
                 || !trades.subSet(core.lowerEndpoint(), core.upperEndpoint()).isEmpty())
         .map(_ -> "orders could pass during " + entry);
   }
 
-  /** Unknown time names no cause. A busy machine makes some, so only its sum is limited. */
-  private Stream<String> unexplained() {
-    List<Interruption> all =
-        record.entries().stream().filter(entry -> !isExplained(entry)).toList();
-    Duration unknown =
-        all.stream()
-            .filter(Interruption::isUnknown)
-            .map(entry -> Duration.between(entry.from(), entry.to()))
-            .reduce(Duration.ZERO, Duration::plus);
-    return all.stream()
-        .filter(entry -> !entry.isUnknown() || unknown.compareTo(sessionTimeout) > 0)
-        .map(entry -> "nothing that the lab did explains " + entry);
+  /** The open gates, without those that the lab knows to have led nowhere. */
+  private RangeSet<Instant> passing() {
+    RangeSet<Instant> passing = TreeRangeSet.create(open);
+    disturbances.stream()
+        .filter(each -> each.hidden() == GapExplanation.Hidden.ORDERS_FAIL)
+        .map(each -> each.time().lowerEndpoint())
+        .forEach(cut -> passing.remove(Range.closed(cut, cut.plus(NOTICED_WITHIN))));
+    return passing;
   }
 
-  /** What has begun an interruption may also explain the entries that follow it directly. */
+  /**
+   * What has begun an interruption may also explain the entries that follow it directly. What
+   * happens long after an entry's beginning does not explain it.
+   */
   private boolean isExplained(Interruption entry) {
     Instant first = requireNonNull(recorded().rangeContaining(entry.from())).lowerEndpoint();
+    if (entry.cause().equals("Stalled")
+        && !isLonger(Range.closed(first, entry.to()), STALLED_AFTER.minus(TOLERANCE))) {
+      return false;
+    }
+    Instant last =
+        isUnseen(entry)
+            ? entry.from().plus(UNSAVED_MAX)
+            : Comparators.min(entry.from().plus(BEFORE_ITS_CAUSE), entry.to());
     return disturbances.stream()
-        .filter(each -> each.time().isConnected(Range.closed(first, entry.to())))
+        .filter(each -> each.time().isConnected(Range.closed(first, last)))
         .anyMatch(each -> each.causes().contains(entry.cause()));
   }
 
-  private Duration tolerance(Instant moment) {
-    return isSilentAround(moment) ? sessionTimeout : TOLERANCE;
+  private static boolean isUnseen(Interruption entry) {
+    return entry.cause().equals("Unseen");
   }
 
-  private boolean isSilentAround(Instant moment) {
+  private Duration tolerance(Instant moment) {
+    return silencesAround(moment).anyMatch(each -> !each.causes().isEmpty())
+        ? sessionTimeout
+        : TOLERANCE;
+  }
+
+  private Stream<GapExplanation> silencesAround(Instant moment) {
     Range<Instant> around = Range.closed(moment.minus(TOLERANCE), moment.plus(TOLERANCE));
-    return disturbances.stream().anyMatch(each -> each.silent() && each.time().isConnected(around));
+    return disturbances.stream().filter(each -> each.silent() && each.time().isConnected(around));
   }
 
   private RangeSet<Instant> recorded() {
@@ -200,14 +227,6 @@ record RecordedGaps(
 
   private static Range<Instant> time(Interruption entry) {
     return Range.closedOpen(entry.from(), entry.to());
-  }
-
-  /** Without the margins at both ends; empty if nothing is left. */
-  private static Optional<Range<Instant>> inner(
-      Range<Instant> time, Function<Instant, Duration> margin) {
-    Instant from = time.lowerEndpoint().plus(margin.apply(time.lowerEndpoint()));
-    Instant to = time.upperEndpoint().minus(margin.apply(time.upperEndpoint()));
-    return from.isBefore(to) ? Optional.of(Range.closedOpen(from, to)) : Optional.empty();
   }
 
   private static boolean isLonger(Range<Instant> time, Duration limit) {

@@ -39,6 +39,7 @@ final class StatusWatch implements AutoCloseable {
   private final Map<String, Status> statuses = new ConcurrentHashMap<>();
   private final Times open = new Times();
   private final Times refusing = new Times();
+  private final Map<String, Times> leading = new ConcurrentHashMap<>();
   private final Timeline timeline;
   private volatile Optional<String> operatorNeeded = Optional.empty();
   private volatile boolean closed;
@@ -154,6 +155,11 @@ final class StatusWatch implements AutoCloseable {
     return refusing.all();
   }
 
+  /** When that host led. */
+  ImmutableRangeSet<Instant> leadTimes(String host) {
+    return leading.getOrDefault(host, new Times()).all();
+  }
+
   /** The first need for an operator that a node has shown. */
   Optional<String> operatorNeeded() {
     return operatorNeeded;
@@ -181,6 +187,9 @@ final class StatusWatch implements AutoCloseable {
     status.ifPresentOrElse(now -> statuses.put(node.id(), now), () -> statuses.remove(node.id()));
     open.note(node.id(), status.filter(now -> now.open() && !now.refuses()).isPresent());
     refusing.note(node.id(), status.filter(Status::refuses).isPresent());
+    leading
+        .computeIfAbsent(node.id(), _ -> new Times())
+        .note(node.id(), status.filter(Status::leads).isPresent());
     timeline.status(node.id(), status.map(Status::toString).orElse("no answer"));
     status
         .filter(now -> now.phase().equals("NEEDS_OPERATOR"))

@@ -7,6 +7,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.Streams;
+import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.LabCluster;
 import io.understudy.lab.cluster.LabNode;
 import io.understudy.lab.cluster.SimulatedBroker;
@@ -189,9 +190,12 @@ final class Storm {
 
   private RecordedGaps readRecord() {
     recordRead = true;
+    Driver driver = cluster.settings().drivers().getFirst();
     List<GapExplanation> disturbances =
-        Streams.concat(damage.causes(), changes.causes(), halts.stream())
-            .map(blow -> GapExplanation.of(blow, cluster.sessionTimeout()))
+        Stream.concat(
+                Streams.concat(damage.causes(), changes.causes(), halts.stream())
+                    .map(blow -> GapExplanation.of(blow, cluster.sessionTimeout(), driver)),
+                watch.refusalTimes().asRanges().stream().map(GapExplanation::ofRefusal))
             .toList();
     return RecordedGaps.read(cluster, watch, programs::log, disturbances, timeline);
   }

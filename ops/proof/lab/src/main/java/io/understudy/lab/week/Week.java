@@ -202,9 +202,7 @@ public final class Week implements Callable<Integer> {
             explain(cluster, record);
             throw new LabException(event + ", seed " + seed + ": " + e.getMessage(), e);
           }
-          disturbances.add(
-              GapExplanation.of(
-                  event, Range.closed(begun, Instant.now()), cluster.settings().speaksTws()));
+          disturbances.add(GapExplanation.of(event, Range.closed(begun, Instant.now()), driver));
         }
         narrator.chapter("Time without trading");
         table.forEach(narrator::say);

@@ -47,6 +47,22 @@ final class FalseAlarmsTest {
         .hasSize(explained ? 0 : 1);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "GatewayDown, LOST_HOST, false",
+    "LeaderWithoutGate, LOST_HOST, false",
+    "LeadershipFlapping, KILL, false",
+    "ReconciliationMismatch, NO_LISTS, false",
+    "NodeDown, LOST_HOST, true"
+  })
+  void aBystandersFaultExplainsNoTroubleOfTheLeader(
+      String name, Blow.Kind kind, boolean explained) {
+    FalseAlarms.Cause cause =
+        new FalseAlarms.Cause(kind, "a", FalseAlarms.Role.BYSTANDER, at(100), at(400));
+    assertThat(new FalseAlarms(Collections.nCopies(3, cause)).among(fired(name, "a", at(410))))
+        .hasSize(explained ? 0 : 1);
+  }
+
   @Test
   void anAlertMustNotOutliveItsCause() {
     assertThat(
@@ -58,7 +74,8 @@ final class FalseAlarmsTest {
 
   private static FalseAlarms judge(Blow.Kind kind, String host, int times) {
     return new FalseAlarms(
-        Collections.nCopies(times, new FalseAlarms.Cause(kind, host, at(100), at(200))));
+        Collections.nCopies(
+            times, new FalseAlarms.Cause(kind, host, FalseAlarms.Role.ANY, at(100), at(200))));
   }
 
   private static ImmutableList<Alerts.Fired> fired(String name, String node, Instant... moments) {

@@ -6,16 +6,21 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Range;
+import io.understudy.lab.cluster.Driver;
 import io.understudy.lab.cluster.Interruptions;
+import io.understudy.lab.week.FalseAlarms.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A blow falls at second 100, and programs trade each second except in the gap after it. */
 class RecordedGapsTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
   private static Instant at(int second) {
     return Instant.EPOCH.plusSeconds(second);
   }
@@ -33,11 +38,21 @@ class RecordedGapsTest {
     "KILL, 140, 160, LeaderLost, 100, 147, orders could pass",
     "KILL, 140, 160, Switchover, 100, 140, nothing that the lab did",
     "KILL, 100, 100, LeaderLost, 200, 202, nothing that the lab did",
-    "KILL, 140, 160, Unseen, 0, 300, orders could pass",
+    "KILL, 140, 160, Unseen, 100, 300, orders could pass",
     "LOST_HOST, 200, 210, LeaderLost, 125, 200, ''",
     "LOST_HOST, 200, 210, LeaderLost, 135, 200, with a shut gate",
-    "KILL, 100, 100, Unseen, 200, 208, ''",
-    "KILL, 100, 100, Unseen, 200, 235, nothing that the lab did",
+    "KILL, 100, 100, Unseen, 200, 208, nothing that the lab did",
+    "KILL, 100, 100, NoAnswer, 200, 202, nothing that the lab did",
+    "KILL, 100, 100, Unseen, 90, 93, ''",
+    "KILL, 100, 100, Unseen, 80, 83, nothing that the lab did",
+    "KILL, 140, 160, Unseen, 90, 140, ''",
+    "KILL, 100, 100, Unseen, 100, 125, orders could pass",
+    "OUTAGE, 100, 100, NoAnswer, 100, 115, orders could pass",
+    "KILL, 140, 160, Takeover, 100, 140, nothing that the lab did",
+    "KILL, 140, 160, Stalled, 100, 140, nothing that the lab did",
+    "OUTAGE, 290, 290, Stalled, 100, 290, ''",
+    "OUTAGE, 140, 160, PositionsDiffer, 100, 140, nothing that the lab did",
+    "COMPETING_SESSION, 140, 160, SessionEnded, 100, 140, nothing that the lab did",
     "OUTAGE, 100, 150, NoAnswer, 125, 133, ''",
     "OUTAGE, 100, 150, NoAnswer, 135, 143, in which no program traded",
     "FREEZE, 120, 122, '', 0, 0, ''",
@@ -46,27 +61,13 @@ class RecordedGapsTest {
   })
   void theRecordMustAgreeWithThePrograms(
       Blow.Kind blow, int opens, int trades, String cause, int from, int to, String finding) {
-    String kind = cause.equals("Unseen") ? "unknown" : "fault";
-    Duration timeout = Duration.ofSeconds(30);
     RecordedGaps gaps =
-        new RecordedGaps(
-            at(0),
-            new Interruptions(
-                at(0),
-                at(300),
-                cause.isEmpty()
-                    ? ImmutableList.of()
-                    : ImmutableList.of(
-                        new Interruptions.Interruption(at(from), at(to), kind, cause, 1, ""))),
-            ImmutableSortedSet.copyOf(
-                IntStream.range(0, 300)
-                    .filter(second -> second <= 100 || second >= trades)
-                    .mapToObj(RecordedGapsTest::at)
-                    .toList()),
-            ImmutableRangeSet.unionOf(
-                List.of(Range.closed(at(0), at(100)), Range.closed(at(opens), at(300)))),
-            List.of(GapExplanation.of(new FalseAlarms.Cause(blow, "a", at(100), at(110)), timeout)),
-            timeout);
+        gaps(
+            100,
+            opens,
+            trades,
+            cause.isEmpty() ? ImmutableList.of() : entry(cause, from, to),
+            blow(blow, Role.LEADER, 100));
     List<String> findings = gaps.findings();
 
     assertThat(gaps.lines())
@@ -76,5 +77,64 @@ class RecordedGapsTest {
     } else {
       assertThat(findings).singleElement().asString().contains(finding);
     }
+  }
+
+  @Test
+  void aBystandersFaultExplainsNothingAndWidensNoTolerance() {
+    GapExplanation lost = blow(Blow.Kind.LOST_HOST, Role.BYSTANDER, 100);
+    assertThat(gaps(100, 140, 140, entry("LeaderLost", 110, 140), lost).findings())
+        .satisfiesExactly(
+            finding -> assertThat(finding).contains("with a shut gate"),
+            finding -> assertThat(finding).contains("nothing that the lab did"));
+  }
+
+  @Test
+  void aLaterEventDoesNotExplainTheWholeGap() {
+    GapExplanation lost = blow(Blow.Kind.LOST_HOST, Role.LEADER, 100);
+    GapExplanation halt = blow(Blow.Kind.HALT, Role.ANY, 112);
+    assertThat(gaps(100, 140, 140, entry("Halted", 100, 140), lost, halt).findings())
+        .singleElement()
+        .asString()
+        .contains("nothing that the lab did");
+  }
+
+  @Test
+  void aCutFromIbkrCountsFromItsBeginningAlthoughTheGateStaysOpen() {
+    GapExplanation cut = blow(Blow.Kind.CUT_FROM_IBKR, Role.LEADER, 100);
+    assertThat(gaps(112, 146, 146, entry("IbkrUnreachable", 101, 146), cut).findings()).isEmpty();
+    assertThat(gaps(112, 146, 146, entry("IbkrUnreachable", 112, 146), cut).findings())
+        .singleElement()
+        .asString()
+        .contains("the record lacks 1:40.0 to 1:52.0");
+  }
+
+  private static GapExplanation blow(Blow.Kind kind, Role role, int from) {
+    return GapExplanation.of(
+        new FalseAlarms.Cause(kind, "a", role, at(from), at(from + 10)), TIMEOUT, Driver.WEB_API);
+  }
+
+  private static ImmutableList<Interruptions.Interruption> entry(String cause, int from, int to) {
+    String kind = cause.matches("Unseen|NoAnswer") ? "unknown" : "fault";
+    return ImmutableList.of(new Interruptions.Interruption(at(from), at(to), kind, cause, 1, ""));
+  }
+
+  private static RecordedGaps gaps(
+      int shuts,
+      int opens,
+      int trades,
+      ImmutableList<Interruptions.Interruption> entries,
+      GapExplanation... blows) {
+    return new RecordedGaps(
+        at(0),
+        new Interruptions(at(0), at(300), entries),
+        ImmutableSortedSet.copyOf(
+            IntStream.range(0, 300)
+                .filter(second -> second <= 100 || second >= trades)
+                .mapToObj(RecordedGapsTest::at)
+                .toList()),
+        ImmutableRangeSet.unionOf(
+            List.of(Range.closed(at(0), at(shuts)), Range.closed(at(opens), at(300)))),
+        List.of(blows),
+        TIMEOUT);
   }
 }
