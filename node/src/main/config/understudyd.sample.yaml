@@ -350,7 +350,8 @@ gateways:
       # with a known external.tool as login-timeout.
       start-timeout: 30s
       # The limit for a whole login. Values: 100ms to 10m. Default: 90s, or 60s more than the wait
-      # for a tap or a typed code; with external 120s or 300s, if its tool is known.
+      # for a tap or a typed code; with external 40s, or 60s with a tap; with a known external.tool
+      # 120s or 300s.
       login-timeout: 90s
       # The wait for the session after a login. Values: 100ms to 10m.
       verify-timeout: 60s

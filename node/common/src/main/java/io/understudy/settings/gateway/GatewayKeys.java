@@ -545,7 +545,7 @@ public final class GatewayKeys {
   public static final Key<Duration> LOGIN_TIMEOUT =
       key("timings.login-timeout", STEP, "The limit for a whole login.")
           .byDefault(
-              "90s, or 60s more than the wait for a tap or a typed code; with external 120s or 300s, if its tool is known",
+              "90s, or 60s more than the wait for a tap or a typed code; with external 40s, or 60s with a tap; with a known external.tool 120s or 300s",
               values ->
                   values.get(DRIVER) == Driver.EXTERNAL
                       ? values.get(EXTERNAL_TOOL).login(values.get(EXTERNAL_UNATTENDED))
