@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.understudy.node.core.cell.CellState;
 import io.understudy.node.core.cell.Decision;
 import io.understudy.node.core.cell.NodeState;
 import io.understudy.node.core.cell.Observations;
@@ -75,7 +76,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   /** Why the loop has ended. */
   public enum End {
-    /** Asked to stop, and everything was given up cleanly. */
+    /** Asked to stop, and everything was given up cleanly, as far as coordination answered. */
     STOPPED,
     /**
      * Asked to stop, and the deadline passed before everything was confirmed; gateways were fenced.
@@ -283,11 +284,25 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
           effects.startNoMore();
         }
         if (now.monotonic().since(stoppingSince.orElseThrow()).compareTo(stopTimeout) > 0) {
+          if (awaitsOnlyCoordination()) {
+            log.warn("Stopped all gateways, but could not tell coordination");
+            return End.STOPPED;
+          }
           log.warn("Did not stop cleanly in time timeout={}", stopTimeout);
           return End.STOPPED_BY_FORCE;
         }
       }
     }
+  }
+
+  /** Without a quorum, a cell cedes until its lease ends, which a long session timeout delays. */
+  private boolean awaitsOnlyCoordination() {
+    return !seen.connected()
+        && state.cells().values().stream()
+            .allMatch(cell ->
+                (cell.stage().phase() == Phase.CEDING || cell.stage().phase() == Phase.STANDBY)
+                    && cell.harmless()
+                    && cell.gate() instanceof CellState.Shut);
   }
 
   /** Returns when the next pass is due. Until then a calm node only renews, probes and reports. */

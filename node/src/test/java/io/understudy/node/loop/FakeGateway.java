@@ -78,6 +78,7 @@ final class FakeGateway implements GatewayDriver {
   private volatile boolean stalls;
   private volatile Optional<Semaphore> phone = Optional.empty();
   private volatile boolean immortal;
+  private volatile boolean ignoresLogouts;
   private volatile Optional<DriverException> broken = Optional.empty();
 
   FakeGateway(NodeId node, FakeBroker broker) {
@@ -112,6 +113,12 @@ final class FakeGateway implements GatewayDriver {
   /** What the last fence was given. */
   synchronized Duration fenceTimeout() {
     return fenceTimeout;
+  }
+
+  /** Neither a logout nor a fence can be confirmed. */
+  void cannotBeStopped() {
+    ignoresLogouts = true;
+    immortal = true;
   }
 
   /** Whether no fence can be confirmed. */
@@ -217,7 +224,10 @@ final class FakeGateway implements GatewayDriver {
   }
 
   @Override
-  public synchronized void logout(Duration timeout) {
+  public synchronized void logout(Duration timeout) throws DriverException {
+    if (ignoresLogouts) {
+      throw DriverException.transientError("The gateway does not answer");
+    }
     running = false;
     loggedIn = false;
     broker.logout(node);
