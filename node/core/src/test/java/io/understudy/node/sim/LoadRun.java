@@ -28,6 +28,7 @@ final class LoadRun {
     first = cluster.machines().get(0);
     second = cluster.machines().get(1);
     cluster.machines().forEach(machine -> machine.beOrdinary());
+    cluster.usernames().values().forEach(Username::beOrdinary);
   }
 
   /**

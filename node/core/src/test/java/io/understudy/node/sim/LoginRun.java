@@ -243,7 +243,7 @@ final class LoginRun {
       then(chance.millis(20, 600), () -> finish(LoginResult.Kind.SESSION_LEFT));
       return;
     }
-    boolean answered = !chance.of(0.03);
+    boolean answered = !(program.username().losesAnswers && chance.of(0.03));
     if (answered || chance.of(0.5)) {
       signOn();
     } else {

@@ -57,6 +57,9 @@ final class Username {
   /** The login page comes back empty after a submission. */
   boolean formReturns;
 
+  /** Now and then the answer to a login that worked gets lost. */
+  boolean losesAnswers = true;
+
   final Portfolio portfolio;
   boolean positionsDiffer;
   boolean positionsSlow;
@@ -68,6 +71,13 @@ final class Username {
     this.secondFactor = secondFactor;
     portfolio = new Portfolio(world, gateway, 0.3);
     positionsSlow = world.chance("positions", gateway.hashCode()).of(0.2);
+  }
+
+  /** Books that agree, quick lists, and an answer to each login: for figures. */
+  void beOrdinary() {
+    portfolio.mend();
+    positionsSlow = false;
+    losesAnswers = false;
   }
 
   Instant wall() {

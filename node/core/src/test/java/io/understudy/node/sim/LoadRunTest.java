@@ -1,0 +1,16 @@
+package io.understudy.node.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** The load case measures the nodes, so no other fault may delay a gateway. */
+final class LoadRunTest {
+  @Test
+  void tenGatewaysServeWithinOneStepOfTheCodes() {
+    LoadRun.Figures figures = new LoadRun(10, 1).run();
+
+    assertThat(figures.startedAfter()).isLessThan(30);
+    assertThat(figures.allAfter()).isLessThan(30);
+  }
+}
