@@ -60,7 +60,7 @@ public record Differences(ImmutableSet<Difference> all) {
         .sessionTimeout()
         .ifPresent(time ->
             all.add(new Difference("session timeout", time.toSeconds() + "s", "the default")));
-    Pace pace = world.pace();
+    Pace pace = world.paceOfLimits();
     if (pace.isSlow()) {
       all.add(
           new Difference(

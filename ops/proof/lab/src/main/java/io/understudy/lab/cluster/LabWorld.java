@@ -165,6 +165,11 @@ public final class LabWorld {
     return pace;
   }
 
+  /** Stretches the nodes' time limits. With {@code LAB_STRETCH=no} they stay as installed. */
+  Pace paceOfLimits() {
+    return "no".equals(System.getenv("LAB_STRETCH")) ? new Pace(1) : pace;
+  }
+
   /** T, as the bundles have it, however slow the machine is. */
   public Duration sessionTimeout() {
     return installed.sessionTimeout();

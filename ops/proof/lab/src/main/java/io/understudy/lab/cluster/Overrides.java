@@ -25,7 +25,7 @@ record Overrides(LabSettings settings, Pace pace, boolean hasChromium) {
   static Overrides of(LabWorld world) {
     return new Overrides(
         world.settings(),
-        world.pace(),
+        world.paceOfLimits(),
         Stream.of("/usr/bin/chromium", "/usr/bin/chromedriver")
             .map(Path::of)
             .allMatch(Files::isExecutable));
