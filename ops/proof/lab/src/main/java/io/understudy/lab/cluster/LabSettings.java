@@ -45,9 +45,6 @@ public record LabSettings(
     OnHalt onHalt,
     ImmutableList<String> switchedOn,
     ImmutableMap<String, ImmutableList<String>> daemonOptions) {
-  /** Long enough to keep the lead on a busy machine. */
-  private static final Optional<Duration> PATIENT = Optional.of(Duration.ofSeconds(20));
-
   private static final ImmutableList<Driver> ONE_PORTAL = ImmutableList.of(Driver.CLIENT_PORTAL);
 
   public LabSettings {
@@ -260,12 +257,6 @@ public record LabSettings(
         ImmutableList.of(),
         Optional.empty(),
         Shortcuts.ALL);
-  }
-
-  /** The same for stories in which no time is measured that depends on T. */
-  public static LabSettings patient(SecondFactor secondFactor) {
-    return loopback(
-        secondFactor, Start.FIRST_LEADS, ONE_PORTAL, ImmutableList.of(), PATIENT, Shortcuts.ALL);
   }
 
   /**

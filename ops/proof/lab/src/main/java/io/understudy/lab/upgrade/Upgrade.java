@@ -53,7 +53,7 @@ public final class Upgrade implements Callable<Integer> {
             present,
             former,
             directory.path(),
-            LabSettings.patient(LabSettings.SecondFactor.TOTP))) {
+            LabSettings.firstLeads(LabSettings.SecondFactor.TOTP))) {
       out.println(
           "Started a cluster on loopback whose nodes run %s (%s)"
               .formatted(from, Narrator.seconds(Duration.ofNanos(System.nanoTime() - start))));
