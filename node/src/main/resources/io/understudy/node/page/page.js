@@ -58,7 +58,7 @@ function drawAnswer() {
 /** Side by side the nodes stand on the right; one below the other, before what has happened. */
 function place() {
   const [nodes, servers] = [$("nodes-part"), $("servers-part")];
-  if (narrow.matches) $("timeline-part").before(nodes, servers);
+  if (narrow.matches) $("days-part").before(nodes, servers);
   else $("drills-part").before(nodes, servers);
 }
 
