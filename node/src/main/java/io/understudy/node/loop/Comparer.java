@@ -82,6 +82,13 @@ final class Comparer {
       ReconciliationReport report,
       Optional<Assessment> clean) {}
 
+  /**
+   * Without an assessment that must be repeated: memory may not hold the differences of two.
+   *
+   * @param fillsLag after which IBKR lists the fills that could still explain a difference
+   */
+  private record SecondTry(Optional<Assessment> settled, Duration fillsLag) {}
+
   private final CellDrivers cell;
   private final InstantSource wall;
 
@@ -186,10 +193,12 @@ final class Comparer {
   private Assessment confirmed(
       Effect.ComparePositions compare, PositionSource source, WaitPolicy policy)
       throws DriverException {
-    Assessment found = compared(compare, source, policy);
-    return !found.report().clean() && booksMoved && cell.relay().intake().readsOnly()
-        ? compared(compare, source, policy)
-        : found;
+    // No variable may keep the first differences while the second ones are made.
+    Optional<Assessment> settled =
+        Optional.of(compared(compare, source, policy))
+            .filter(found ->
+                found.report().clean() || !booksMoved || !cell.relay().intake().readsOnly());
+    return settled.isPresent() ? settled.orElseThrow() : compared(compare, source, policy);
   }
 
   private static void waitOut(Duration time, WaitPolicy policy) throws DriverException {
@@ -229,24 +238,42 @@ final class Comparer {
     requireWanted(policy);
     KnownBooks.Newest books = cell.books().newest(source, compare.epoch());
     Instant readAt = wall.instant();
-    Assessment found = assessed(compare, books, first.held(), listed);
     booksMoved = books.version().digest() != first.digest();
     Instant newest = booksMoved ? readAt : first.held().until();
-    // The last comparison has waited for the fills of the differences that it found.
-    boolean known = !found.report().clean() && found.discrepancies().equals(discrepancies);
-    boolean waits = !known && listed.failure().isEmpty() && !compare.onlyAlerts();
-    Duration lag = waits ? found.fillsLag() : Duration.ZERO;
-    Instant whole = newest.plus(lag);
-    if (lag.isZero() || !whole.isAfter(askedAt.plus(listed.executions().delay()))) {
-      return trusted(compare, found, books);
+    Duration waited = Duration.between(newest, askedAt.plus(listed.executions().delay()));
+    SecondTry second = secondTry(compare, books, first.held(), listed, waited);
+    if (second.settled().isPresent()) {
+      return trusted(compare, second.settled().orElseThrow(), books);
     }
-    waitOut(Comparators.min(Duration.between(readAt, whole), lag), policy);
+    Duration lag = second.fillsLag();
+    waitOut(Comparators.min(Duration.between(readAt, newest.plus(lag)), lag), policy);
     Listed later = executions(since, forFills);
     if (!later.failure().isEmpty()) {
       throw DriverException.transientError(later.failure());
     }
     Executions all = listed.executions().completedBy(later.executions(), readAt);
     return trusted(compare, assessed(compare, books, first.held(), new Listed(all, "")), books);
+  }
+
+  /**
+   * Assesses with the first list of fills.
+   *
+   * @param waited from the newer of books and positions until that list
+   */
+  private SecondTry secondTry(
+      Effect.ComparePositions compare,
+      KnownBooks.Newest books,
+      Held held,
+      Listed listed,
+      Duration waited)
+      throws DriverException {
+    Assessment found = assessed(compare, books, held, listed);
+    // The last comparison has waited for the fills of the differences that it found.
+    boolean known = !found.report().clean() && found.discrepancies().equals(discrepancies);
+    boolean waits = !known && listed.failure().isEmpty() && !compare.onlyAlerts();
+    Duration lag = waits ? found.fillsLag() : Duration.ZERO;
+    boolean settled = lag.isZero() || lag.compareTo(waited) <= 0;
+    return new SecondTry(Optional.of(found).filter(_ -> settled), lag);
   }
 
   /** A difference from the last known books may be none: another node may have a better source. */
