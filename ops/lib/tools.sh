@@ -54,7 +54,7 @@ is_present() { # PACKAGE
   case $1 in
     "$JDK_PACKAGE") locate_jdk ;;
     "$JDK_WITH_WINDOWS") locate_jdk && [ -e "$jdk/lib/libawt_xawt.so" ] ;;
-    ca-certificates) ! command -v dpkg-query >/dev/null || has_package "$1" ;;
+    ca-certificates | libc6-dev) ! command -v dpkg-query >/dev/null || has_package "$1" ;;
     libnet-vnc-perl) perl -MNet::VNC -e 1 2>/dev/null ;;
     *)
       for program in ${PROGRAMS_OF[$1]:-$1}; do
