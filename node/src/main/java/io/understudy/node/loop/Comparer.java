@@ -1,5 +1,6 @@
 package io.understudy.node.loop;
 
+import io.understudy.node.core.positions.ClosedNames;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.Comparators;
@@ -348,13 +349,14 @@ final class Comparer {
     ImmutableList<Position> all = books.expected().positions();
     ImmutableList<Position> written = scope.ofBooks(all, held.positions());
     Symbols.Resolved resolved = byConid(written, held, listed);
-    ImmutableList<Position> rows = scope.ofBooks(resolved.positions(), held.positions());
     Learned learned = cell.books().learned();
+    ImmutableList<Position> identified = learned.closed().resolve(resolved.positions());
+    ImmutableList<Position> rows = scope.ofBooks(identified, held.positions());
     Expiries expiries =
         new Expiries(
             learned.lastDays(),
             written,
-            resolved.positions(),
+            identified,
             held.positions(),
             listed.executions().all(),
             held.at());
@@ -389,6 +391,8 @@ final class Comparer {
             fills,
             open,
             compare.accepted());
+    ClosedNames closed = ClosedNames.of(written, identified, found.allowances());
+    cell.books().learn(known -> known.with(closed));
     if (found.booksAreCurrent()) {
       cell.books().agreed(books.version().digest(), held.at());
     }

@@ -305,6 +305,22 @@ final class OrdinaryChangesTest {
     assertThat(differing().isEmpty()).isEqualTo(opens);
   }
 
+  @ParameterizedTest
+  @CsvSource({"API, 100, true", "OTHER, 100, false", "API, 50, false"})
+  void aSymbolWhosePositionAFillHasClosedStaysExplainedOverMidnight(
+      Execution.Origin origin, int booked, boolean opens) throws Exception {
+    books("U1,,AAPL,STK,,100");
+    trade("1", "-100", origin);
+    holds("U1,1,AAPL (STK USD),0");
+    assertThat(differing().isEmpty()).isEqualTo(origin == Execution.Origin.API);
+
+    overnight();
+    holds();
+    books("U1,,AAPL,STK,," + booked);
+    assertThat(alerts()).isTrue();
+    assertThat(differing().isEmpty()).isEqualTo(opens);
+  }
+
   /** The books have 200 shares, and IBKR has 100. */
   private Leader stoppedByALostLot(String last) throws Exception {
     trade("1", "200", Execution.Origin.API);

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
+import io.understudy.node.core.positions.ClosedNames;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableMap;
@@ -57,6 +58,7 @@ final class BooksMessages {
             .setWrittenAt(WireTimes.timestamp(copy.version().writtenAt()))
             .setAsOf(WireTimes.timestamp(copy.version().asOf()));
     message.putAllLastDays(copy.learned().lastDays());
+    message.putAllClosedConids(copy.learned().closed().conids());
     for (Allowance one : copy.learned().allowances()) {
       if (one.stop().isPresent()) {
         message.addStops(stored(one.stop().get()));
@@ -107,7 +109,8 @@ final class BooksMessages {
                 message.getExplainedList().stream().map(one -> allowance(one, false)),
                 message.getStopsList().stream().map(one -> Allowance.stopped(stop(one))))
             .collect(toImmutableList()),
-        ImmutableMap.copyOf(message.getLastDaysMap()));
+        ImmutableMap.copyOf(message.getLastDaysMap()),
+        new ClosedNames(ImmutableMap.copyOf(message.getClosedConidsMap())));
   }
 
   private static Allowance allowance(StoredAcceptance one, boolean accepted) {

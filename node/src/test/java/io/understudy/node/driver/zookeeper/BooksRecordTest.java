@@ -1,5 +1,6 @@
 package io.understudy.node.driver.zookeeper;
 
+import io.understudy.node.core.positions.ClosedNames;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -67,7 +68,7 @@ final class BooksRecordTest {
                 allowance("7", false, Optional.of(AT), false),
                 stop(Optional.of("a.1.01"), false),
                 stop(Optional.empty(), true)),
-            ImmutableMap.of("8", "20261218")));
+            ImmutableMap.of("8", "20261218"), new ClosedNames(ImmutableMap.of("AAPL (STK)", "7"))));
   }
 
   private static Allowance allowance(

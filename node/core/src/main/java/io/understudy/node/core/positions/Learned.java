@@ -15,17 +15,23 @@ import java.util.stream.Stream;
  * @param lastDays as {@link Expiries} remembers them
  */
 @Immutable
-public record Learned(ImmutableList<Allowance> allowances, ImmutableMap<String, String> lastDays) {
-  public static final Learned NOTHING = new Learned(ImmutableList.of(), ImmutableMap.of());
+public record Learned(
+    ImmutableList<Allowance> allowances, ImmutableMap<String, String> lastDays, ClosedNames closed) {
+  public static final Learned NOTHING =
+      new Learned(ImmutableList.of(), ImmutableMap.of(), ClosedNames.NONE);
 
   /** With what a comparison has left. Its doubts end with the epoch. */
   public Learned after(ImmutableList<Allowance> left) {
     return new Learned(
-        left.stream().filter(one -> one.doubt().isEmpty()).collect(toImmutableList()), lastDays);
+        left.stream().filter(one -> one.doubt().isEmpty()).collect(toImmutableList()), lastDays, closed.keptFor(left));
   }
 
   public Learned with(Expiries expiries) {
-    return new Learned(allowances, expiries.toRemember());
+    return new Learned(allowances, expiries.toRemember(), closed);
+  }
+
+  public Learned with(ClosedNames more) {
+    return new Learned(allowances, lastDays, closed.and(more));
   }
 
   /** Its allowances, and the doubts of this epoch. Stops of this epoch replace its own. */

@@ -1,0 +1,86 @@
+package io.understudy.node.core.positions;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+import static com.google.common.collect.ImmutableMap.toImmutableMap;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Streams;
+import com.google.errorprone.annotations.Immutable;
+import io.understudy.node.core.holdings.InstrumentName;
+import io.understudy.node.core.holdings.Position;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The contracts of rows that name a symbol, and whose position a fill has closed. An explanation
+ * goes by the conid, which {@link Symbols} finds only while IBKR lists that fill.
+ *
+ * @param conids by the name in the books
+ */
+@Immutable
+public record ClosedNames(ImmutableMap<String, String> conids) {
+  public static final ClosedNames NONE = new ClosedNames(ImmutableMap.of());
+
+  private static final int REMEMBERED_MAX = 1_000;
+
+  /**
+   * The names that these allowances need.
+   *
+   * @param written the rows as the books have them
+   * @param rows the same ones, by conid where that was found
+   */
+  public static ClosedNames of(
+      ImmutableList<Position> written,
+      ImmutableList<Position> rows,
+      ImmutableList<Allowance> allowances) {
+    return needed(
+        Streams.zip(
+                written.stream().map(Position::instrument),
+                rows.stream().map(Position::instrument),
+                Map::entry)
+            .filter(row -> InstrumentName.isName(row.getKey())),
+        allowances);
+  }
+
+  /** A name ends with its explanation. */
+  ClosedNames keptFor(ImmutableList<Allowance> allowances) {
+    return needed(conids.entrySet().stream(), allowances);
+  }
+
+  ClosedNames and(ClosedNames newer) {
+    return bounded(Stream.concat(newer.conids.entrySet().stream(), conids.entrySet().stream()));
+  }
+
+  /** Gives a conid to the rows for which IBKR's lists had none. */
+  public ImmutableList<Position> resolve(ImmutableList<Position> rows) {
+    return conids.isEmpty() ? rows : rows.stream().map(this::resolve).collect(toImmutableList());
+  }
+
+  private Position resolve(Position row) {
+    String conid = conids.get(row.instrument());
+    return conid == null
+        ? row
+        : new Position(row.account(), conid, row.instrumentClass(), row.quantity());
+  }
+
+  private static ClosedNames needed(
+      Stream<Map.Entry<String, String>> names, ImmutableList<Allowance> allowances) {
+    ImmutableSet<String> closed =
+        allowances.stream()
+            .filter(one -> one.explained() && one.expected().add(one.difference()).signum() == 0)
+            .map(Allowance::instrument)
+            .collect(toImmutableSet());
+    return bounded(names.filter(name -> closed.contains(name.getValue())));
+  }
+
+  private static ClosedNames bounded(Stream<Map.Entry<String, String>> names) {
+    return new ClosedNames(
+        names
+            .distinct()
+            .limit(REMEMBERED_MAX)
+            .collect(toImmutableMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first)));
+  }
+}
