@@ -58,6 +58,7 @@ final class CellLanes implements AutoCloseable {
 
   private final CellDrivers cell;
   private final Comparer comparer;
+  private final ExplanationKeeper explanations;
   private final SecretCheck secrets;
   private final PeerClient peers;
   private final LeaseGuard guard;
@@ -115,6 +116,8 @@ final class CellLanes implements AutoCloseable {
   /** Why the last reading of the account failed; empty where it did not. Of the action lane. */
   private String accountTrouble = "";
 
+  private String explanationTrouble = "";
+
   /** The same for the last comparison. */
   private String compareTrouble = "";
 
@@ -133,6 +136,7 @@ final class CellLanes implements AutoCloseable {
       Consumer<String> progress) {
     this.cell = cell;
     this.comparer = new Comparer(cell, () -> clocks.now().wall());
+    this.explanations = new ExplanationKeeper(cell, () -> clocks.now().wall());
     this.secrets = new SecretCheck(cell.id(), cell.secrets(), mailbox);
     this.reach = keptReach(cell);
     this.peers = peers;
@@ -431,8 +435,27 @@ final class CellLanes implements AutoCloseable {
         silent = listsNothing(read);
       }
       doubted = false;
+      if (reading.isPresent() && !silent) {
+        keepExplanations(read);
+      }
       mailbox.post(new Observation.AccountRead(read.id(), cell.id(), reading, sentence, silent));
     });
+  }
+
+  /** A failure is no reason to make way: the next reading tries again. */
+  private void keepExplanations(Effect.ReadAccount read) {
+    try {
+      explanations.update(() -> mayRead(read) && !action.hasWaiting());
+      explanationTrouble = "";
+    } catch (DriverException e) {
+      if (!e.getMessage().equals(explanationTrouble)) {
+        log.warn(
+            "Could not remember the fills that the books lack gateway={} reason=\"{}\"",
+            cell.id(),
+            e.getMessage());
+      }
+      explanationTrouble = e.getMessage();
+    }
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.understudy.node.loop;
 
-import io.understudy.node.core.positions.ClosedNames;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.Comparators;
@@ -16,6 +15,7 @@ import io.understudy.node.core.ports.Effect;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Assessor;
+import io.understudy.node.core.positions.ClosedNames;
 import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Expiries;
@@ -320,8 +320,9 @@ final class Comparer {
                 : Optional.empty());
     Assessment found = assessed(compare, books, held, new Listed(Executions.UNKNOWN, ""));
     // Books that name their last execution are checked against the fills each time.
+    // So is an explanation that no comparison may have seen yet.
     boolean clean =
-        books.expected().lastExecution().isPresent()
+        books.expected().lastExecution().isPresent() || cell.account().forgetsExecutionsAtMidnight()
             ? found.booksAreCurrent()
             : found.report().clean() && !found.doubtful();
 
@@ -348,7 +349,7 @@ final class Comparer {
     Scope scope = cell.scope();
     ImmutableList<Position> all = books.expected().positions();
     ImmutableList<Position> written = scope.ofBooks(all, held.positions());
-    Symbols.Resolved resolved = byConid(written, held, listed);
+    Symbols.Resolved resolved = byConid(written, held.positions(), listed.executions());
     Learned learned = cell.books().learned();
     ImmutableList<Position> identified = learned.closed().resolve(resolved.positions());
     ImmutableList<Position> rows = scope.ofBooks(identified, held.positions());
@@ -418,9 +419,10 @@ final class Comparer {
         .noting(notes.addAll(resolved.notes()).build());
   }
 
-  private static Symbols.Resolved byConid(
-      ImmutableList<Position> expected, Held held, Listed listed) throws DriverException {
-    return switch (Symbols.resolve(expected, held.positions(), listed.executions().all())) {
+  static Symbols.Resolved byConid(
+      ImmutableList<Position> expected, ImmutableList<Position> held, Executions listed)
+      throws DriverException {
+    return switch (Symbols.resolve(expected, held, listed.all())) {
       case Symbols.Resolved resolved -> resolved;
       case Symbols.Ambiguous ambiguous ->
           throw DriverException.permanentError(ambiguous.sentence());

@@ -176,7 +176,15 @@ public final class KnownBooks {
       own = Optional.empty();
       return usableCopy().map(copy -> fromCopy(copy, Optional.empty()));
     }
-    Optional<DriverException> failure = Optional.of(e);
+    return remembered(Optional.of(e));
+  }
+
+  /** Asks no source. Empty if none has answered yet, or the rows are too many to keep. */
+  synchronized Optional<Newest> remembered() {
+    return remembered(Optional.empty());
+  }
+
+  private Optional<Newest> remembered(Optional<DriverException> failure) {
     return newerCopy()
         .map(copy -> fromCopy(copy, failure))
         .or(() ->

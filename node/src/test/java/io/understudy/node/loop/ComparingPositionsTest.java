@@ -129,6 +129,31 @@ final class ComparingPositionsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0"})
+  void aReadingOfTheAccountAsksForFillsThatMidnightWouldTakeAndSurvivesAFailure(
+      boolean forgets, int asked) throws Exception {
+    if (forgets) {
+      gateway.listsOnlyTheDaysExecutions();
+    }
+    gateway.executed(Optional.empty());
+    CellDrivers cell = drivers(Optional.of(engine()));
+    PositionSource.Expected rows = new PositionSource.Expected(shares(1100), OptionalInt.empty());
+    cell.books().read(1, Optional.of(Instant.EPOCH), Optional.of(rows));
+    Clocks clocks = new Clocks(InstantSource.system());
+    Mailbox mailbox = new Mailbox();
+    try (CellLanes lanes =
+        new CellLanes(cell, new DeafPeers(), (_, _) -> true, clocks, mailbox, _ -> {})) {
+      lanes.readAccount(new Effect.ReadAccount(COMPARE, LIVE, new Epoch(1)));
+      MonotonicTime now = clocks.monotonic();
+      var read = (Observation.AccountRead) mailbox.take(now, now.plus(PATIENCE)).getFirst();
+
+      assertThat(read.reading()).isPresent();
+      assertThat(read.silent()).isFalse();
+      assertThat(gateway.executionsAsked()).isEqualTo(asked);
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"2000, false", "2001, true"})
   void theRegularTryIsToldToWaitWhileManyRowsAreCompared(int rows, boolean waits) throws Exception {
     AtomicBoolean told = new AtomicBoolean();

@@ -64,6 +64,7 @@ final class FakeGateway implements GatewayDriver {
   private volatile boolean slowPositions;
   private final AtomicInteger waits = new AtomicInteger();
   private volatile boolean listsLater;
+  private volatile boolean listsOneDay;
   private final AtomicInteger executionsAsked = new AtomicInteger();
   private volatile ImmutableList<WorkingOrder> inactive = ImmutableList.of();
   private volatile String doubt = "";
@@ -381,6 +382,15 @@ final class FakeGateway implements GatewayDriver {
   public Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException {
     executionsAsked.incrementAndGet();
     return executions.orElseThrow(() -> DriverException.transientError("IBKR did not answer"));
+  }
+
+  @Override
+  public boolean forgetsExecutionsAtMidnight() {
+    return listsOneDay;
+  }
+
+  void listsOnlyTheDaysExecutions() {
+    listsOneDay = true;
   }
 
   @Override

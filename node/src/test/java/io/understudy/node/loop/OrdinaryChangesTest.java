@@ -85,39 +85,42 @@ final class OrdinaryChangesTest {
     private final KnownBooks books =
         new KnownBooks(
             LIVE, new NodeId("a"), store, (_, under) -> under.equals(own), () -> now, () -> 0);
-    private final Comparer comparer =
-        new Comparer(
-            new CellDrivers(
-                LIVE,
-                gateway,
-                SecondFactorKind.NONE,
-                Optional.empty(),
-                Optional.of(new FilePositionSource(directory.resolve("books"), Columns.DEFAULT)),
-                Tolerances.EXACT,
-                scope,
-                new FakeRelay(),
-                Duration.ZERO,
-                Duration.ZERO,
-                PlainDrivers.noFaults(),
-                PlainDrivers.NO_SECRETS,
-                books,
-                Optional.empty(),
-                PlainDrivers.WARM),
-            () -> now);
+    private final CellDrivers drivers =
+        new CellDrivers(
+            LIVE,
+            gateway,
+            SecondFactorKind.NONE,
+            Optional.empty(),
+            Optional.of(new FilePositionSource(directory.resolve("books"), Columns.DEFAULT)),
+            Tolerances.EXACT,
+            scope,
+            new FakeRelay(),
+            Duration.ZERO,
+            Duration.ZERO,
+            PlainDrivers.noFaults(),
+            PlainDrivers.NO_SECRETS,
+            books,
+            Optional.empty(),
+            PlainDrivers.WARM);
+    private final Comparer comparer = new Comparer(drivers, () -> now);
+    private final ExplanationKeeper keeper = new ExplanationKeeper(drivers, () -> now);
     private ImmutableList<Allowance> allowances = ImmutableList.of();
 
     boolean opens(String... accepted) throws DriverException {
       return compares(Leniency.EXPLAINED, accepted).report().clean();
     }
 
+    void readsAccount() throws DriverException {
+      gateway.listsOnlyTheDaysExecutions();
+      listFills();
+      var _ = books.newest(drivers.expected().orElseThrow(), own);
+      keeper.update(() -> true);
+      books.carry();
+    }
+
     Assessment compares(Leniency leniency, String... accepted) throws DriverException {
       epoch = own;
-      // As IB Gateway lists them. The list comes late, so that no test waits for a second one.
-      gateway.executed(
-          Optional.of(
-                  Executions.of(fills, Optional.of(Instant.EPOCH).filter(_ -> !fills.isEmpty()))
-                      .requestedAfter(Assessor.LIST_LAG))
-              .filter(_ -> !listFails));
+      listFills();
       Assessment found =
           comparer.compare(
               new Effect.ComparePositions(
@@ -136,6 +139,15 @@ final class OrdinaryChangesTest {
       books.carry();
       return found;
     }
+  }
+
+  private void listFills() {
+    // As IB Gateway lists them. The list comes late, so that no test waits for a second one.
+    gateway.executed(
+        Optional.of(
+                Executions.of(fills, Optional.of(Instant.EPOCH).filter(_ -> !fills.isEmpty()))
+                    .requestedAfter(Assessor.LIST_LAG))
+            .filter(_ -> !listFails));
   }
 
   private Assessment takeover(String... accepted) throws DriverException {
@@ -192,7 +204,9 @@ final class OrdinaryChangesTest {
             "7",
             "",
             origin,
-            Instrument.UNKNOWN));
+            conid.equals("1")
+                ? InstrumentName.read("AAPL (STK USD)").orElseThrow()
+                : Instrument.UNKNOWN));
   }
 
   /** A minute after what came before, and a minute before what follows. */
@@ -311,14 +325,145 @@ final class OrdinaryChangesTest {
       Execution.Origin origin, int booked, boolean opens) throws Exception {
     books("U1,,AAPL,STK,,100");
     trade("1", "-100", origin);
-    holds("U1,1,AAPL (STK USD),0");
+    holds();
     assertThat(differing().isEmpty()).isEqualTo(origin == Execution.Origin.API);
 
     overnight();
-    holds();
     books("U1,,AAPL,STK,," + booked);
     assertThat(alerts()).isTrue();
     assertThat(differing().isEmpty()).isEqualTo(opens);
+  }
+
+  private Leader servesWith(String row) throws Exception {
+    books(row);
+    holds(APPLE);
+    Leader leader = new Leader();
+    assertThat(leader.opens()).isTrue();
+    return leader;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'1,', '', API, 100, 200, true",
+    "'1,', e0, API, 100, 200, true",
+    "',AAPL', '', API, -100, 0, true",
+    "',AAPL', e0, OTHER, -100, 0, false",
+    "'1,', '', UNKNOWN, 100, 200, false",
+    "'1,', e0, API, 100, 201, false",
+    "'1,', '', API, 100, 300, false"
+  })
+  void aFillThatNoComparisonHasSeenSurvivesMidnight(
+      String contract, String last, Execution.Origin origin, String filled, int held, boolean opens)
+      throws Exception {
+    fill("e0", "1", "100", Execution.Origin.API);
+    now = now.plusSeconds(60);
+    lastExecution = last;
+    Leader leader = servesWith("U1," + contract + ",STK,,100");
+    trade("1", filled, origin);
+    holds("U1,1,AAPL (STK USD)," + held);
+    leader.readsAccount();
+
+    overnight();
+    leader.readsAccount();
+    assertThat(differing().isEmpty()).isEqualTo(opens);
+  }
+
+  @Test
+  void aReadingOfTheAccountTakesNoLostLotForALag() throws Exception {
+    Leader leader = servesWith("U1,1,,STK,,100");
+    trade("1", "100", Execution.Origin.API);
+    fill("e2", "1", "100", Execution.Origin.API);
+    now = now.plusSeconds(2);
+    holds("U1,1,AAPL (STK USD),200");
+    leader.readsAccount();
+
+    overnight();
+    assertThat(differing()).containsExactly("1");
+  }
+
+  @Test
+  void aReadingOfTheAccountEndsAnExplanationThatTheBooksHaveOutdated() throws Exception {
+    Leader leader = servesWith("U1,1,,STK,,100");
+    trade("1", "100", Execution.Origin.API);
+    holds("U1,1,AAPL (STK USD),200");
+    leader.readsAccount();
+    books("U1,1,,STK,,200");
+    leader.readsAccount();
+
+    overnight();
+    books("U1,1,,STK,,100");
+    assertThat(differing()).containsExactly("1");
+  }
+
+  @Test
+  void aReadingOfTheAccountListsTheFillsOnlyForANewDifference() throws Exception {
+    Leader leader = servesWith("U1,1,,STK,,100");
+    now = now.plusSeconds(60);
+    leader.readsAccount();
+    assertThat(gateway.executionsAsked()).isZero();
+
+    trade("1", "100", Execution.Origin.API);
+    holds("U1,1,AAPL (STK USD),200");
+    leader.readsAccount();
+    leader.readsAccount();
+    leader.readsAccount();
+    assertThat(gateway.executionsAsked()).as("the first list may lag").isEqualTo(2);
+
+    books("U1,1,,STK,,300");
+    leader.readsAccount();
+    assertThat(gateway.executionsAsked()).as("the engine has just written its books").isEqualTo(2);
+  }
+
+  private void readsAfterFill(Leader leader, String quantity, int held) throws DriverException {
+    trade("1", quantity, Execution.Origin.API);
+    holds("U1,1,AAPL (STK USD)," + held);
+    leader.readsAccount();
+  }
+
+  @Test
+  void fillsAddToYesterdaysExplanationAlthoughTheHoldingHasAgreedInBetween() throws Exception {
+    Leader leader = servesWith("U1,1,,STK,,100");
+    readsAfterFill(leader, "100", 200);
+    overnight();
+    readsAfterFill(leader, "-100", 100);
+    readsAfterFill(leader, "50", 150);
+
+    overnight();
+    assertThat(differing()).isEmpty();
+  }
+
+  @Test
+  void anExplanationThatALaterFillHasUndoneAllowsNothing() throws Exception {
+    Leader leader = servesWith("U1,1,,STK,,100");
+    readsAfterFill(leader, "100", 200);
+    readsAfterFill(leader, "-100", 100);
+
+    overnight();
+    holds("U1,1,AAPL (STK USD),200");
+    assertThat(differing()).containsExactly("1");
+  }
+
+  @Test
+  void aLoginChecksARecordedExplanationAgainstTheFills() throws Exception {
+    readsAfterFill(servesWith("U1,1,,STK,,100"), "100", 200);
+    assertThat(takeover().report().explanation().first()).hasSize(1);
+
+    trade("1", "100", Execution.Origin.API);
+    trade("1", "-100", Execution.Origin.OTHER);
+    assertThat(differing()).containsExactly("1");
+  }
+
+  @Test
+  void aClosedPositionLeavesTheSameSymbolOfAnotherAccountAccepted() throws Exception {
+    books("U1,,AAPL,STK,,100", "U2,,AAPL,STK,,5");
+    holds(APPLE);
+    assertThat(takeover(takeover().discrepancies().getFirst().id()).report().clean()).isTrue();
+    trade("1", "-100", Execution.Origin.API);
+    holds();
+    assertThat(differing()).isEmpty();
+
+    overnight();
+    assertThat(differing()).isEmpty();
   }
 
   /** The books have 200 shares, and IBKR has 100. */

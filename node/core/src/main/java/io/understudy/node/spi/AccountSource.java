@@ -46,6 +46,11 @@ public interface AccountSource {
    */
   Executions executions(Instant since, BooleanSupplier mayGoOn) throws DriverException;
 
+  /** Whether {@link #executions} lists only those of the current day. */
+  default boolean forgetsExecutionsAtMidnight() {
+    return false;
+  }
+
   /** Whether {@link #orders} may be called now only to show them. */
   boolean listsOrders();
 

@@ -403,6 +403,9 @@ final class Edges {
         ACCOUNT_READ.toNanos(),
         () -> {
           boolean readable = program.lists();
+          if (readable && daemon.permits(read.gateway(), read.epoch())) {
+            program.username().portfolio.read();
+          }
           BigDecimal worth = BigDecimal.valueOf(1_000_000 + world.now() / World.SECOND % 600);
           AccountReading reading =
               new AccountReading(

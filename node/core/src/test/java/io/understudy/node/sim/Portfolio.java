@@ -24,6 +24,7 @@ import io.understudy.node.core.positions.Moments;
 import io.understudy.node.core.positions.Reconciliation;
 import io.understudy.node.core.positions.Tolerances;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -51,6 +52,9 @@ final class Portfolio {
 
   /** The manual asks an engine to book a fill within this time. */
   private static final long UNBOOKED_MAX = 120 * World.SECOND;
+
+  /** A reading of the account must explain a fill of this age. */
+  private static final Duration SETTLED = Duration.ofSeconds(20);
 
   /**
    * The books as the engine wrote them.
@@ -82,7 +86,7 @@ final class Portfolio {
   /** IBKR no longer lists so many executions. */
   private int beforeMidnight;
 
-  /** So many there were at the last comparison that lets fills explain. */
+  /** So many there were when a leader could last explain them. */
   private int explainedFills;
 
   /** How many comparisons in a row have seen the books agree. */
@@ -98,6 +102,9 @@ final class Portfolio {
 
   /** A later fill has made the sums equal, and the books know neither change. */
   private boolean hidden;
+
+  /** The last comparison had to stop orders for the engine's holding. */
+  private boolean stopped;
 
   private boolean plantedAccepted;
   private int changes;
@@ -299,6 +306,7 @@ final class Portfolio {
   Assessment assess(NodeId node, Effect.ComparePositions compare, boolean planted) {
     agreements = differs() ? 0 : agreements + 1;
     explainedFills = compare.leniency() == Leniency.EXPLAINED ? executions.size() : explainedFills;
+    stopped = compare.leniency() != Leniency.IN_FLIGHT && differs() && unexplained;
     leader = Optional.of(node);
     Written used = chosenBy(node);
     boolean accepts = compare.accepted().contains(PLANTED.id());
@@ -306,14 +314,7 @@ final class Portfolio {
     boolean acceptsSavings = savings.compared(compare.epoch(), accepts);
 
     ImmutableList<Position> rows = beside(used.quantity(), savings.rows());
-    Comparison found =
-        Reconciliation.compare(
-            rows,
-            OptionalInt.empty(),
-            beside(held, savings.positions()),
-            0,
-            Tolerances.EXACT,
-            ImmutableList.of());
+    Comparison found = comparedWith(rows);
     Predicate<Discrepancy> accepted =
         one ->
             one.equals(PLANTED)
@@ -337,6 +338,29 @@ final class Portfolio {
             compare.accepted());
     learned = learned.after(assessed.allowances());
     return assessed;
+  }
+
+  /** The leader reads the account. Midnight may follow without a comparison. */
+  void read() {
+    catchUp();
+    if (!stopped && executions.getLast().time().plus(SETTLED).isBefore(world.wall())) {
+      explainedFills = executions.size();
+    }
+    ImmutableList<Position> rows = beside(books.quantity(), savings.rows());
+    learned =
+        learned.after(
+            Assessor.explain(
+                comparedWith(rows), rows, learned.allowances(), listed(books, Leniency.EXPLAINED)));
+  }
+
+  private Comparison comparedWith(ImmutableList<Position> rows) {
+    return Reconciliation.compare(
+        rows,
+        OptionalInt.empty(),
+        beside(held, savings.positions()),
+        0,
+        Tolerances.EXACT,
+        ImmutableList.of());
   }
 
   private Written chosenBy(NodeId node) {

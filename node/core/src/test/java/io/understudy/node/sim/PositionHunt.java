@@ -22,6 +22,7 @@ final class PositionHunt {
   private final Chance chance;
   private final Chance resting;
   private final Chance takeovers;
+  private final Chance readings;
   private final Portfolio portfolio;
   private Epoch epoch = new Epoch(1);
   private ImmutableList<Allowance> allowances = ImmutableList.of();
@@ -31,6 +32,7 @@ final class PositionHunt {
     chance = world.chance("comparisons", 0);
     resting = world.chance("resting orders", 0);
     takeovers = world.chance("takeovers while stopped", 0);
+    readings = world.chance("readings of the account", 0);
     portfolio = new Portfolio(world, LIVE, 1);
   }
 
@@ -44,6 +46,11 @@ final class PositionHunt {
   private void step() {
     portfolio.mayChange(0.4);
     pass(chance.millis(10, chance.of(0.5) ? 1_000 : 30_000));
+    if (readings.of(0.3)) {
+      portfolio.read();
+      // Only midnight may pass.
+      portfolio.mayChange(0);
+    }
     if (chance.of(0.2)) {
       takeOver();
     }
@@ -61,6 +68,7 @@ final class PositionHunt {
     pass(resting.millis(1_000, 5_000));
     if (portfolio.hideDifference()) {
       pass(resting.millis(10, 20_000));
+      portfolio.read();
       if (takeovers.of(0.5)) {
         takeOver();
       }

@@ -101,6 +101,11 @@ public abstract class TwsGateway implements GatewayDriver {
   }
 
   @Override
+  public final boolean forgetsExecutionsAtMidnight() {
+    return true;
+  }
+
+  @Override
   public final boolean listsOrders() {
     return !readOnly;
   }

@@ -1,6 +1,5 @@
 package io.understudy.node.driver.zookeeper;
 
-import io.understudy.node.core.positions.ClosedNames;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableMap;
@@ -13,6 +12,7 @@ import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.ClosedNames;
 import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Moments;
 import io.understudy.node.core.positions.Stop;

@@ -1,6 +1,5 @@
 package io.understudy.node.driver.zookeeper;
 
-import io.understudy.node.core.positions.ClosedNames;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +15,7 @@ import io.understudy.node.core.model.InstanceId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
+import io.understudy.node.core.positions.ClosedNames;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Moments;
@@ -68,7 +68,8 @@ final class BooksRecordTest {
                 allowance("7", false, Optional.of(AT), false),
                 stop(Optional.of("a.1.01"), false),
                 stop(Optional.empty(), true)),
-            ImmutableMap.of("8", "20261218"), new ClosedNames(ImmutableMap.of("AAPL (STK)", "7"))));
+            ImmutableMap.of("8", "20261218"),
+            new ClosedNames(ImmutableMap.of("U1 AAPL (STK)", "7"))));
   }
 
   private static Allowance allowance(

@@ -160,8 +160,8 @@ public sealed interface Effect {
       implements Effect {}
 
   /**
-   * Read the value of the account and the state of its orders. Ends with {@link
-   * Observation.AccountRead}, which is empty if it failed.
+   * Read the value of the account and the state of its orders, and keep the explanations that
+   * midnight would take. Ends with {@link Observation.AccountRead}, which is empty if it failed.
    */
   @Immutable
   record ReadAccount(EffectId id, GatewayId gateway, Epoch epoch) implements Effect {}

@@ -131,6 +131,62 @@ public final class Assessor {
         ImmutableList.of());
   }
 
+  /**
+   * Updates the explanations of holdings between two comparisons, and gives no verdict. All other
+   * allowances stay, and so do those of a holding that has stopped orders.
+   */
+  public static ImmutableList<Allowance> explain(
+      Comparison found,
+      ImmutableList<Position> rows,
+      ImmutableList<Allowance> earlier,
+      Fills fills) {
+    ImmutableList<Discrepancy> stopped =
+        earlier.stream()
+            .flatMap(one -> one.stop().stream())
+            .map(Stop::found)
+            .collect(toImmutableList());
+    Assessor assessor = new Assessor(rows, earlier, Leniency.EXPLAINED, fills, ImmutableList.of());
+    Stream.concat(found.discrepancies().stream(), assessor.backInAgreement(found))
+        .filter(one -> in(stopped, one).isEmpty())
+        .forEach(assessor::explain);
+    Stream<Allowance> untouched =
+        earlier.stream()
+            .filter(one ->
+                !one.explained()
+                    || one.account().isEmpty()
+                    || stopped.stream().anyMatch(one::holdsFor));
+    return Stream.concat(untouched, assessor.allowances.stream())
+        .limit(ALLOWANCES_MAX)
+        .collect(toImmutableList());
+  }
+
+  /**
+   * The explained holdings that agree although their line of the books is the same. Later fills
+   * must add to their explanation, because the books keep their time.
+   */
+  private Stream<Discrepancy> backInAgreement(Comparison found) {
+    return earlier.values().stream()
+        .filter(one -> one.explained() && !one.account().isEmpty())
+        .filter(one -> one.expected().compareTo(booked(one.account(), one.instrument())) == 0)
+        .map(one ->
+            new Discrepancy(
+                one.instrument(),
+                one.account(),
+                one.instrument(),
+                "",
+                one.expected(),
+                one.expected(),
+                BigDecimal.ZERO))
+        .distinct()
+        .filter(one -> in(found.discrepancies(), one).isEmpty());
+  }
+
+  /** While fills arrive, IBKR's lists may lag, and a real change could pass for that. */
+  private void explain(Discrepancy found) {
+    ImmutableList<Allowance> own = own(found);
+    keep(found, own, fills.busy(found) ? Optional.empty() : explaining(found, own));
+  }
+
   private static Optional<Discrepancy> in(ImmutableList<Discrepancy> all, Discrepancy holding) {
     return all.stream()
         .filter(one ->
@@ -146,10 +202,7 @@ public final class Assessor {
    */
   private void review(Stop stop, Optional<Discrepancy> now) {
     Discrepancy found = stop.found();
-    BigDecimal expected =
-        rowsOf(found.account(), found.instrument())
-            .map(Position::quantity)
-            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    BigDecimal expected = booked(found.account(), found.instrument());
     Assessor then =
         new Assessor(rows, earlier.get(found.instrument()), leniency, fills.at(stop), open);
     if (!fills.leadFrom(stop, expected, now.map(Discrepancy::actual).orElse(expected))
@@ -193,6 +246,12 @@ public final class Assessor {
     return rowsOf(one.account(), one.instrument()).findAny().isPresent();
   }
 
+  private BigDecimal booked(String account, String instrument) {
+    return rowsOf(account, instrument)
+        .map(Position::quantity)
+        .reduce(BigDecimal.ZERO, BigDecimal::add);
+  }
+
   private Stream<Position> rowsOf(String account, String instrument) {
     return rows.stream()
         .filter(row -> row.instrument().equals(instrument) && row.account().equals(account));
@@ -217,12 +276,8 @@ public final class Assessor {
     Optional<Doubt> doubt = doubt(found, own, fitting);
     doubt.ifPresent(kept -> allowances.add(Allowance.doubted(found, kept)));
     Optional<Explaining> explaining = fitting.filter(_ -> doubt.filter(Doubt::proven).isEmpty());
-    lasting(found, own, explaining)
-        .filter(one -> one.until().isPresent())
-        .ifPresentOrElse(
-            one -> remember(found, one),
-            () -> own.stream().filter(Allowance::explained).forEach(allowances::add));
-    explaining.map(Explaining::fills).ifPresent(unbooked::addAll);
+    keep(found, own, lasting(found, own, explaining));
+    explaining.ifPresent(one -> unbooked.addAll(listedFills(found, one)));
     if (explaining.isEmpty()) {
       remaining.add(found);
       noteObstacle(fills.obstacle(found));
@@ -251,6 +306,25 @@ public final class Assessor {
               ? Optional.empty()
               : atGate.get().explaining(found, own).filter(one -> one.doubt().isEmpty());
     };
+  }
+
+  /** The history and the count of open orders also need the fills of an earlier explanation. */
+  private ImmutableList<Execution> listedFills(Discrepancy found, Explaining explaining) {
+    return explaining
+        .base()
+        .filter(Allowance::explained)
+        .flatMap(_ -> explaining(found, Optional.empty()))
+        .orElse(explaining)
+        .fills();
+  }
+
+  /** The earlier explanations stay unless there is a newer one. */
+  private void keep(Discrepancy found, ImmutableList<Allowance> own, Optional<Explaining> newer) {
+    newer
+        .filter(one -> one.until().isPresent())
+        .ifPresentOrElse(
+            one -> remember(found, one),
+            () -> own.stream().filter(Allowance::explained).forEach(allowances::add));
   }
 
   /** One in doubt may lack a fill of its last second, so the one that it builds on stays too. */

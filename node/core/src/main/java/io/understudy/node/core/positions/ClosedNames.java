@@ -7,18 +7,18 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.Immutable;
 import io.understudy.node.core.holdings.InstrumentName;
 import io.understudy.node.core.holdings.Position;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The contracts of rows that name a symbol, and whose position a fill has closed. An explanation
  * goes by the conid, which {@link Symbols} finds only while IBKR lists that fill.
  *
- * @param conids by the name in the books
+ * @param conids by account and name in the books
  */
 @Immutable
 public record ClosedNames(ImmutableMap<String, String> conids) {
@@ -37,11 +37,9 @@ public record ClosedNames(ImmutableMap<String, String> conids) {
       ImmutableList<Position> rows,
       ImmutableList<Allowance> allowances) {
     return needed(
-        Streams.zip(
-                written.stream().map(Position::instrument),
-                rows.stream().map(Position::instrument),
-                Map::entry)
-            .filter(row -> InstrumentName.isName(row.getKey())),
+        IntStream.range(0, written.size())
+            .filter(i -> InstrumentName.isName(written.get(i).instrument()))
+            .mapToObj(i -> Map.entry(key(written.get(i)), rows.get(i).instrument())),
         allowances);
   }
 
@@ -60,10 +58,14 @@ public record ClosedNames(ImmutableMap<String, String> conids) {
   }
 
   private Position resolve(Position row) {
-    String conid = conids.get(row.instrument());
+    String conid = conids.get(key(row));
     return conid == null
         ? row
         : new Position(row.account(), conid, row.instrumentClass(), row.quantity());
+  }
+
+  private static String key(Position row) {
+    return row.account() + " " + row.instrument();
   }
 
   private static ClosedNames needed(

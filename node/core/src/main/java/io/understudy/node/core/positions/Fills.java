@@ -349,7 +349,7 @@ public final class Fills {
   }
 
   /** Whether any holding has just had a fill, so that more may be on their way. */
-  boolean busy() {
+  public boolean busy() {
     return busy(all);
   }
 

@@ -16,14 +16,18 @@ import java.util.stream.Stream;
  */
 @Immutable
 public record Learned(
-    ImmutableList<Allowance> allowances, ImmutableMap<String, String> lastDays, ClosedNames closed) {
+    ImmutableList<Allowance> allowances,
+    ImmutableMap<String, String> lastDays,
+    ClosedNames closed) {
   public static final Learned NOTHING =
       new Learned(ImmutableList.of(), ImmutableMap.of(), ClosedNames.NONE);
 
   /** With what a comparison has left. Its doubts end with the epoch. */
   public Learned after(ImmutableList<Allowance> left) {
     return new Learned(
-        left.stream().filter(one -> one.doubt().isEmpty()).collect(toImmutableList()), lastDays, closed.keptFor(left));
+        left.stream().filter(one -> one.doubt().isEmpty()).collect(toImmutableList()),
+        lastDays,
+        closed.keptFor(left));
   }
 
   public Learned with(Expiries expiries) {

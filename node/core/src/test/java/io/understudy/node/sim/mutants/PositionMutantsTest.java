@@ -23,7 +23,7 @@ final class PositionMutantsTest {
             "agreeing(booksCuts, inBooks, BigDecimal.ONE)"),
         mutant(
             "the last execution of the books is ignored",
-            1,
+            6,
             "Fills",
             "if (last.isEmpty()) {",
             "if (last.orElse(0) >= 0) {"),
@@ -41,7 +41,7 @@ final class PositionMutantsTest {
             "return fill.origin() != Execution.Origin.OTHER"),
         mutant(
             "a fill explains a second change beside the one that is remembered",
-            30,
+            2,
             "Fills",
             "all.stream().filter(fill -> isBeyond(fill, allowance))",
             "all.stream()"),
@@ -51,6 +51,24 @@ final class PositionMutantsTest {
             "Learned",
             "one.doubt().isEmpty()",
             "one.accepted() || one.stop().isPresent()"),
+        mutant(
+            "only a comparison explains a fill before midnight",
+            1,
+            "Assessor",
+            "Optional.empty() : explaining(found, own)",
+            "Optional.empty() : Optional.empty()"),
+        mutant(
+            "midnight takes a fill that the books have just missed",
+            134,
+            "Assessor",
+            "Optional.empty() : explaining(found, own)",
+            "Optional.empty() : explaining(found, own).filter(one -> one.doubt().isEmpty())"),
+        mutant(
+            "a reading of the account ends a stop",
+            3,
+            "Assessor",
+            "Stream.concat(untouched,",
+            "Stream.concat(untouched.filter(Allowance::allows),"),
         mutant(
             "a new leader does not inherit a stop",
             3,
@@ -65,7 +83,7 @@ final class PositionMutantsTest {
             "fill.id().compareTo(last.id()) <= 0 ? Booked.YES : Booked.NO"),
         mutant(
             "the books contain the fills of a second in the order of the list",
-            9,
+            1,
             "Cut",
             "anyOrder ? ofSecond : end - 1",
             "end - 1"),
@@ -96,19 +114,19 @@ final class PositionMutantsTest {
             "own.stream()"),
         mutant(
             "an accepted holding may change although the books name it",
-            1,
+            3,
             "Assessor",
             "isNamed(one) ||",
             ""),
         mutant(
             "an accepted holding may change although an API order trades it",
-            13,
+            11,
             "Assessor",
             "|| fills.tradedSince(one)",
             ""),
         mutant(
             "an accepted holding may change again once the books drop its row",
-            1,
+            3,
             "Assessor",
             "own.stream().filter(Allowance::accepted).forEach(allowances::add);",
             "earlier.get(found.instrument()).stream().filter(Allowance::accepted).forEach(allowances::add);"));

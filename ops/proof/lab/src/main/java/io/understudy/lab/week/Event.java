@@ -14,7 +14,7 @@ enum Event {
   WEEKLY_LOGIN("IBKR ends every session and token, so that only a whole login helps."),
   WEEKEND("IBKR ends every session, and is away for minutes."),
   SWITCHOVER("The leader hands over on command."),
-  MIDNIGHT("An order fills after the day's books. A restart, midnight and a switchover follow."),
+  MIDNIGHT("An order fills after the day's books. Midnight and a switchover follow."),
   DAEMON_KILLED("The leader's daemon is killed, and its supervisor starts it again."),
   STANDBY_LOST("The standby's host loses its power while the engine trades through it."),
   LEADER_LOST("The leader's host loses its power."),

@@ -32,6 +32,9 @@ final class EventRunner {
   /** Long enough for the nodes to compare positions again. */
   private static final Duration WATCHED = Duration.ofSeconds(20);
 
+  /** The manual promises that a fill of this age survives midnight. */
+  private static final Duration BEFORE_MIDNIGHT = Duration.ofSeconds(90);
+
   private static final int PLANTED_SHARES = Market.LOT + 2;
 
   private final LabCluster cluster;
@@ -161,8 +164,7 @@ final class EventRunner {
     trading.whileMarketRests(() -> {
       trading.holdBooks(leader);
       trading.fill();
-      trading.awaitTrades(dailyRestart(), Waiting.PATIENCE);
-      awaitWholeCluster();
+      trading.goOnFor(BEFORE_MIDNIGHT);
       if (trading.hasCurrentBooks(leader)) {
         throw new LabException("The books have the fill, so the event shows nothing");
       }

@@ -79,8 +79,7 @@ record GapExplanation(
         switch (event) {
           case DAILY_RESTART, WEEKLY_LOGIN -> restart;
           case WEEKEND -> IBKR;
-          case SWITCHOVER -> "Switchover";
-          case MIDNIGHT -> restart + "Switchover";
+          case SWITCHOVER, MIDNIGHT -> "Switchover";
           case DAEMON_KILLED, LEADER_LOST -> DEATH;
           case STANDBY_LOST, WITNESS_LOST -> "";
           case PLANTED_DIFFERENCE -> restart + "PositionsDiffer";
