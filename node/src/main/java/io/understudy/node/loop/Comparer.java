@@ -73,7 +73,13 @@ final class Comparer {
    *
    * @param failure empty unless the broker did not list them
    */
-  private record Listed(Executions executions, String failure) {}
+  private record Listed(Executions executions, String failure, boolean asked) {
+    static final Listed NOT_ASKED = new Listed(Executions.UNKNOWN, "", false);
+
+    Listed(Executions executions, String failure) {
+      this(executions, failure, true);
+    }
+  }
 
   /** Without the books: two readings together may need more memory than there is. */
   private record FirstTry(
@@ -318,11 +324,10 @@ final class Comparer {
             compare.strict() && books.expected().openOrders().isPresent()
                 ? Optional.of(cell.account().orders(ImmutableSet.of(), policy.forHoldings()))
                 : Optional.empty());
-    Assessment found = assessed(compare, books, held, new Listed(Executions.UNKNOWN, ""));
+    Assessment found = assessed(compare, books, held, Listed.NOT_ASKED);
     // Books that name their last execution are checked against the fills each time.
-    // So is an explanation that no comparison may have seen yet.
     boolean clean =
-        books.expected().lastExecution().isPresent() || cell.account().forgetsExecutionsAtMidnight()
+        books.expected().lastExecution().isPresent()
             ? found.booksAreCurrent()
             : found.report().clean() && !found.doubtful();
 
@@ -383,11 +388,16 @@ final class Comparer {
     if (!missing.isEmpty()) {
       comparison = comparing.apply(ImmutableList.copyOf(Iterables.concat(rows, missing)));
     }
+    ImmutableList<Allowance> earlier = learned.besides(compare.allowances());
+    // An interim explanation must not spare the list, which may show a later manual trade.
+    if (listed.asked() && compare.leniency() != Leniency.IN_FLIGHT) {
+      earlier = learned.interim().addedTo(earlier, books.identity());
+    }
     Assessment found =
         Assessor.assess(
             expiries.leftOutOf(comparison),
             rows,
-            learned.besides(compare.allowances()),
+            earlier,
             compare.leniency(),
             fills,
             open,

@@ -7,7 +7,9 @@ import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Assessor;
 import io.understudy.node.core.positions.ClosedNames;
 import io.understudy.node.core.positions.Comparison;
+import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Fills;
+import io.understudy.node.core.positions.InterimExplanations;
 import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.Moments;
@@ -17,6 +19,7 @@ import io.understudy.node.spi.DriverException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -43,11 +46,11 @@ final class ExplanationKeeper {
   private final CellDrivers cell;
   private final InstantSource wall;
 
-  /** The hash code of the last reading's differences. */
-  private int differences = ImmutableList.of().hashCode();
+  /** The hash code of the differences that had no allowance at the last reading. */
+  private int unexplained;
 
   /** Whether another list of fills could not explain more of those. */
-  private boolean settled = true;
+  private boolean settled;
 
   ExplanationKeeper(CellDrivers cell, InstantSource wall) {
     this.cell = cell;
@@ -66,42 +69,43 @@ final class ExplanationKeeper {
     ImmutableList<Position> held = cell.account().positions(mayGoOn);
     Optional<KnownBooks.Newest> books = cell.books().remembered();
     if (books.isPresent() && held.size() <= HOLDINGS_MAX && mayGoOn.getAsBoolean()) {
-      KnownBooks.Newest known = books.orElseThrow();
-      explain(
-          cell.scope().ofBooks(known.expected().positions(), held),
-          held,
-          new Moments(known.version().asOf(), known.expected().lastExecution(), at, wall.instant()),
-          mayGoOn);
+      explain(books.orElseThrow(), held, at, mayGoOn);
     }
   }
 
   private void explain(
-      ImmutableList<Position> written,
-      ImmutableList<Position> held,
-      Moments moments,
-      BooleanSupplier mayGoOn)
+      KnownBooks.Newest books, ImmutableList<Position> held, Instant at, BooleanSupplier mayGoOn)
       throws DriverException {
+    Instant asOf = books.version().asOf();
+    Moments moments = new Moments(asOf, books.expected().lastExecution(), at, wall.instant());
+    ImmutableList<Position> written = cell.scope().ofBooks(books.expected().positions(), held);
     Learned learned = cell.books().learned();
+    ImmutableList<Allowance> earlier =
+        learned.interim().addedTo(learned.allowances(), books.identity());
     Executions listed = Executions.UNKNOWN;
     Sides sides = compared(written, held, listed);
-    int before = differences;
-    differences = sides.found().discrepancies().hashCode();
-    settled &= differences == before;
-    boolean lists = !settled && moments.booksAsOf().plus(BOOKS_AGE_MIN).isBefore(moments.heldAt());
+    List<Discrepancy> open =
+        sides.found().discrepancies().stream()
+            .filter(found -> earlier.stream().noneMatch(one -> one.covers(found)))
+            .toList();
+    int before = unexplained;
+    unexplained = open.hashCode();
+    settled &= unexplained == before;
+    boolean lists = !open.isEmpty() && !settled && asOf.plus(BOOKS_AGE_MIN).isBefore(at);
     if (lists) {
-      Instant since = Fills.since(moments.booksAsOf(), moments.heldAt(), Leniency.EXPLAINED);
-      listed = cell.account().executions(since, mayGoOn);
+      listed = cell.account().executions(Fills.since(asOf, at, Leniency.EXPLAINED), mayGoOn);
       sides = compared(written, held, listed);
     }
     Fills fills = Fills.of(listed, moments, Leniency.EXPLAINED);
     // The first list after a change may lag behind the positions.
-    settled |= lists && differences == before && !fills.busy();
-    ImmutableList<Allowance> allowances =
-        Assessor.explain(sides.found(), sides.identified(), learned.allowances(), fills);
-    ClosedNames closed = ClosedNames.of(written, sides.identified(), allowances);
+    settled |= lists && unexplained == before && !fills.busy();
+
+    InterimExplanations interim =
+        InterimExplanations.of(
+            books.identity(), Assessor.explain(sides.found(), sides.identified(), earlier, fills));
+    ClosedNames closed = ClosedNames.of(written, sides.identified(), interim.all());
     // A node that no longer leads may have learnt from its successor meanwhile.
-    cell.books()
-        .learn(known -> known.equals(learned) ? known.with(closed).after(allowances) : known);
+    cell.books().learn(known -> known.equals(learned) ? known.with(closed).with(interim) : known);
   }
 
   private Sides compared(

@@ -50,7 +50,12 @@ public final class KnownBooks {
       Expected expected,
       BooksVersion version,
       Optional<NodeId> carriedFrom,
-      Optional<DriverException> failure) {}
+      Optional<DriverException> failure) {
+    /** Changes with the rows and with the last execution, and is the same on every node. */
+    long identity() {
+      return 31 * version.digest() + expected.lastExecution().orElse("").hashCode();
+    }
+  }
 
   /** The last answer of the source; without rows if they are too many to keep. */
   private record Own(BooksVersion version, Optional<Expected> books) {}

@@ -407,11 +407,35 @@ final class OrdinaryChangesTest {
     leader.readsAccount();
     leader.readsAccount();
     leader.readsAccount();
-    assertThat(gateway.executionsAsked()).as("the first list may lag").isEqualTo(2);
+    assertThat(gateway.executionsAsked()).isOne();
 
     books("U1,1,,STK,,300");
     leader.readsAccount();
-    assertThat(gateway.executionsAsked()).as("the engine has just written its books").isEqualTo(2);
+    assertThat(gateway.executionsAsked()).as("the engine has just written its books").isOne();
+
+    now = now.plusSeconds(60);
+    leader.readsAccount();
+    leader.readsAccount();
+    assertThat(gateway.executionsAsked()).as("no fill explains it").isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 5", "e9, 5", "e9, 0"})
+  void newBooksThatLackARecordedFillStopOrdersAlsoAfterMidnight(String last, int fund)
+      throws Exception {
+    books("U1,1,,STK,,100", "U1,5,,STK,,0");
+    holds(APPLE);
+    Leader leader = new Leader();
+    assertThat(leader.opens()).isTrue();
+    readsAfterFill(leader, "100", 200);
+    fill("e9", "5", "5", Execution.Origin.API);
+    lastExecution = last;
+    books("U1,1,,STK,,100", "U1,5,,STK,," + fund);
+    holds("U1,1,AAPL (STK USD),200", FUND + fund);
+    assertThat(differing()).containsExactly("1");
+
+    overnight();
+    assertThat(differing()).containsExactly("1");
   }
 
   private void readsAfterFill(Leader leader, String quantity, int held) throws DriverException {
@@ -425,6 +449,7 @@ final class OrdinaryChangesTest {
     Leader leader = servesWith("U1,1,,STK,,100");
     readsAfterFill(leader, "100", 200);
     overnight();
+    assertThat(leader.opens()).isTrue();
     readsAfterFill(leader, "-100", 100);
     readsAfterFill(leader, "50", 150);
 
@@ -444,10 +469,14 @@ final class OrdinaryChangesTest {
   }
 
   @Test
-  void aLoginChecksARecordedExplanationAgainstTheFills() throws Exception {
+  void aLoginNamesTheFillsOfARecordedExplanation() throws Exception {
     readsAfterFill(servesWith("U1,1,,STK,,100"), "100", 200);
     assertThat(takeover().report().explanation().first()).hasSize(1);
+  }
 
+  @Test
+  void aLoginChecksARecordedExplanationAgainstLaterFills() throws Exception {
+    readsAfterFill(servesWith("U1,1,,STK,,100"), "100", 200);
     trade("1", "100", Execution.Origin.API);
     trade("1", "-100", Execution.Origin.OTHER);
     assertThat(differing()).containsExactly("1");
@@ -464,6 +493,33 @@ final class OrdinaryChangesTest {
 
     overnight();
     assertThat(differing()).isEmpty();
+  }
+
+  @Test
+  void theAcceptanceOfAClosedSymbolOutlastsItsExplanation() throws Exception {
+    Leader leader = servesWith("U1,,AAPL,STK,,100");
+    readsAfterFill(leader, "-100", 0);
+    overnight();
+    String id = leader.compares(Leniency.NONE).discrepancies().getFirst().id();
+    assertThat(leader.compares(Leniency.NONE, id).report().clean()).isTrue();
+
+    books("U1,,AAPL,STK,,100", "U1,5,,STK,,0");
+    leader.readsAccount();
+    assertThat(differing()).isEmpty();
+  }
+
+  @Test
+  void aClosedSymbolStillExpires() throws Exception {
+    Leader leader = servesWith("U1,1,,STK,,100");
+    books("U1,1,,STK,,100", "U1,,ES,FUT,20261218,1");
+    trade("6", "-1", Execution.Origin.API);
+    holds(APPLE, "U1,6,ES (FUT 20261218 USD),0");
+    leader.readsAccount();
+    assertThat(stored.orElseThrow().learned().closed().conids()).containsValue("6");
+
+    overnight();
+    holds(APPLE);
+    assertThat(leader.compares(Leniency.NONE).discrepancies()).isEmpty();
   }
 
   /** The books have 200 shares, and IBKR has 100. */

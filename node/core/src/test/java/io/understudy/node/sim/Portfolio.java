@@ -11,6 +11,7 @@ import io.understudy.node.core.holdings.Position;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.ports.Effect;
+import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.Assessment;
 import io.understudy.node.core.positions.Assessor;
 import io.understudy.node.core.positions.BooksChoice;
@@ -18,6 +19,7 @@ import io.understudy.node.core.positions.BooksVersion;
 import io.understudy.node.core.positions.Comparison;
 import io.understudy.node.core.positions.Discrepancy;
 import io.understudy.node.core.positions.Fills;
+import io.understudy.node.core.positions.InterimExplanations;
 import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Leniency;
 import io.understudy.node.core.positions.Moments;
@@ -62,6 +64,10 @@ final class Portfolio {
    * @param fills how many of the executions they contain
    */
   private record Written(long quantity, Instant at, int fills) {
+    long identity() {
+      return (quantity << Integer.SIZE) + fills;
+    }
+
     BooksVersion version() {
       return new BooksVersion(quantity, at, at);
     }
@@ -324,6 +330,7 @@ final class Portfolio {
     if (planted) {
       all.add(PLANTED);
     }
+    ImmutableList<Allowance> earlier = learned.besides(compare.allowances());
     Assessment assessed =
         Assessor.assess(
             new Comparison(
@@ -331,7 +338,9 @@ final class Portfolio {
                 all.stream().filter(accepted.negate()).collect(toImmutableList()),
                 all.stream().filter(accepted).collect(toImmutableList())),
             rows,
-            learned.besides(compare.allowances()),
+            compare.leniency() != Leniency.IN_FLIGHT
+                ? learned.interim().addedTo(earlier, used.identity())
+                : earlier,
             compare.leniency(),
             listed(used, compare.leniency()),
             ImmutableList.of(),
@@ -347,10 +356,13 @@ final class Portfolio {
       explainedFills = executions.size();
     }
     ImmutableList<Position> rows = beside(books.quantity(), savings.rows());
+    ImmutableList<Allowance> earlier =
+        learned.interim().addedTo(learned.allowances(), books.identity());
+    Fills fills = listed(books, Leniency.EXPLAINED);
     learned =
-        learned.after(
-            Assessor.explain(
-                comparedWith(rows), rows, learned.allowances(), listed(books, Leniency.EXPLAINED)));
+        learned.with(
+            InterimExplanations.of(
+                books.identity(), Assessor.explain(comparedWith(rows), rows, earlier, fills)));
   }
 
   private Comparison comparedWith(ImmutableList<Position> rows) {

@@ -13,6 +13,7 @@ import io.understudy.node.core.model.NodeId;
 import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
 import io.understudy.node.core.positions.ClosedNames;
+import io.understudy.node.core.positions.InterimExplanations;
 import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Moments;
 import io.understudy.node.core.positions.Stop;
@@ -62,17 +63,15 @@ final class BooksMessages {
     for (Allowance one : copy.learned().allowances()) {
       if (one.stop().isPresent()) {
         message.addStops(stored(one.stop().get()));
-        continue;
+      } else if (one.accepted()) {
+        message.addAccepted(stored(one));
+      } else {
+        message.addExplained(stored(one));
       }
-      StoredAcceptance.Builder stored =
-          (one.accepted() ? message.addAcceptedBuilder() : message.addExplainedBuilder())
-              .setAccount(one.account())
-              .setInstrument(one.instrument())
-              .setExpected(one.expected().toPlainString())
-              .setDifference(one.difference().toPlainString())
-              .setClaimed(one.claimed());
-      one.until().map(WireTimes::timestamp).ifPresent(stored::setUntil);
     }
+    InterimExplanations interim = copy.learned().interim();
+    message.setInterimBooks(interim.books());
+    interim.all().forEach(one -> message.addInterim(stored(one)));
     copy.books()
         .map(BooksMessages::rows)
         .filter(rows -> rows.getSerializedSize() <= UNPACKED_MAX)
@@ -110,7 +109,12 @@ final class BooksMessages {
                 message.getStopsList().stream().map(one -> Allowance.stopped(stop(one))))
             .collect(toImmutableList()),
         ImmutableMap.copyOf(message.getLastDaysMap()),
-        new ClosedNames(ImmutableMap.copyOf(message.getClosedConidsMap())));
+        new ClosedNames(ImmutableMap.copyOf(message.getClosedConidsMap())),
+        InterimExplanations.of(
+            message.getInterimBooks(),
+            message.getInterimList().stream()
+                .map(one -> allowance(one, false))
+                .collect(toImmutableList())));
   }
 
   private static Allowance allowance(StoredAcceptance one, boolean accepted) {
@@ -122,7 +126,22 @@ final class BooksMessages {
         accepted,
         one.hasUntil() ? Optional.of(instant(one.getUntil())) : Optional.empty(),
         one.getClaimed(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        one.getListedAtEnd());
+  }
+
+  private static StoredAcceptance stored(Allowance one) {
+    StoredAcceptance.Builder stored =
+        StoredAcceptance.newBuilder()
+            .setAccount(one.account())
+            .setInstrument(one.instrument())
+            .setExpected(one.expected().toPlainString())
+            .setDifference(one.difference().toPlainString())
+            .setClaimed(one.claimed())
+            .setListedAtEnd(one.listedAtEnd());
+    one.until().map(WireTimes::timestamp).ifPresent(stored::setUntil);
+    return stored.build();
   }
 
   private static StoredStop stored(Stop stop) {

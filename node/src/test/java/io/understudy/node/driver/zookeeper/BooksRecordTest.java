@@ -17,6 +17,7 @@ import io.understudy.node.core.positions.Allowance;
 import io.understudy.node.core.positions.BooksVersion;
 import io.understudy.node.core.positions.ClosedNames;
 import io.understudy.node.core.positions.Discrepancy;
+import io.understudy.node.core.positions.InterimExplanations;
 import io.understudy.node.core.positions.Learned;
 import io.understudy.node.core.positions.Moments;
 import io.understudy.node.core.positions.Stop;
@@ -65,11 +66,13 @@ final class BooksRecordTest {
             ImmutableList.of(
                 allowance("5", true, Optional.empty(), false),
                 allowance("6", true, Optional.of(AT), true),
-                allowance("7", false, Optional.of(AT), false),
+                allowance("7", false, Optional.of(AT), false).withListedAtEnd(2),
                 stop(Optional.of("a.1.01"), false),
                 stop(Optional.empty(), true)),
             ImmutableMap.of("8", "20261218"),
-            new ClosedNames(ImmutableMap.of("U1 AAPL (STK)", "7"))));
+            new ClosedNames(ImmutableMap.of("U1 AAPL (STK)", "7")),
+            InterimExplanations.of(
+                -3, ImmutableList.of(allowance("4", false, Optional.of(AT), false)))));
   }
 
   private static Allowance allowance(

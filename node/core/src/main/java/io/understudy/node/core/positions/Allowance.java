@@ -17,6 +17,8 @@ import java.util.Optional;
  *     has traded it
  * @param doubt if present, it allows nothing to the next comparison, which is to settle that doubt
  * @param stop if present, it allows nothing either: this difference has stopped orders
+ * @param listedAtEnd how many of the holding's fills IBKR had listed for the second of {@code
+ *     until} when they were explained; zero if that is not known
  */
 @Immutable
 public record Allowance(
@@ -28,7 +30,8 @@ public record Allowance(
     Optional<Instant> until,
     boolean claimed,
     Optional<Doubt> doubt,
-    Optional<Stop> stop) {
+    Optional<Stop> stop,
+    int listedAtEnd) {
   /** One that has not stopped orders. */
   public Allowance(
       String account,
@@ -48,7 +51,8 @@ public record Allowance(
         until,
         claimed,
         doubt,
-        Optional.empty());
+        Optional.empty(),
+        0);
   }
 
   public static Allowance stopped(Stop stop) {
@@ -62,7 +66,8 @@ public record Allowance(
         Optional.empty(),
         /* claimed= */ false,
         Optional.empty(),
-        Optional.of(stop));
+        Optional.of(stop),
+        0);
   }
 
   static Allowance acceptance(Discrepancy found, Instant until) {
@@ -90,9 +95,19 @@ public record Allowance(
         doubt);
   }
 
+  public Allowance withListedAtEnd(int fills) {
+    return new Allowance(
+        account, instrument, expected, difference, accepted, until, claimed, doubt, stop, fills);
+  }
+
   /** Whether fills explained it for the gate. */
   public boolean explained() {
     return !accepted && allows();
+  }
+
+  /** Whether it accepts or explains this very difference. */
+  public boolean covers(Discrepancy found) {
+    return allows() && holdsFor(found) && difference.compareTo(found.difference()) == 0;
   }
 
   boolean allows() {

@@ -131,60 +131,23 @@ public final class Assessor {
         ImmutableList.of());
   }
 
-  /**
-   * Updates the explanations of holdings between two comparisons, and gives no verdict. All other
-   * allowances stay, and so do those of a holding that has stopped orders.
-   */
+  /** Finds the {@link InterimExplanations}. A holding that has stopped orders gets none. */
   public static ImmutableList<Allowance> explain(
       Comparison found,
       ImmutableList<Position> rows,
       ImmutableList<Allowance> earlier,
       Fills fills) {
-    ImmutableList<Discrepancy> stopped =
-        earlier.stream()
-            .flatMap(one -> one.stop().stream())
-            .map(Stop::found)
-            .collect(toImmutableList());
     Assessor assessor = new Assessor(rows, earlier, Leniency.EXPLAINED, fills, ImmutableList.of());
-    Stream.concat(found.discrepancies().stream(), assessor.backInAgreement(found))
-        .filter(one -> in(stopped, one).isEmpty())
-        .forEach(assessor::explain);
-    Stream<Allowance> untouched =
-        earlier.stream()
-            .filter(one ->
-                !one.explained()
-                    || one.account().isEmpty()
-                    || stopped.stream().anyMatch(one::holdsFor));
-    return Stream.concat(untouched, assessor.allowances.stream())
-        .limit(ALLOWANCES_MAX)
-        .collect(toImmutableList());
-  }
-
-  /**
-   * The explained holdings that agree although their line of the books is the same. Later fills
-   * must add to their explanation, because the books keep their time.
-   */
-  private Stream<Discrepancy> backInAgreement(Comparison found) {
-    return earlier.values().stream()
-        .filter(one -> one.explained() && !one.account().isEmpty())
-        .filter(one -> one.expected().compareTo(booked(one.account(), one.instrument())) == 0)
-        .map(one ->
-            new Discrepancy(
-                one.instrument(),
-                one.account(),
-                one.instrument(),
-                "",
-                one.expected(),
-                one.expected(),
-                BigDecimal.ZERO))
-        .distinct()
-        .filter(one -> in(found.discrepancies(), one).isEmpty());
+    found.discrepancies().forEach(assessor::explain);
+    return assessor.allowances.stream().limit(ALLOWANCES_MAX).collect(toImmutableList());
   }
 
   /** While fills arrive, IBKR's lists may lag, and a real change could pass for that. */
   private void explain(Discrepancy found) {
     ImmutableList<Allowance> own = own(found);
-    keep(found, own, fills.busy(found) ? Optional.empty() : explaining(found, own));
+    if (own.stream().allMatch(one -> one.stop().isEmpty())) {
+      keep(found, own, fills.busy(found) ? Optional.empty() : explaining(found, own));
+    }
   }
 
   private static Optional<Discrepancy> in(ImmutableList<Discrepancy> all, Discrepancy holding) {
@@ -202,7 +165,10 @@ public final class Assessor {
    */
   private void review(Stop stop, Optional<Discrepancy> now) {
     Discrepancy found = stop.found();
-    BigDecimal expected = booked(found.account(), found.instrument());
+    BigDecimal expected =
+        rowsOf(found.account(), found.instrument())
+            .map(Position::quantity)
+            .reduce(BigDecimal.ZERO, BigDecimal::add);
     Assessor then =
         new Assessor(rows, earlier.get(found.instrument()), leniency, fills.at(stop), open);
     if (!fills.leadFrom(stop, expected, now.map(Discrepancy::actual).orElse(expected))
@@ -244,12 +210,6 @@ public final class Assessor {
 
   private boolean isNamed(Allowance one) {
     return rowsOf(one.account(), one.instrument()).findAny().isPresent();
-  }
-
-  private BigDecimal booked(String account, String instrument) {
-    return rowsOf(account, instrument)
-        .map(Position::quantity)
-        .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
   private Stream<Position> rowsOf(String account, String instrument) {
@@ -333,7 +293,8 @@ public final class Assessor {
         .base()
         .filter(base -> base.explained() && explaining.doubt().isPresent())
         .ifPresent(allowances::add);
-    allowances.add(Allowance.explanation(found, explaining.until().orElseThrow()));
+    Allowance explanation = Allowance.explanation(found, explaining.until().orElseThrow());
+    allowances.add(explanation.withListedAtEnd(fills.listedAtEndOf(explanation)));
   }
 
   /** Before orders stop, the list must be whole even if it shows no sign of trading. */
@@ -375,6 +336,7 @@ public final class Assessor {
     Stream<Optional<Explaining>> beyondAllowances =
         own.stream()
             .filter(allowance -> allowance.accepted() || (allowance.explained() && remembers))
+            .filter(allowance -> !fills.missedBy(allowance))
             .map(allowance -> explaining(found, Optional.of(allowance)));
     return Stream.concat(beyondAllowances, Stream.of(explaining(found, Optional.empty())))
         .flatMap(Optional::stream)

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The contracts of rows that name a symbol, and whose position a fill has closed. An explanation
- * goes by the conid, which {@link Symbols} finds only while IBKR lists that fill.
+ * The contracts of rows that name a symbol, and whose position a fill has closed. An allowance goes
+ * by the conid, which {@link Symbols} finds only while IBKR lists that fill.
  *
  * @param conids by account and name in the books
  */
@@ -38,12 +38,12 @@ public record ClosedNames(ImmutableMap<String, String> conids) {
       ImmutableList<Allowance> allowances) {
     return needed(
         IntStream.range(0, written.size())
-            .filter(i -> InstrumentName.isName(written.get(i).instrument()))
+            .filter(i -> !written.get(i).instrument().equals(rows.get(i).instrument()))
             .mapToObj(i -> Map.entry(key(written.get(i)), rows.get(i).instrument())),
         allowances);
   }
 
-  /** A name ends with its explanation. */
+  /** A name ends with its allowance. */
   ClosedNames keptFor(ImmutableList<Allowance> allowances) {
     return needed(conids.entrySet().stream(), allowances);
   }
@@ -57,11 +57,17 @@ public record ClosedNames(ImmutableMap<String, String> conids) {
     return conids.isEmpty() ? rows : rows.stream().map(this::resolve).collect(toImmutableList());
   }
 
+  /** The row keeps what its name says, such as its expiry. */
   private Position resolve(Position row) {
     String conid = conids.get(key(row));
     return conid == null
         ? row
-        : new Position(row.account(), conid, row.instrumentClass(), row.quantity());
+        : new Position(
+            row.account(),
+            conid,
+            row.instrumentClass(),
+            row.quantity(),
+            InstrumentName.read(row.instrument()).orElse(row.description()));
   }
 
   private static String key(Position row) {
@@ -72,7 +78,7 @@ public record ClosedNames(ImmutableMap<String, String> conids) {
       Stream<Map.Entry<String, String>> names, ImmutableList<Allowance> allowances) {
     ImmutableSet<String> closed =
         allowances.stream()
-            .filter(one -> one.explained() && one.expected().add(one.difference()).signum() == 0)
+            .filter(one -> one.allows() && one.expected().add(one.difference()).signum() == 0)
             .map(Allowance::instrument)
             .collect(toImmutableSet());
     return bounded(names.filter(name -> closed.contains(name.getValue())));

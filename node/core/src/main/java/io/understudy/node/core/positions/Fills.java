@@ -169,6 +169,18 @@ public final class Fills {
     return allowance.until().map(fill.time()::isAfter).orElse(true);
   }
 
+  /** How many fills of its holding IBKR lists for the last second of that allowance. */
+  int listedAtEndOf(Allowance allowance) {
+    return count(
+        ofApiOrders(allowance.account(), allowance.instrument()),
+        fill -> allowance.until().filter(fill.time()::equals).isPresent());
+  }
+
+  /** Whether IBKR has listed another fill for that second since. The allowance would hide it. */
+  boolean missedBy(Allowance allowance) {
+    return allowance.listedAtEnd() > 0 && listedAtEndOf(allowance) > allowance.listedAtEnd();
+  }
+
   /** Whether an API order has traded that holding since. */
   boolean tradedSince(Allowance allowance) {
     return ofApiOrders(allowance.account(), allowance.instrument()).stream()

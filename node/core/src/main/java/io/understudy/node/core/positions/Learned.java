@@ -18,24 +18,37 @@ import java.util.stream.Stream;
 public record Learned(
     ImmutableList<Allowance> allowances,
     ImmutableMap<String, String> lastDays,
-    ClosedNames closed) {
+    ClosedNames closed,
+    InterimExplanations interim) {
   public static final Learned NOTHING =
-      new Learned(ImmutableList.of(), ImmutableMap.of(), ClosedNames.NONE);
+      new Learned(
+          ImmutableList.of(), ImmutableMap.of(), ClosedNames.NONE, InterimExplanations.NONE);
 
   /** With what a comparison has left. Its doubts end with the epoch. */
   public Learned after(ImmutableList<Allowance> left) {
-    return new Learned(
-        left.stream().filter(one -> one.doubt().isEmpty()).collect(toImmutableList()),
-        lastDays,
-        closed.keptFor(left));
+    return keeping(
+        left.stream().filter(one -> one.doubt().isEmpty()).collect(toImmutableList()), interim);
+  }
+
+  /** Without copies of a comparison's explanations, which would outlive their correction. */
+  public Learned with(InterimExplanations next) {
+    ImmutableList<Allowance> own =
+        next.all().stream().filter(one -> !allowances.contains(one)).collect(toImmutableList());
+    return keeping(allowances, InterimExplanations.of(next.books(), own));
   }
 
   public Learned with(Expiries expiries) {
-    return new Learned(allowances, expiries.toRemember(), closed);
+    return new Learned(allowances, expiries.toRemember(), closed, interim);
   }
 
   public Learned with(ClosedNames more) {
-    return new Learned(allowances, lastDays, closed.and(more));
+    return new Learned(allowances, lastDays, closed.and(more), interim);
+  }
+
+  private Learned keeping(ImmutableList<Allowance> kept, InterimExplanations next) {
+    ImmutableList<Allowance> both =
+        ImmutableList.<Allowance>builder().addAll(kept).addAll(next.all()).build();
+    return new Learned(kept, lastDays, closed.keptFor(both), next);
   }
 
   /** Its allowances, and the doubts of this epoch. Stops of this epoch replace its own. */

@@ -64,11 +64,11 @@ final class PositionMutantsTest {
             "Optional.empty() : explaining(found, own)",
             "Optional.empty() : explaining(found, own).filter(one -> one.doubt().isEmpty())"),
         mutant(
-            "a reading of the account ends a stop",
-            3,
+            "an explanation hides a later fill of its last second",
+            1540,
             "Assessor",
-            "Stream.concat(untouched,",
-            "Stream.concat(untouched.filter(Allowance::allows),"),
+            ".filter(allowance -> !fills.missedBy(allowance))",
+            ""),
         mutant(
             "a new leader does not inherit a stop",
             3,
