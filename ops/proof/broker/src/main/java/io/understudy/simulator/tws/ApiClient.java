@@ -25,6 +25,9 @@ final class ApiClient {
   /** What a gateway in read-only mode refuses. */
   private static final Set<String> CHANGING = Set.of("3", "4", "8", "58");
 
+  /** Orders and cancellations. */
+  private static final Set<String> TRADING = Set.of("3", "4", "58");
+
   /** The requests for lists of orders and executions. */
   private static final Set<String> LISTING = Set.of("5", "7", "16", "99");
 
@@ -32,7 +35,12 @@ final class ApiClient {
   private final Socket socket;
   private volatile Messages messages = new Messages(0);
   private volatile int clientId = -1;
+  private final DelayLine answers = new DelayLine();
+
+  // For the request that is being carried out.
   private volatile boolean unanswered;
+  private volatile Duration roundTrip = Duration.ZERO;
+
   private int version;
   private Subscriptions subscriptions = new Subscriptions(messages, this::sendTogether);
   private long timeAgainAt = System.nanoTime();
@@ -69,6 +77,8 @@ final class ApiClient {
       // The client is gone or does not speak the API; there is nothing to answer.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      answers.close();
     }
   }
 
@@ -113,17 +123,32 @@ final class ApiClient {
     if (server.fault() == ApiFault.NO_LISTS && LISTING.contains(id)) {
       return true;
     }
-    try {
-      synchronized (server) {
-        unanswered = (id.equals("3") || id.equals("4")) && server.losesAnswer();
-        carryOut(request);
-      }
-    } catch (IllegalArgumentException e) {
-      error(-1, 320, "Error reading request. " + e.getMessage());
-    } finally {
-      unanswered = false;
+    if (TRADING.contains(id)) {
+      OrderDelay delay = server.nextDelay();
+      Duration sending = id.equals("3") ? delay.sending() : Duration.ZERO;
+      server.toIbkr().run(sending, () -> handle(request, delay.roundTrip()));
+    } else {
+      handle(request, Duration.ZERO);
     }
-    return true;
+    return !socket.isClosed();
+  }
+
+  private void handle(List<String> request, Duration answerDelay) {
+    String id = request.getFirst();
+    synchronized (server) {
+      try {
+        unanswered = (id.equals("3") || id.equals("4")) && server.losesAnswer();
+        roundTrip = answerDelay;
+        carryOut(request);
+      } catch (IllegalArgumentException e) {
+        error(-1, 320, "Error reading request. " + e.getMessage());
+      } catch (IOException _) {
+        close();
+      } finally {
+        unanswered = false;
+        roundTrip = Duration.ZERO;
+      }
+    }
   }
 
   private void carryOut(List<String> request) throws IOException {
@@ -295,6 +320,10 @@ final class ApiClient {
     if (server.fault() == ApiFault.GARBAGE) {
       new Random(bytes.length).nextBytes(bytes);
     }
+    answers.run(roundTrip, () -> write(bytes));
+  }
+
+  private void write(byte[] bytes) {
     try {
       socket.getOutputStream().write(bytes);
     } catch (IOException e) {

@@ -7,6 +7,10 @@ import java.util.Optional;
 /** How the API misbehaves on command. */
 public enum ApiFault {
   NONE,
+  /** It takes only 20 requests a second. */
+  SLOW,
+  /** It takes no request, and works off its sockets when the fault ends. */
+  STALLED,
   /** Connections are accepted, and nothing is ever answered. */
   MUTE,
   /** The clients that are connected are served, and a new one gets no answer. */

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
@@ -50,6 +51,9 @@ public final class ApiServer implements AutoCloseable {
   private final Map<Integer, ApiClient> started = new ConcurrentHashMap<>();
   private final OrderHandler orders;
   private final RequestPace pace = new RequestPace();
+  private final DelayLine toIbkr = new DelayLine();
+  private final AtomicInteger delaysUsed = new AtomicInteger();
+  private volatile List<OrderDelay> delays = OrderDelay.RECORDED;
   private volatile OptionalInt masterClient = OptionalInt.empty();
   private volatile boolean readOnly;
   private volatile OrderPolicy policy = OrderPolicy.NONE;
@@ -94,6 +98,22 @@ public final class ApiServer implements AutoCloseable {
   public void setFault(ApiFault wanted) {
     fault = wanted;
     wedged = false;
+    pace.play(wanted);
+  }
+
+  /** Orders take these delays in rotation. */
+  public void setDelays(List<OrderDelay> wanted) {
+    delays = wanted;
+  }
+
+  OrderDelay nextDelay() {
+    List<OrderDelay> all = delays;
+    return all.get(Math.floorMod(delaysUsed.getAndIncrement(), all.size()));
+  }
+
+  /** Orders and cancellations that were taken. They outlast their client, but not the program. */
+  DelayLine toIbkr() {
+    return toIbkr;
   }
 
   /** Each client that connects from now on gets this text as notice 2172, unless it is empty. */
@@ -123,6 +143,8 @@ public final class ApiServer implements AutoCloseable {
   public void close() {
     closeQuietly(server);
     clients.forEach(ApiClient::close);
+    toIbkr.close();
+    pace.play(ApiFault.NONE);
   }
 
   Settings settings() {

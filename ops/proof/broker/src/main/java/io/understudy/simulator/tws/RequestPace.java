@@ -8,21 +8,34 @@ import java.time.Duration;
  * for threads.
  */
 public final class RequestPace {
-  private static final int PER_SECOND = 50;
+  private static final int USUAL_PER_SECOND = 50;
+  private static final int SLOW_PER_SECOND = 20;
+
+  private int perSecond = USUAL_PER_SECOND;
+  private boolean stalled;
 
   /** Negative while requests wait. */
-  private double allowed = PER_SECOND;
+  private double allowed = USUAL_PER_SECOND;
 
   private long countedAt = System.nanoTime();
+
+  synchronized void play(ApiFault fault) {
+    perSecond = fault == ApiFault.SLOW ? SLOW_PER_SECOND : USUAL_PER_SECOND;
+    stalled = fault == ApiFault.STALLED;
+    notifyAll();
+  }
 
   public void awaitTurn() throws InterruptedException {
     Thread.sleep(enter());
   }
 
-  private synchronized Duration enter() {
+  private synchronized Duration enter() throws InterruptedException {
+    while (stalled) {
+      wait();
+    }
     long now = System.nanoTime();
-    allowed = Math.min(PER_SECOND, allowed + (now - countedAt) / 1e9 * PER_SECOND) - 1;
+    allowed = Math.min(perSecond, allowed + (now - countedAt) / 1e9 * perSecond) - 1;
     countedAt = now;
-    return Duration.ofNanos((long) (Math.max(0, -allowed) / PER_SECOND * 1e9));
+    return Duration.ofNanos((long) (Math.max(0, -allowed) / perSecond * 1e9));
   }
 }

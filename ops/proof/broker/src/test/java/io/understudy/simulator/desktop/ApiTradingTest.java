@@ -1,12 +1,15 @@
 package io.understudy.simulator.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.simulator.tws.ApiFault;
 import io.understudy.simulator.tws.ApiServer;
+import io.understudy.simulator.tws.OrderDelay;
 import io.understudy.simulator.tws.OrderIds;
 import io.understudy.simulator.tws.OrderPolicy;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +89,31 @@ final class ApiTradingTest {
 
   private int reusedIds() {
     return world.report().at("/violationsByPromise/UniqueOrderIds").asInt(-1);
+  }
+
+  @Test
+  void aReadOvertakesAnOrderThatHasNotLeftAndItsCancellationDoesNot() throws IOException {
+    server.setDelays(List.of(new OrderDelay(Duration.ofHours(1), Duration.ZERO)));
+    try (ApiTalk client = connect(server, 7)) {
+      assertThat(ask(client, buy(1, 10, "slow"), "4|1|1||", "5|1|")).containsExactly("53|1|");
+    }
+  }
+
+  @Test
+  void ordersWithTheRecordedDelaysOutlastAStallAndKeepTheirOrder() throws IOException {
+    server.setDelays(OrderDelay.RECORDED.reversed());
+    try (ApiTalk client = connect(server, 7)) {
+      server.setFault(ApiFault.STALLED);
+      client.send("17|1|");
+      client.send(buy(1, 10, "first"));
+      client.send(buy(2, 10, "second"));
+      client.patience(200);
+      assertThatThrownBy(client::read).isInstanceOf(SocketTimeoutException.class);
+
+      client.patience(10_000);
+      server.setFault(ApiFault.SLOW);
+      assertThat(client.readTo("3|2|")).anyMatch(message -> message.startsWith("3|1|"));
+    }
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.understudy.simulator.http.Headers;
 import io.understudy.simulator.http.HttpCaller;
 import io.understudy.simulator.http.HttpResponse;
 import io.understudy.simulator.tws.ApiServer;
+import io.understudy.simulator.tws.OrderDelay;
 import io.understudy.simulator.tws.OrderIds;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -102,6 +103,8 @@ final class DesktopWorld implements AutoCloseable {
                 InetAddress::isLoopbackAddress),
             link,
             ids);
+    // Most tests are about the answers' shapes, and take a read's answer for the end of the others.
+    server.setDelays(List.of(OrderDelay.NONE));
     servers.add(server);
     return server;
   }
