@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * NoSilentLoss: a relay accounts here for each order and cancellation, from its arrival until it
- * has reached the gateway or was reported as undelivered. Any thread; never blocks.
+ * NoSilentLoss: a relay accounts here for each order and cancellation, from its arrival until the
+ * gateway has answered it or it was reported as undelivered. Any thread; never blocks.
  */
 public interface OrderIntake {
   /** Takes everything, and keeps no account. */
@@ -17,6 +17,9 @@ public interface OrderIntake {
 
   /** So many requests get a line in the log, for each reason and minute. Enough for a basket. */
   int NAMED_MAX = 100;
+
+  /** The slowest recorded answer of IB Gateway to an order took 723 ms. */
+  Duration ANSWER_TIME = Duration.ofMillis(800);
 
   /** Why an order or a cancellation has not reached the gateway, or may not have. */
   enum Undelivered {
@@ -30,7 +33,7 @@ public interface OrderIntake {
     GATE_SHUT,
     /** The connection to the gateway broke, or was reset. */
     CONNECTION_LOST,
-    /** A REST program closed its connection before the order was sent. */
+    /** The program closed its connection before the order was sent. */
     PROGRAM_GONE,
     /** The REST endpoint answered with an error of its own, such as for IBKR's limits. */
     REJECTED;
@@ -73,6 +76,11 @@ public interface OrderIntake {
 
   /** An order has waited so long for the copy of the engine's state. */
   default void waited(Duration time) {}
+
+  /**
+   * The relay's pace has delayed an order or cancellation for so long. Only for the relay's thread.
+   */
+  default void paced(Duration time) {}
 
   /**
    * Logs and counts a request.

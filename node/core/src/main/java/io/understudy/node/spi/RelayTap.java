@@ -51,6 +51,12 @@ public interface RelayTap {
     /** All that was passed to the gateway so far is in its socket. */
     default void delivered() {}
 
+    /** The client takes no further answer. The relay goes on reading what it has sent. */
+    default void clientGone() {}
+
+    /** The client has finished sending, and the gateway has not ended the connection before. */
+    default void finished() {}
+
     /**
      * The connection is about to be reset.
      *

@@ -5,6 +5,7 @@ import io.understudy.node.core.model.Epoch;
 import io.understudy.node.core.model.GatewayId;
 import io.understudy.node.core.model.NodeId;
 import io.understudy.node.spi.OrderIntake;
+import io.understudy.settings.gateway.GatewayKeys;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -69,13 +70,26 @@ final class ClientLog {
     note(Level.WARN, "Reset a connection whose peer no longer answered gateway=" + gateway, peer);
   }
 
+  void paced(Duration time) {
+    Subject subject =
+        new Subject(
+            Level.WARN,
+            "Delayed an order or cancellation gateway=" + gateway,
+            "reason=Pace",
+            LINES_MAX);
+    note(
+        subject,
+        "%s waited_ms=%d advice=\"The programs send more requests than %s allows (raise it if IBKR allows you more, or send fewer)\""
+            .formatted(subject.group(), time.toMillis(), GatewayKeys.RELAY_REQUESTS_PER_SECOND));
+  }
+
   void undelivered(OrderIntake.Undelivered reason, String request) {
     Subject subject = ordersFor(reason);
     note(subject, subject.group() + " " + request);
   }
 
   void undeliveredUnnamed(OrderIntake.Undelivered reason, int requests) {
-    counts.merge(ordersFor(reason), (long) requests, Long::sum);
+    var _ = count(ordersFor(reason), requests);
   }
 
   private Subject ordersFor(OrderIntake.Undelivered reason) {
@@ -103,12 +117,17 @@ final class ClientLog {
   }
 
   private void note(Subject subject, String details) {
+    if (count(subject, 1) <= subject.linesMax()) {
+      log.atLevel(subject.level()).log("{} {}", subject.event(), details);
+    }
+  }
+
+  /** Returns the sum of this period. */
+  private long count(Subject subject, long more) {
     if (counts.isEmpty()) {
       afterPeriod.accept(this::endPeriod);
     }
-    if (counts.merge(subject, 1L, Long::sum) <= subject.linesMax()) {
-      log.atLevel(subject.level()).log("{} {}", subject.event(), details);
-    }
+    return counts.merge(subject, more, Long::sum);
   }
 
   /** Counts the connections that got no line of their own. */

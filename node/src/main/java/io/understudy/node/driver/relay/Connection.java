@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A trading client's connection to the gateway. Closes normally when both sides have finished
- * sending, or the client has gone and the gateway has all that it sent. Otherwise it resets both.
- * Event loop only.
+ * sending, or the client has gone and the gateway has all that it sent. Otherwise it is reset,
+ * which the client sees as the end of the stream. Event loop only.
  */
 final class Connection {
   private static final int DIRECTIONS = 2;
@@ -25,6 +25,7 @@ final class Connection {
   private @Nullable Channel gateway;
   private Runnable beforeReset = () -> {};
   private int directionsEnded;
+  private boolean endsWithAnswers;
   private boolean resetting;
   private boolean ended;
 
@@ -49,8 +50,8 @@ final class Connection {
   }
 
   /**
-   * Reading or writing on that side has failed. NoSilentLoss: what a client sent before it went is
-   * still delivered. Any other failure resets the connection.
+   * Reading or writing on that side has failed. NoSilentLoss: what a client sent before it went
+   * still goes to the tap. Any other failure resets the connection.
    *
    * @return whether the connection goes on
    */
@@ -61,12 +62,19 @@ final class Connection {
     return !ended && !resetting;
   }
 
-  void directionEnded() {
+  /** For a standby: a leader that has finished sending has ended the connection. */
+  void endWithTheAnswers() {
+    endsWithAnswers = true;
+  }
+
+  void directionEnded(boolean toGateway) {
     if (ended || resetting) {
       return;
     }
     directionsEnded++;
-    if (directionsEnded < DIRECTIONS) {
+    if (endsWithAnswers && !toGateway) {
+      reset();
+    } else if (directionsEnded < DIRECTIONS) {
       // A client that is gone looks like one that has only finished sending: it must not stay
       // forever.
       var _ =
@@ -74,8 +82,7 @@ final class Connection {
               .eventLoop()
               .schedule(this::reset, limits.halfClosedMax().toMillis(), TimeUnit.MILLISECONDS);
     } else {
-      // With a linger time of zero, answers that still wait in the socket would be lost.
-      client.config().setOption(ChannelOption.SO_LINGER, LINGER_DEFAULT);
+      // With a linger time of zero, requests that still wait in the socket would be lost.
       if (gateway != null) {
         gateway.config().setOption(ChannelOption.SO_LINGER, LINGER_DEFAULT);
       }
@@ -93,7 +100,7 @@ final class Connection {
   }
 
   /**
-   * Ends both sides. Their linger time is zero, so unsent data is lost.
+   * Ends both sides. The gateway's linger time is zero, so unsent requests are lost.
    *
    * <p>The JDK keeps a registered channel's socket open until the next selection, and the kernel
    * would take orders that nobody reads or counts. So behind a shut gate, the channels first leave

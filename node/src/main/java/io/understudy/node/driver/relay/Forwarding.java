@@ -121,7 +121,9 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
     writing--;
     if (written.isSuccess()) {
       bytes.addAndGet(length);
-    } else if (!connection.survivesFailureOf(other)) {
+    } else if (connection.survivesFailureOf(other)) {
+      talk.clientGone();
+    } else {
       return;
     }
     // The socket also takes bytes for a gateway that has closed it.
@@ -149,11 +151,14 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
   private void passOnTheEnd() {
     if (writing == 0 && pause.isEmpty() && !endPassedOn) {
       endPassedOn = true;
+      if (toGateway && !other.isInputShutdown()) {
+        talk.finished();
+      }
       other
           .shutdownOutput()
           .addListener(ended -> {
             if (ended.isSuccess() || connection.survivesFailureOf(other)) {
-              connection.directionEnded();
+              connection.directionEnded(toGateway);
             }
           });
     }
@@ -162,6 +167,7 @@ final class Forwarding extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException && connection.survivesFailureOf(own)) {
+      talk.clientGone();
       inputEnded = true;
       passOnTheEnd();
       return;

@@ -53,6 +53,7 @@ final class GuardedSocketChannel extends NioSocketChannel {
   GuardedSocketChannel(Gate gate) {
     this.gate = gate;
     configure();
+    config().setSoLinger(0); // Closing is a reset, unless both sides have finished.
   }
 
   /** From a client. */
@@ -67,7 +68,6 @@ final class GuardedSocketChannel extends NioSocketChannel {
         new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_INITIAL, READ_BYTES_MAX)
             .maxMessagesPerRead(1);
     config()
-        .setSoLinger(0) // Closing is a reset, unless both sides have finished.
         .setTcpNoDelay(true)
         .setKeepAlive(true)
         .setAllowHalfClosure(true)
@@ -102,6 +102,23 @@ final class GuardedSocketChannel extends NioSocketChannel {
       // The channel is closed or broken, and has nothing left.
     }
     return rest.flip();
+  }
+
+  /**
+   * A client must see the end of the stream: IBKR's Java client overlooks a bare reset, which Linux
+   * sends when a socket with unread requests is closed.
+   */
+  @Override
+  protected void doClose() throws Exception {
+    try {
+      if (parent() != null) {
+        javaChannel().shutdownOutput();
+      }
+    } catch (IOException _) {
+      // The channel is closed or broken already.
+    } finally {
+      super.doClose();
+    }
   }
 
   @Override

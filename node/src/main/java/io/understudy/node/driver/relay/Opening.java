@@ -157,7 +157,9 @@ final class Opening {
             node.route().readsClientAddress()
                 ? ProxyHeader.naming(client.address(), settings.seal())
                 : ProxyHeader.empty();
-        lead(channel, connection, Unpooled.wrappedBuffer(own, sent), RelayTap.NONE);
+        connection.endWithTheAnswers();
+        RelayTap tap = settings.explains() ? RelayTap.NONE : PassedOnConversation::new;
+        lead(channel, connection, Unpooled.wrappedBuffer(own, sent), tap);
       }
       case ToExplanation _ -> {
         log.turnedAway(client);

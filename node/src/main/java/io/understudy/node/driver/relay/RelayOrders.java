@@ -18,10 +18,12 @@ import java.util.function.Consumer;
  */
 final class RelayOrders implements OrderIntake {
   /**
-   * A reset discards what is still in the sockets, and a logout what the gateway has not sent. So a
-   * drain ends only this long after the last order.
+   * An answer has several messages, and some requests get none. So a drain ends only this long
+   * after the last order.
    */
   private static final Duration SETTLING = Duration.ofMillis(250);
+
+  private static final Duration PACED_WITHOUT_WARNING_MAX = Duration.ofSeconds(2);
 
   private final SingleThreadEventLoop loop;
   private final ClientLog log;
@@ -72,7 +74,7 @@ final class RelayOrders implements OrderIntake {
   synchronized CompletableFuture<Void> drain() {
     if (drain.isEmpty()) {
       drain = Optional.of(new CompletableFuture<>());
-      lastOrderBy = System.nanoTime() + Effect.DrainRelay.WAIT_MAX.minus(SETTLING).toNanos();
+      lastOrderBy = System.nanoTime() + Effect.DrainRelay.WAIT_MAX.minus(ANSWER_TIME).toNanos();
     }
     checkDrained();
     return drain.orElseThrow();
@@ -148,6 +150,13 @@ final class RelayOrders implements OrderIntake {
   @Override
   public void waited(Duration time) {
     waits.accept(time);
+  }
+
+  @Override
+  public void paced(Duration time) {
+    if (time.compareTo(PACED_WITHOUT_WARNING_MAX) > 0) {
+      log.paced(time);
+    }
   }
 
   void onWait(Consumer<Duration> listener) {

@@ -3,6 +3,7 @@ package io.understudy.node.driver.twsapi;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Longs;
 import io.understudy.node.core.holdings.ContractText;
 import io.understudy.node.core.holdings.Instrument;
 import io.understudy.node.core.holdings.Position;
@@ -92,6 +93,33 @@ final class Dialect {
     // Its id, 14 fields of the contract, and the action.
     fields.skip(16, "a new order");
     return fields.text("the quantity of a new order");
+  }
+
+  /** The terms in the same request; the fields up to them are the same in all versions. */
+  Placement placement(byte[] request) throws DriverException {
+    Fields fields = new Fields(request);
+    fields.skip(serverVersion < PLACED_ORDER_WITHOUT_VERSION ? 2 : 1, "a new order");
+    long id = fields.number("the id of a new order");
+    fields.skip(14, "the contract of a new order");
+    // With another layout, any 0 would make a real order look untransmitted.
+    if (!Character.isLetter(fields.word("the action of a new order").charAt(0))) {
+      throw Fields.unreadable("the action of a new order");
+    }
+    // From the quantity to the reference.
+    fields.skip(10, "the terms of a new order");
+    boolean transmits = !fields.text("whether an order is transmitted").equals("0");
+    Long parent = Longs.tryParse(fields.text("the parent of a new order"));
+    return new Placement(id, transmits, parent == null ? 0 : parent);
+  }
+
+  /** The order id in an open order or a preview; 0 if another client has placed it. */
+  long ownOpenOrder(byte[] order, int client) throws DriverException {
+    Fields fields = new Fields(order);
+    fields.skip(serverVersion < OPEN_ORDER_WITHOUT_VERSION ? 2 : 1, "an order");
+    long orderId = fields.number("the id of an order");
+    // The contract, and the terms up to the reference.
+    fields.skip(22, "an order");
+    return fields.number("the client of an order") == client ? orderId : 0;
   }
 
   /** The order id in a client's request to cancel an order. */

@@ -28,13 +28,18 @@ final class OrderMessages {
   // Answers.
   static final int ORDER_STATUS = 3;
   static final int NOTICE = 4;
+  static final int OPEN_ORDER = 5;
   static final int NEXT_ORDER_ID = 9;
   static final int ACCOUNTS = 15;
 
   // Fields in protobuf. Each of these messages has its id in the first.
   private static final int ID = 1;
   private static final int ORDER = 3;
+  private static final int ORDER_CLIENT = 1;
+  private static final int PARENT = 4;
+  private static final int ACTION = 5;
   private static final int QUANTITY = 6;
+  private static final int TRANSMIT = 66;
   private static final int ATTACHED_ORDERS = 4;
   private static final int STOP_LOSS_ID = 1;
   private static final int PROFIT_TAKER_ID = 3;
@@ -105,6 +110,36 @@ final class OrderMessages {
         .addAll(attached.getField(STOP_LOSS_ID).getVarintList())
         .addAll(attached.getField(PROFIT_TAKER_ID).getVarintList())
         .build();
+  }
+
+  /** The terms in {@link #PLACE_ORDER}. */
+  static Placement placement(Message request, Dialect dialect) {
+    try {
+      if (!request.isProtobuf()) {
+        return dialect.placement(request.text());
+      }
+      UnknownFieldSet fields = parsed(request.body());
+      UnknownFieldSet order = parsed(bytes(fields, ORDER).toByteArray());
+      // IBKR's library leaves the field out for an untransmitted order.
+      boolean transmits = number(order, TRANSMIT) != 0 || !order.hasField(ACTION);
+      return new Placement(number(fields, ID), transmits, number(order, PARENT));
+    } catch (DriverException _) {
+      return Placement.plain(subject(request, dialect));
+    }
+  }
+
+  /** The order id in an {@link #OPEN_ORDER}; 0 unless it is known to be this client's. */
+  static long ownOpenOrder(Message order, Dialect dialect, int client) {
+    try {
+      if (!order.isProtobuf()) {
+        return dialect.ownOpenOrder(order.text(), client);
+      }
+      UnknownFieldSet fields = parsed(order.body());
+      UnknownFieldSet terms = parsed(bytes(fields, ORDER).toByteArray());
+      return number(terms, ORDER_CLIENT) == client ? number(fields, ID) : 0;
+    } catch (DriverException _) {
+      return 0;
+    }
   }
 
   /** An {@link #ORDER_STATUS} or a {@link #NOTICE}; the notice may lack its text. */

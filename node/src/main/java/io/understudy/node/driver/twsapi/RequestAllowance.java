@@ -4,8 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
-import java.util.function.LongSupplier;
 
 /**
  * IBKR's limit on the requests of all clients of one gateway. The gateway leaves further ones in
@@ -18,31 +16,33 @@ public final class RequestAllowance {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
 
-  private final long spacing;
-  private final LongSupplier nanoTime;
-  private final LongFunction<CompletableFuture<Void>> afterNanos;
+  private final int perSecond;
+  private final PaceClock clock;
   private long lastTurn;
 
   public RequestAllowance(int perSecond) {
-    this(
-        perSecond,
-        System::nanoTime,
-        wait -> new CompletableFuture<Void>().completeOnTimeout(null, wait, TimeUnit.NANOSECONDS));
+    this(perSecond, PaceClock.SYSTEM);
   }
 
-  RequestAllowance(
-      int perSecond, LongSupplier nanoTime, LongFunction<CompletableFuture<Void>> afterNanos) {
+  RequestAllowance(int perSecond, PaceClock clock) {
     checkArgument(perSecond > 0, "%s requests a second", perSecond);
-    this.spacing = SECOND / perSecond;
-    this.nanoTime = nanoTime;
-    this.afterNanos = afterNanos;
-    lastTurn = nanoTime.getAsLong() - SECOND;
+    this.perSecond = perSecond;
+    this.clock = clock;
+    lastTurn = clock.nanos() - SECOND;
+  }
+
+  int perSecond() {
+    return perSecond;
+  }
+
+  PaceClock clock() {
+    return clock;
   }
 
   /** Completes when one more request may pass. */
   CompletableFuture<Void> takeTurn() {
     long wait = nanosToNextTurn();
-    return wait > 0 ? afterNanos.apply(wait) : AT_ONCE;
+    return wait > 0 ? clock.after(wait) : AT_ONCE;
   }
 
   /** The node's own request never waits. Those of trading programs make up for it. */
@@ -51,8 +51,8 @@ public final class RequestAllowance {
   }
 
   private synchronized long nanosToNextTurn() {
-    long now = nanoTime.getAsLong();
-    long wait = Math.max(lastTurn - now, -SECOND) + spacing;
+    long now = clock.nanos();
+    long wait = Math.max(lastTurn - now, -SECOND) + SECOND / perSecond;
     lastTurn = now + wait;
     return wait;
   }

@@ -6,6 +6,7 @@ import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,21 +27,28 @@ final class RequestBacklog {
   /**
    * @param request empty for bytes that cannot be read
    * @param arrivedAt by {@link System#nanoTime}
+   * @param pacedBefore how long the connection had waited for turns by then
    * @param refusal present if orders were refused at its arrival
    * @param ready completes when it may pass; never, if it came too late for a switchover
    */
   record Entry(
       Optional<Message> request,
       long arrivedAt,
+      Duration pacedBefore,
       Optional<Undelivered> refusal,
       CompletableFuture<Void> ready,
       Optional<OrderIntake.Taken> taken) {
     int bytes() {
       return request.map(message -> message.bytes().length).orElse(0);
     }
+
+    boolean cancels() {
+      return request.filter(OrderMessages::cancels).isPresent();
+    }
   }
 
   private final OrderHold hold;
+  private final Turns turns;
   private final OrderIntake intake;
   private final Supplier<Optional<Undelivered>> refusal;
   private final Function<Optional<Message>, String> names;
@@ -55,6 +63,10 @@ final class RequestBacklog {
 
   private boolean unreadable;
   private boolean tooLate;
+  private boolean orderLeaves;
+  private long tradingBytes;
+  private int cancellations;
+  private int abandoned;
 
   /**
    * @param refusal why orders are refused at this instant, if they are
@@ -64,11 +76,13 @@ final class RequestBacklog {
       int preamble,
       BacklogMemory.Share memory,
       OrderHold hold,
+      Turns turns,
       OrderIntake intake,
       Supplier<Optional<Undelivered>> refusal,
       Function<Optional<Message>, String> names) {
     this.memory = memory;
     this.hold = hold;
+    this.turns = turns;
     this.intake = intake;
     this.refusal = refusal;
     this.names = names;
@@ -109,8 +123,37 @@ final class RequestBacklog {
     return waiting.element();
   }
 
-  void passNext() {
-    leaving.add(removeNext());
+  /** The size of the waiting requests that may trade. */
+  long tradingBytes() {
+    return tradingBytes;
+  }
+
+  boolean hasCancellation() {
+    return cancellations > 0;
+  }
+
+  /**
+   * @param awaitsAnswer whether {@link UnansweredOrders} accounts for the request from now on
+   */
+  void passNext(boolean awaitsAnswer) {
+    Entry entry = removeNext();
+    intake.paced(turns.waited().minus(entry.pacedBefore()));
+    orderLeaves |= entry.request().filter(OrderMessages::orders).isPresent();
+    if (awaitsAnswer) {
+      entry.taken().ifPresent(OrderIntake.Taken::close);
+    } else {
+      leaving.add(entry);
+    }
+  }
+
+  /** Drops the next request because its program has gone. */
+  void abandonNext() {
+    if (abandoned++ < OrderIntake.NAMED_MAX) {
+      refuseNext(Undelivered.PROGRAM_GONE);
+    } else {
+      removeNext().taken().ifPresent(OrderIntake.Taken::close);
+      intake.undeliveredUnnamed(Undelivered.PROGRAM_GONE, 1);
+    }
   }
 
   void refuseNext(Undelivered reason) {
@@ -119,6 +162,8 @@ final class RequestBacklog {
 
   private Entry removeNext() {
     memory.giveBack(next().bytes());
+    tradingBytes -= next().bytes();
+    cancellations -= next().cancels() ? 1 : 0;
     return waiting.remove();
   }
 
@@ -132,14 +177,14 @@ final class RequestBacklog {
     if (!next().ready().isDone()) {
       return Optional.of(next().ready());
     }
-    passNext();
+    passNext(/* awaitsAnswer= */ false);
     return Optional.empty();
   }
 
   /** The gateway's socket has all that has passed. */
   void delivered() {
-    if (leaving.stream()
-        .anyMatch(entry -> entry.request().filter(OrderMessages::orders).isPresent())) {
+    if (orderLeaves) {
+      orderLeaves = false;
       intake.passed();
     }
     leaving.forEach(entry -> entry.taken().ifPresent(OrderIntake.Taken::close));
@@ -171,6 +216,8 @@ final class RequestBacklog {
   private void enter(Optional<Message> request) {
     Entry entry = entry(request);
     memory.take(entry.bytes());
+    tradingBytes += entry.bytes();
+    cancellations += entry.cancels() ? 1 : 0;
     waiting.add(entry);
   }
 
@@ -178,7 +225,7 @@ final class RequestBacklog {
     long now = System.nanoTime();
     Optional<Undelivered> refused = refusal.get();
     if (refused.isPresent()) {
-      return new Entry(request, now, refused, AT_ONCE, Optional.empty());
+      return new Entry(request, now, turns.waited(), refused, AT_ONCE, Optional.empty());
     }
     // A cancellation stays behind a late order: it may be of the stop that this order replaces.
     Optional<OrderIntake.Taken> taken =
@@ -190,6 +237,7 @@ final class RequestBacklog {
     return new Entry(
         request,
         now,
+        turns.waited(),
         refused,
         tooLate ? new CompletableFuture<>() : needsCopy ? copied() : AT_ONCE,
         taken);

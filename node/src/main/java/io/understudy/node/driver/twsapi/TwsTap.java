@@ -1,8 +1,10 @@
 package io.understudy.node.driver.twsapi;
 
 import static io.understudy.node.driver.twsapi.OrderMessages.ACCOUNTS;
+import static io.understudy.node.driver.twsapi.OrderMessages.CANCEL_ORDER;
 import static io.understudy.node.driver.twsapi.OrderMessages.NEXT_ORDER_ID;
 import static io.understudy.node.driver.twsapi.OrderMessages.NOTICE;
+import static io.understudy.node.driver.twsapi.OrderMessages.OPEN_ORDER;
 import static io.understudy.node.driver.twsapi.OrderMessages.ORDER_STATUS;
 import static io.understudy.node.driver.twsapi.OrderMessages.PLACE_ORDER;
 import static io.understudy.node.driver.twsapi.OrderMessages.START;
@@ -39,8 +41,9 @@ import java.util.function.Supplier;
  * unchanged.
  *
  * <p>An order waits for its {@link OrderHold}, and so does all that cannot be read. What follows on
- * the connection stays behind it, because it may name that order. Each request then waits for its
- * turn in the {@link RequestAllowance}.
+ * the connection stays behind it, because it may name that order. A new order then waits for room
+ * among the {@link UnansweredOrders}, and each request for its turn in the {@link
+ * RequestAllowance}.
  *
  * <p>While orders are refused, it answers them in the gateway's place. A request that may trade is
  * kept back until it is whole, so the gateway never has half of a refused one.
@@ -109,9 +112,13 @@ public final class TwsTap implements RelayTap {
   }
 
   private final class Talk implements Conversation {
+    private final Turns turns = new Turns(allowance);
+    private final UnansweredOrders unanswered =
+        new UnansweredOrders(allowance.perSecond(), intake, allowance.clock());
+    private final Leftovers leftovers = new Leftovers();
     private final RequestBacklog backlog =
         new RequestBacklog(
-            PREAMBLE.length, memory.share(), hold, intake, TwsTap.this::refusal, this::name);
+            PREAMBLE.length, memory.share(), hold, turns, intake, TwsTap.this::refusal, this::name);
     private final Frames requests = new Frames(PREAMBLE.length, new Requests());
     private final Frames answers = new Frames(0, new Answers());
     private final AdmissionWatch.Program program = admissions.begin();
@@ -129,6 +136,9 @@ public final class TwsTap implements RelayTap {
 
     /** Whether an order may have passed without its id being noted. */
     private boolean idsMissed;
+
+    /** Whether the gateway was left to read all requests, and to close the connection itself. */
+    private boolean endsCleanly;
 
     private Runnable wake = () -> {};
 
@@ -150,8 +160,13 @@ public final class TwsTap implements RelayTap {
         Optional<CompletableFuture<Void>> pause = backlog.passUnreadable();
         return new Passage(pause.isPresent() ? ByteBuffer.allocate(0) : bytes, pause, true);
       }
+      long waitingBefore = backlog.tradingBytes();
       backlog.add(bytes);
+      if (backlog.tradingBytes() > waitingBefore) {
+        leftovers.ordersArrived(backlog.tradingBytes());
+      }
       Passage passage = requests.pass(backlog::unpassed);
+      leftovers.passed(passage.bytes().remaining());
       // Only after the pass: writing an answer can end the connection.
       if (answers.insertionsWaiting() > 0) {
         wake.run();
@@ -178,7 +193,18 @@ public final class TwsTap implements RelayTap {
     }
 
     @Override
+    public void clientGone() {
+      leftovers.programGone();
+    }
+
+    @Override
+    public void finished() {
+      endsCleanly = true;
+    }
+
+    @Override
     public void cutOff(Supplier<ByteBuffer> unread) {
+      endsCleanly = false;
       if (!otherProtocol) {
         backlog.addCutOff(unread.get());
       }
@@ -188,7 +214,23 @@ public final class TwsTap implements RelayTap {
     public void end() {
       program.ended();
       orders.ended(this);
+      ImmutableList<UnansweredOrders.Request> left = unanswered.end();
+      if (!endsCleanly) {
+        reportUnanswered(left);
+      }
       backlog.end();
+    }
+
+    private void reportUnanswered(ImmutableList<UnansweredOrders.Request> left) {
+      Undelivered reason = intake.cutOff();
+      int named = Math.min(left.size(), OrderIntake.NAMED_MAX);
+      for (UnansweredOrders.Request one : left.subList(0, named)) {
+        String kind = one.kind() == UnansweredOrders.Kind.CANCELLATION ? "cancellation" : "order";
+        intake.undelivered(reason, name(kind, one.id()) + OrderIntake.MAY_HAVE_ARRIVED);
+      }
+      if (left.size() > named) {
+        intake.undeliveredUnnamed(reason, left.size() - named);
+      }
     }
 
     private String name(Optional<Message> request) {
@@ -203,6 +245,10 @@ public final class TwsTap implements RelayTap {
           request
               .flatMap(one -> dialect.map(spoken -> OrderMessages.subject(one, spoken)))
               .orElse(Notice.NO_REQUEST);
+      return name(kind, id);
+    }
+
+    private String name(String kind, long id) {
       return "request=%s client_id=%d order_id=%d".formatted(kind, client.orElse(-1), id);
     }
 
@@ -293,20 +339,33 @@ public final class TwsTap implements RelayTap {
       if (answer.kind() == NEXT_ORDER_ID) {
         return nextOrderId(own, answer);
       }
-      TwsResponse told = OrderMessages.answer(answer, dialect.get());
-      if (told instanceof TwsResponse.Notified(Notice notice)
-          && notice.kind() == Notice.Kind.DUPLICATE_CLIENT_ID) {
-        program.waits(false);
-      }
-      orders.told(own, told);
-      if (answer.kind() == ORDER_STATUS) {
-        // The order may be older than the record, or have passed a node of an older version.
-        long order = OrderMessages.ownOrder(answer, dialect.get(), own);
-        if (OrderIds.isOrderId(order)) {
-          ids.seen(own, (int) order);
-        }
+      if (answer.kind() == OPEN_ORDER) {
+        // It is the only answer to a preview.
+        unanswered.shown(
+            OrderMessages.ownOpenOrder(answer, dialect.get(), own), OpenOrder.Status.UNKNOWN);
+      } else {
+        statusOrNotice(own, answer, dialect.get());
       }
       return new Pass(answer);
+    }
+
+    private void statusOrNotice(int own, Message answer, Dialect spoken) throws DriverException {
+      TwsResponse told = OrderMessages.answer(answer, spoken);
+      orders.told(own, told);
+      if (told instanceof TwsResponse.Notified(Notice notice)) {
+        unanswered.notified(notice);
+        if (notice.kind() == Notice.Kind.DUPLICATE_CLIENT_ID) {
+          program.waits(false);
+        }
+      } else if (told instanceof TwsResponse.OrderStatus(var _, OpenOrder.Status status)) {
+        // The order may be older than the record, or have passed a node of an older version.
+        long order = OrderMessages.ownOrder(answer, spoken, own);
+        if (OrderIds.isOrderId(order)) {
+          ids.seen(own, (int) order);
+          unanswered.known(order);
+        }
+        unanswered.shown(order, status);
+      }
     }
 
     private Verdict nextOrderId(int own, Message answer) throws DriverException {
@@ -314,6 +373,7 @@ public final class TwsTap implements RelayTap {
       if (offered < 0 || offered > OrderIds.LAST) {
         return new Pass(answer);
       }
+      unanswered.known(offered - 1);
       return switch (ids.next(own, (int) offered)) {
         case OrderIdKeeper.Later(var when) -> new Pause(when);
         case OrderIdKeeper.Given(int id) -> {
@@ -342,20 +402,20 @@ public final class TwsTap implements RelayTap {
     }
 
     private final class Requests extends Direction {
-      /** The turn of the next request that passes, once it was taken. */
-      private Optional<CompletableFuture<Void>> turn = Optional.empty();
-
-      private CompletableFuture<Void> turn() {
-        turn = turn.or(() -> Optional.of(allowance.takeTurn()));
-        return turn.orElseThrow();
-      }
-
       @Override
       public Verdict skip(Message start) {
-        if (!start.isHello() && !turn().isDone()) {
-          return new Pause(turn());
+        if (leftovers.areSpent()) {
+          return new Frames.Drop();
         }
-        turn = Optional.empty();
+        Optional<CompletableFuture<Void>> pause =
+            start.isHello() ? Optional.empty() : turns.await();
+        if (pause.isPresent()) {
+          return new Pause(pause.orElseThrow());
+        }
+        turns.use();
+        if (backlog.tradingBytes() == 0) {
+          leftovers.passedLastRead();
+        }
         return new Pass(start);
       }
 
@@ -374,6 +434,10 @@ public final class TwsTap implements RelayTap {
         if (!mayTrade(message)) {
           return skip(message) instanceof Pause pause ? pause : request(message);
         }
+        if (leftovers.areSpent()) {
+          backlog.abandonNext();
+          return new Frames.Drop();
+        }
         if (OrderMessages.orders(message)) {
           program.ordered();
         }
@@ -381,13 +445,19 @@ public final class TwsTap implements RelayTap {
         Optional<Undelivered> refused = entry.refusal().or(TwsTap.this::refusal);
         // Without a dialect there can be no answer, and the relay resets the connection.
         if (refused.isPresent() && dialect.isPresent()) {
+          turns.stopWaiting();
           return refuse(message, dialect.get(), refused.get());
         }
         if (!entry.ready().isDone()) {
           return new Pause(entry.ready());
         }
-        if (!turn().isDone()) {
-          return new Pause(turn());
+        Optional<Placement> order =
+            dialect
+                .filter(_ -> message.kind() == PLACE_ORDER && client.isPresent())
+                .map(spoken -> OrderMessages.placement(message, spoken));
+        Optional<CompletableFuture<Void>> pause = room(order).or(turns::await);
+        if (pause.isPresent()) {
+          return new Pause(pause.orElseThrow());
         }
         if (OrderMessages.orders(message) && intake.isAboutToShut()) {
           return new Pause(new CompletableFuture<>());
@@ -399,10 +469,26 @@ public final class TwsTap implements RelayTap {
           return verdict;
         } finally {
           if (verdict instanceof Pass) {
-            turn = Optional.empty();
-            backlog.passNext();
+            turns.use();
+            backlog.passNext(order.map(unanswered::placed).orElseGet(() -> cancelled(message)));
           }
         }
+      }
+
+      private Optional<CompletableFuture<Void>> room(Optional<Placement> order) {
+        Optional<CompletableFuture<Void>> pause =
+            order.flatMap(one -> unanswered.admit(one, backlog.hasCancellation()));
+        pause.ifPresent(_ -> turns.stopWaiting());
+        return pause;
+      }
+
+      /** Returns whether the request cancels one order, and now awaits its answer. */
+      private boolean cancelled(Message request) {
+        if (request.kind() != CANCEL_ORDER || dialect.isEmpty()) {
+          return false;
+        }
+        unanswered.cancelled(OrderMessages.subject(request, dialect.orElseThrow()));
+        return true;
       }
 
       @Override
@@ -419,6 +505,7 @@ public final class TwsTap implements RelayTap {
             || kind == ACCOUNTS
             || kind == NEXT_ORDER_ID
             || kind == ORDER_STATUS
+            || (kind == OPEN_ORDER && !unanswered.isEmpty())
             || kind == NOTICE;
       }
 

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.driver.relay.Sockets.assertEndOfStream;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +26,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,18 +100,18 @@ final class ClientsTest {
     assertArrives();
     var _ = speaking(OWN);
     assertArrives();
-    assertReset(speaking(LOOPBACK));
+    assertEndOfStream(speaking(LOOPBACK));
     assertThat(relay.traffic().refusedAsFull()).isEqualTo(1);
 
     relay.shut();
-    assertReset(local);
+    assertEndOfStream(local);
     assertThatThrownBy(() -> connect(LOOPBACK)).isInstanceOf(ConnectException.class);
 
     relay.open(SEVEN);
     Socket again = speaking(LOOPBACK);
     assertArrives();
     leads.set(false);
-    assertReset(again);
+    assertEndOfStream(again);
     await("the relay has shut by itself").until(() -> !relay.listens());
   }
 
@@ -128,7 +128,7 @@ final class ClientsTest {
     // The relay has seen the others by the time that it ends this one.
     Socket mute = connect(OWN);
     mute.shutdownOutput();
-    assertReset(mute);
+    assertEndOfStream(mute);
 
     leaving.setSoLinger(true, 0);
     leaving.close();
@@ -138,7 +138,7 @@ final class ClientsTest {
     assertArrives();
     assertThat(relay.traffic().openConnections()).isEqualTo(PLACES);
     relay.shut();
-    assertReset(last);
+    assertEndOfStream(last);
     assertThat(relay.traffic().refusedAsFull()).isZero();
   }
 
@@ -151,7 +151,7 @@ final class ClientsTest {
       assertArrives();
     }
 
-    assertReset(speaking(OWN));
+    assertEndOfStream(speaking(OWN));
 
     assertThat(relay.traffic().refusedAsFull()).isEqualTo(1);
   }
@@ -234,8 +234,8 @@ final class ClientsTest {
     onlyAHeader.getOutputStream().write(ByteBufUtil.getBytes(ProxyHeader.empty()));
     connect(OWN).close();
 
-    assertReset(connect(OWN));
-    assertReset(onlyAHeader);
+    assertEndOfStream(connect(OWN));
+    assertEndOfStream(onlyAHeader);
 
     assertThat(relay.traffic().refusedAsSilent()).as("not the one that left").isEqualTo(2);
     assertThat(gateway.accepted()).isZero();
@@ -371,11 +371,5 @@ final class ClientsTest {
     Socket server = gateway.nextConnection();
     open.add(server);
     assertThat(server.getInputStream().read()).isEqualTo('A');
-  }
-
-  private static void assertReset(Socket socket) {
-    assertThatThrownBy(() -> assertThat(socket.getInputStream().read()).isGreaterThan(1000))
-        .isInstanceOf(SocketException.class)
-        .hasMessageContaining("reset");
   }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.driver.relay.Sockets.assertEndOfStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +105,7 @@ final class EngineFenceTest {
         Bytes.concat(ByteBufUtil.getBytes(ProxyHeader.naming(named, String::hashCode)), ORDER);
 
     for (byte[] first : List.of(ORDER, MARKED, forged)) {
-      assertReset(send(STANDBY, LEADER, leaderPort, first));
+      assertEndOfStream(send(STANDBY, LEADER, leaderPort, first));
     }
 
     assertThat(leader.traffic().refusedAsFenced()).isEqualTo(3);
@@ -117,7 +117,7 @@ final class EngineFenceTest {
     NettyRelay leader = leader(LEADER, STANDBY, /* rest= */ false);
     standby(/* rest= */ false, /* fenced= */ false);
 
-    assertReset(send(STANDBY, STANDBY, standbyPort, ORDER));
+    assertEndOfStream(send(STANDBY, STANDBY, standbyPort, ORDER));
 
     assertThat(leader.traffic().refusedAsFenced()).isEqualTo(1);
     assertThat(leader.traffic().connections()).isZero();
@@ -209,11 +209,5 @@ final class EngineFenceTest {
     client.setSoTimeout(10_000);
     client.getOutputStream().write(first);
     return client;
-  }
-
-  private static void assertReset(Socket socket) {
-    assertThatThrownBy(() -> socket.getInputStream().read())
-        .isInstanceOf(SocketException.class)
-        .hasMessageContaining("reset");
   }
 }

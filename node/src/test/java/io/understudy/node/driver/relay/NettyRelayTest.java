@@ -1,5 +1,7 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.driver.relay.Sockets.assertEndOfStream;
+import static io.understudy.node.driver.relay.Sockets.assertReset;
 import static io.understudy.node.testing.DriverWaits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -170,13 +172,13 @@ final class NettyRelayTest {
     Socket client = greeting();
     greeted().getOutputStream().write("filled".getBytes(UTF_8));
 
-    assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketException.class);
+    assertEndOfStream(client);
     SOON.until(() -> relay.traffic().openConnections() == 0);
   }
 
   /** Otherwise the kernel would take orders meanwhile, which nobody counts. */
   @Test
-  void aClientIsResetBeforeTheTapReportsWhatAShutGateHasCutOff() throws Exception {
+  void aClientsSocketIsClosedBeforeTheTapReportsWhatAShutGateHasCutOff() throws Exception {
     AtomicReference<Socket> client = new AtomicReference<>();
     CompletableFuture<Throwable> seenDuringReport = new CompletableFuture<>();
     tap =
@@ -185,7 +187,7 @@ final class NettyRelayTest {
               @Override
               public void end() {
                 seenDuringReport.complete(
-                    catchThrowable(() -> client.get().getInputStream().read()));
+                    catchThrowable(() -> client.get().getOutputStream().write(new byte[64 << 20])));
               }
             };
     relay = relay(CHECK_NEVER);
@@ -322,7 +324,7 @@ final class NettyRelayTest {
 
     entitled.set(0);
 
-    assertReset(client);
+    assertEndOfStream(client);
     assertReset(server);
     SOON.until(() -> relay.traffic().openConnections() == 0);
     SOON.until(this::refused);
@@ -341,7 +343,7 @@ final class NettyRelayTest {
     client.getOutputStream().write("after".getBytes(UTF_8));
 
     assertReset(server);
-    assertReset(client);
+    assertEndOfStream(client);
     assertThat(relay.traffic().bytesToGateway()).isEqualTo(6);
   }
 
@@ -354,7 +356,7 @@ final class NettyRelayTest {
     entitled.set(0);
     client.getOutputStream().write(GREETING);
 
-    assertReset(client);
+    assertEndOfStream(client);
     assertThat(relay.traffic().connections()).isZero();
   }
 
@@ -367,7 +369,7 @@ final class NettyRelayTest {
     entitled.set(EIGHT.number());
     relay.open(EIGHT);
 
-    assertReset(client);
+    assertEndOfStream(client);
     assertThat(relay.traffic().refusedAsSilent()).isZero();
   }
 
@@ -381,7 +383,7 @@ final class NettyRelayTest {
     entitled.set(0);
     server.getOutputStream().write("after".getBytes(UTF_8));
 
-    assertReset(client);
+    assertEndOfStream(client);
     assertThat(relay.traffic().bytesToClients()).isZero();
   }
 
@@ -402,7 +404,7 @@ final class NettyRelayTest {
   }
 
   @Test
-  void shuttingResetsEverybodyAndClosesThePort() throws Exception {
+  void shuttingEndsEveryConnectionAndClosesThePort() throws Exception {
     relay.open(SEVEN);
     Socket client = greeting();
     Socket server = greeted();
@@ -410,10 +412,33 @@ final class NettyRelayTest {
     relay.shut();
 
     assertThat(relay.traffic().openConnections()).isZero();
-    assertReset(client);
+    assertEndOfStream(client);
     assertReset(server);
     assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
     relay.shut();
+  }
+
+  @Test
+  void aClientWithUnreadRequestsSeesTheEndOfTheStreamToo() throws Exception {
+    relay.open(SEVEN);
+    try (SocketChannel client = SocketChannel.open(socketAddress())) {
+      var _ = writeUntilStuck(client);
+      relay.shut();
+      client.configureBlocking(true);
+      assertEndOfStream(client.socket());
+    }
+  }
+
+  @Test
+  void aClientThatReadsLateSeesTheEndOfTheStreamBehindItsAnswers() throws Exception {
+    relay.open(SEVEN);
+    Socket client = greeting();
+    greeted().getOutputStream().write(new byte[256 << 10]);
+    SOON.until(() -> relay.traffic().bytesToClients() == 256 << 10);
+
+    relay.shut();
+
+    assertThat(client.getInputStream().readAllBytes()).hasSize(256 << 10);
   }
 
   @Test
@@ -438,10 +463,11 @@ final class NettyRelayTest {
   void thePortIsFreeTheMomentShuttingHasReturned() throws Exception {
     for (int i = 0; i < 100; i++) {
       relay.open(SEVEN);
-      Socket client = connect();
+      Socket client = greeting();
+      var _ = greeted();
       relay.shut();
       assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
-      assertReset(client);
+      assertEndOfStream(client);
     }
   }
 
@@ -462,7 +488,7 @@ final class NettyRelayTest {
 
     relay.shut();
 
-    assertReset(client);
+    assertEndOfStream(client);
   }
 
   @Test
@@ -486,7 +512,7 @@ final class NettyRelayTest {
 
     relay.open(EIGHT);
 
-    assertReset(old);
+    assertEndOfStream(old);
     Socket client = connect();
     client.getOutputStream().write(1);
     assertThat(gateway.nextConnection().getInputStream().read()).isEqualTo(1);
@@ -578,7 +604,7 @@ final class NettyRelayTest {
       relay = relay(CHECK_SOON);
       relay.open(SEVEN);
 
-      assertConnectionReset();
+      assertEndOfStream(greeting());
       SOON.until(() -> notConnected.get() == 1);
       SOON.until(() -> relay.traffic().openConnections() == 0);
       assertThat(relay.traffic().connections()).isEqualTo(1);
@@ -608,7 +634,7 @@ final class NettyRelayTest {
       var _ = greeting();
     }
     SOON.until(() -> relay.traffic().openConnections() == CONNECTIONS_MAX);
-    assertConnectionReset();
+    assertEndOfStream(greeting());
     assertThat(relay.traffic().openConnections()).isEqualTo(CONNECTIONS_MAX);
   }
 
@@ -707,18 +733,6 @@ final class NettyRelayTest {
     } catch (IOException e) {
       return false;
     }
-  }
-
-  private void assertConnectionReset() {
-    assertThatThrownBy(() -> assertThat(greeting().getInputStream().read()).isGreaterThan(1000))
-        .isInstanceOf(SocketException.class)
-        .hasMessageContaining("reset");
-  }
-
-  private static void assertReset(Socket socket) {
-    assertThatThrownBy(() -> assertThat(socket.getInputStream().read()).isGreaterThan(1000))
-        .isInstanceOf(SocketException.class)
-        .hasMessageContaining("reset");
   }
 
   private static long readUntilReset(Socket socket) {

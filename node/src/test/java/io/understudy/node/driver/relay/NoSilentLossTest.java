@@ -219,9 +219,10 @@ final class NoSilentLossTest {
           .isEqualTo(IntStream.rangeClosed(1, arrived.size()).boxed().toList())
           .hasSizeLessThanOrEqualTo((int) takenByThen);
       assertThat(traffic.uncopied).isEmpty();
-      expectReportsBeyond(arrived.size(), traffic, log.warnings());
-      assertThat(leader.undelivered(OrderIntake.Undelivered.GATE_SHUT))
-          .isEqualTo(log.warnings().size());
+      List<String> reports =
+          log.warnings().stream().filter(line -> !line.contains("reason=Pace")).toList();
+      expectReportsBeyond(arrived.size(), traffic, reports);
+      assertThat(leader.undelivered(OrderIntake.Undelivered.GATE_SHUT)).isEqualTo(reports.size());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.driver.relay.Sockets.assertEndOfStream;
 import static io.understudy.node.testing.DriverWaits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,13 +20,13 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -111,6 +112,35 @@ final class PassingOnTest {
   }
 
   @Test
+  void theLeaderLearnsThatAClientOfTheStandbyHasGone() throws Exception {
+    CompletableFuture<Void> gone = new CompletableFuture<>();
+    a =
+        relay(
+            atA,
+            Duration.ofMinutes(1),
+            () ->
+                new RelayTap.Conversation() {
+                  @Override
+                  public void clientGone() {
+                    gone.complete(null);
+                  }
+                });
+    a.open(SEVEN);
+    b.passOn(to(atA));
+    try (Socket client = connect(atB)) {
+      client.getOutputStream().write("order".getBytes(UTF_8));
+    }
+
+    try (Socket server = gateway.nextConnection()) {
+      assertThat(server.getInputStream().readAllBytes()).asString(UTF_8).isEqualTo("order");
+      SOON.until(() -> {
+        server.getOutputStream().write("status".getBytes(UTF_8));
+        return gone.isDone();
+      });
+    }
+  }
+
+  @Test
   void twoStandbysThatTakeEachOtherForTheLeaderPassNothingOnTwice() throws Exception {
     a.passOn(to(atB));
     b.passOn(to(atA));
@@ -118,13 +148,13 @@ final class PassingOnTest {
     Socket client = connect(atB);
     client.getOutputStream().write("order".getBytes(UTF_8));
 
-    assertReset(client);
+    assertEndOfStream(client);
     SOON.until(() -> a.traffic().passedOn() == 0 && b.traffic().passedOn() == 0);
     assertThat(gateway.accepted()).isZero();
   }
 
   @Test
-  void whenTheServingNodeLosesItsLeaseTheClientOfTheStandbyIsResetToo() throws Exception {
+  void whenTheServingNodeLosesItsLeaseTheClientOfTheStandbySeesTheEndToo() throws Exception {
     a.open(SEVEN);
     b.passOn(to(atA));
     Socket client = connect(atB);
@@ -133,10 +163,10 @@ final class PassingOnTest {
 
     aLeads.set(false);
 
-    assertReset(client);
+    assertEndOfStream(client);
     Socket late = connect(atB);
     late.getOutputStream().write("late".getBytes(UTF_8));
-    assertReset(late);
+    assertEndOfStream(late);
     assertThat(a.traffic().connections()).isEqualTo(1);
   }
 
@@ -150,7 +180,7 @@ final class PassingOnTest {
 
     b.passOn(Optional.empty());
 
-    assertReset(client);
+    assertEndOfStream(client);
     assertThatThrownBy(() -> connect(atB)).isInstanceOf(ConnectException.class);
   }
 
@@ -174,7 +204,7 @@ final class PassingOnTest {
     a.open(SEVEN);
     b.passOn(to(atA));
 
-    assertReset(connect(atB));
+    assertEndOfStream(connect(atB));
     assertThat(a.traffic().connections()).isZero();
     assertThat(b.traffic().refusedAsSilent()).isEqualTo(1);
   }
@@ -185,7 +215,7 @@ final class PassingOnTest {
     for (int i = 0; i < 3 * CONNECTIONS_MAX; i++) {
       Socket client = connect(atB);
       client.getOutputStream().write(1);
-      assertReset(client);
+      assertEndOfStream(client);
     }
     SOON.until(() -> b.traffic().passedOn() == 0);
     assertThat(b.traffic().refusedAsFull() + b.traffic().refusedAsSilent())
@@ -203,7 +233,7 @@ final class PassingOnTest {
     SOON.until(() -> b.traffic().passedOn() == CONNECTIONS_MAX);
     Socket surplus = connect(atB);
     surplus.getOutputStream().write(1);
-    assertReset(surplus);
+    assertEndOfStream(surplus);
     assertThat(b.traffic().refusedAsFull()).isEqualTo(1);
   }
 
@@ -356,11 +386,5 @@ final class PassingOnTest {
     clients.add(client);
     client.setSoTimeout(DEADLINE_MILLIS);
     return client;
-  }
-
-  private static void assertReset(Socket socket) {
-    assertThatThrownBy(() -> assertThat(socket.getInputStream().read()).isGreaterThan(1000))
-        .isInstanceOf(SocketException.class)
-        .hasMessageContaining("reset");
   }
 }

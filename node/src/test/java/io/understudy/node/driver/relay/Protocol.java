@@ -105,6 +105,17 @@ enum Protocol {
     };
   }
 
+  /** With the TWS API, the status of client 7's order that answers such a request. */
+  String status(Kind kind, int id) {
+    if (!isTws() || kind == Kind.READ) {
+      return "";
+    }
+    String word = kind == Kind.ORDER ? "Submitted" : "Cancelled";
+    return this == TWS_TEXT
+        ? frame("3|" + id + "|" + word + "|0|1|0|900|0|0|7||0|")
+        : frame(number(203) + "\b" + (char) id + "\022" + (char) word.length() + word + "\110\7");
+  }
+
   /** Ticks, and then a message with the mark. */
   String answer(String mark, List<String> ticks) {
     Stream<String> all = Stream.concat(ticks.stream(), Stream.of(mark));

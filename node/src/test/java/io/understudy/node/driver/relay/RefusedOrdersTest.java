@@ -1,5 +1,7 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.driver.relay.Sockets.assertEndOfStream;
+import static io.understudy.node.driver.relay.Sockets.assertReset;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -164,7 +166,7 @@ final class RefusedOrdersTest extends TappedRelay {
 
     Socket early = client();
     send(early, bytes("API|"), frame("v100..187"), frame(ORDER));
-    assertReset(early);
+    assertEndOfStream(early);
     gateway.nextConnection().close();
 
     refuses = false;
@@ -321,7 +323,7 @@ final class RefusedOrdersTest extends TappedRelay {
     refuses = false;
     Ends before = connect(187);
     relay.openForReads(new Epoch(1));
-    assertReset(before.client());
+    assertEndOfStream(before.client());
     Ends ends = connect(187);
     send(ends.client(), frame(ORDER), frame(POSITIONS));
     assertThat(next(ends.client())).contains("an operator has halted trading");

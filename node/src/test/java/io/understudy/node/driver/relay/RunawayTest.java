@@ -1,14 +1,17 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.driver.relay.Sockets.assertReset;
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.primitives.Ints;
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.testing.LogLines;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
@@ -30,20 +33,35 @@ final class RunawayTest extends TappedRelay {
     return "3|" + id + "|756733|SPY|STK|" + "0|".repeat(170);
   }
 
-  /** Returns when the relay has read them all. It reports a wait for each one that has a copy. */
   private void sendOrders(Ends ends, int count) throws IOException {
+    sendOrders(ends, count, "");
+  }
+
+  /** Returns when the relay has read them all. It reports a wait for each one that has a copy. */
+  private void sendOrders(Ends ends, int count, String padding) throws IOException {
     AtomicInteger read = new AtomicInteger();
     relay.onWait(_ -> read.incrementAndGet());
     hold = () -> Optional.of(CompletableFuture.completedFuture(null));
     send(
         ends.client(),
-        IntStream.rangeClosed(1, count).mapToObj(id -> frame(order(id))).toArray(byte[][]::new));
+        IntStream.rangeClosed(1, count)
+            .mapToObj(id -> frame(order(id) + padding))
+            .toArray(byte[][]::new));
     await("the relay has read the orders").until(() -> read.get() == count);
   }
 
   private static void expectOrders(Socket server, int first, int last) throws IOException {
     for (int id = first; id <= last; id++) {
       assertThat(next(server)).isEqualTo(order(id));
+    }
+  }
+
+  /** Returns when the client has the answers. */
+  private static void answerOrders(Ends ends, int count) throws IOException {
+    for (int id = 1; id <= count; id++) {
+      expectOrders(ends.server(), id, id);
+      send(ends.server(), status(id, "Submitted"));
+      assertThat(next(ends.client())).startsWith("3|" + id + "|");
     }
   }
 
@@ -59,21 +77,21 @@ final class RunawayTest extends TappedRelay {
   }
 
   @Test
-  void aHaltDropsAndCountsAllThatTheGatewayCouldNotHaveTaken() throws Exception {
+  void aHaltDropsAllThatTheGatewayCouldNotHaveTakenAndCountsAllWithoutAnAnswer() throws Exception {
     Ends loop = connect(187);
     Ends basket = connect(187);
     Stopwatch running = Stopwatch.createStarted();
     sendOrders(loop, 1_000);
     sendOrders(basket, 500);
-    expectOrders(loop.server(), 1, PER_SECOND);
-    expectOrders(basket.server(), 1, 10);
+    answerOrders(loop, PER_SECOND);
+    answerOrders(basket, 10);
 
     relay.openForReads(new Epoch(1));
 
     long takenByThen = PER_SECOND + running.elapsed().multipliedBy(PER_SECOND).toSeconds();
     int arrived = lastBeforeReset(loop.server(), PER_SECOND) + lastBeforeReset(basket.server(), 10);
     assertThat(arrived).isLessThanOrEqualTo((int) takenByThen);
-    assertThat(relay.undelivered(Undelivered.GATE_SHUT)).isEqualTo(1_500 - arrived);
+    assertThat(relay.undelivered(Undelivered.GATE_SHUT)).isEqualTo(1_500 - PER_SECOND - 10);
   }
 
   @Test
@@ -108,16 +126,52 @@ final class RunawayTest extends TappedRelay {
 
     for (int id = 1; id <= 2 * PER_SECOND; id++) {
       expectOrders(ends.server(), id, id);
-      send(ends.server(), frame("3|" + id + "|Submitted|0|1|0|900|0|0|7||0|"));
+      send(ends.server(), status(id, "Submitted"));
     }
     assertThat(ends.server().getInputStream().read()).isEqualTo(-1);
+  }
+
+  @Test
+  void aKilledRunawayLosesWhatNoSocketWouldHaveHeld() throws Exception {
+    Ends ends = connect(187);
+    int count = 200;
+    sendOrders(ends, count, "x".repeat(8_000));
+    ends.client().close();
+
+    int arrived = answerUntilTheEnd(ends.server());
+
+    assertThat(arrived).isBetween(PER_SECOND + 4, count - 1);
+    assertThat(relay.undelivered(Undelivered.PROGRAM_GONE)).isEqualTo(count - arrived);
+  }
+
+  private static int answerUntilTheEnd(Socket server) throws IOException {
+    InputStream in = server.getInputStream();
+    int orders = 0;
+    for (byte[] length = in.readNBytes(4); length.length > 0; length = in.readNBytes(4)) {
+      in.skipNBytes(Ints.fromByteArray(length));
+      send(server, status(++orders, "Submitted"));
+    }
+    return orders;
+  }
+
+  @Test
+  void aLongWaitForThePaceIsLoggedWithItsKey() {
+    try (LogLines log = LogLines.of(ClientLog.class)) {
+      IntStream.of(2, 3).mapToObj(Duration::ofSeconds).forEach(relay.intake()::paced);
+      assertThat(log.warnings())
+          .singleElement()
+          .asString()
+          .contains("waited_ms=3000", "relay.requests-per-second");
+    }
   }
 
   @Test
   void aSwitchoverStopsPassingBeforeItsWaitEndsAndCountsTheRest() throws Exception {
     Ends ends = connect(187);
     sendOrders(ends, 1_000);
-    expectOrders(ends.server(), 1, PER_SECOND + 10);
+    answerOrders(ends, PER_SECOND + 10);
+    // From here on, only the pace holds the orders back.
+    send(ends.server(), frame("4|2|-1|1100|Connectivity has been lost.||"));
 
     CompletableFuture<Void> drained = relay.drain();
     await("the wait is nearly over").until(relay.intake()::isAboutToShut);
@@ -127,16 +181,19 @@ final class RunawayTest extends TappedRelay {
     for (int i = 0; i < 10; i++) {
       send(other.client(), frame("4|1|1||"));
       assertThat(next(other.server())).isEqualTo("4|1|1||");
+      send(other.server(), status(1, "Cancelled"));
+      assertThat(next(other.client())).contains("Cancelled");
     }
     assertThat(ends.server().getInputStream().available()).isEqualTo(passedBytes);
     assertThat(drained).isNotDone();
 
     try (LogLines log = LogLines.of(ClientLog.class)) {
       relay.close();
-      int left = 1_000 - lastBeforeReset(ends.server(), PER_SECOND + 10);
+      int left = 1_000 - PER_SECOND - 10;
       assertThat(relay.undelivered(Undelivered.SWITCHOVER)).isEqualTo(left);
-      assertThat(log.warnings().getLast())
-          .endsWith("reason=Switchover more=" + (left - OrderIntake.NAMED_MAX));
+      assertThat(log.warnings())
+          .anyMatch(
+              line -> line.endsWith("reason=Switchover more=" + (left - OrderIntake.NAMED_MAX)));
     }
     assertThat(relay.drain())
         .as("nothing is still under way")

@@ -219,7 +219,8 @@ final class SeededTraffic implements AutoCloseable {
     }
     pause(slowGateway ? 2 : 0);
     try {
-      Protocol.write(out, protocol.answer(id > 0 ? mark(id) : "{}", ticks));
+      String status = id > 0 ? protocol.status(kind(request), id) : "";
+      Protocol.write(out, status + protocol.answer(id > 0 ? mark(id) : "{}", ticks));
     } catch (IOException _) {
       // The program has gone.
     }

@@ -2,7 +2,6 @@ package io.understudy.node.driver.relay;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
@@ -24,7 +23,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -132,10 +130,6 @@ abstract class TappedRelay {
     return new Ends(client, server);
   }
 
-  static void assertReset(Socket socket) {
-    assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketException.class);
-  }
-
   static void send(Socket socket, byte[]... parts) throws IOException {
     socket.getOutputStream().write(Bytes.concat(parts));
   }
@@ -155,6 +149,10 @@ abstract class TappedRelay {
 
   static byte[] frame(String message) {
     return Bytes.concat(Ints.toByteArray(message.length()), bytes(message));
+  }
+
+  static byte[] status(int id, String word) {
+    return frame("3|" + id + "|" + word + "|0|1|0|900|0|0|7||0|");
   }
 
   static byte[] binary(int kind, byte... body) {

@@ -1,19 +1,26 @@
 package io.understudy.node.driver.relay;
 
+import static io.understudy.node.driver.relay.Sockets.assertEndOfStream;
+import static io.understudy.node.driver.relay.Sockets.assertReset;
 import static io.understudy.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.node.core.model.Epoch;
 import io.understudy.node.driver.relay.SocketTable.Ends;
 import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import io.understudy.node.testing.LogLines;
+import io.understudy.simulator.tws.OrderDelay;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,13 +91,13 @@ final class WaitingOrdersTest extends TappedRelay {
   }
 
   @Test
-  void aGatewayThatBreaksResetsTheClientAndIsReported() throws Exception {
+  void aGatewayThatBreaksEndsTheConnectionAndIsReported() throws Exception {
     Ends ends = connect(187);
     send(ends.client(), frame(order(1)));
     var _ = copies.take();
     ends.server().setSoLinger(true, 0);
     ends.server().close();
-    assertReset(ends.client());
+    assertEndOfStream(ends.client());
     await("the order is reported").until(() -> relay.undelivered(Undelivered.CONNECTION_LOST) == 1);
   }
 
@@ -105,6 +112,11 @@ final class WaitingOrdersTest extends TappedRelay {
     copy.complete(null);
     assertThat(next(ends.server())).isEqualTo(order(1));
     assertThat(next(ends.server())).isEqualTo(CANCEL);
+    Duration slowest = OrderDelay.RECORDED.getLast().untilAnswer();
+    assertThatThrownBy(() -> drained.get(slowest.toMillis(), TimeUnit.MILLISECONDS))
+        .as("it waits for the answers")
+        .isInstanceOf(TimeoutException.class);
+    send(ends.server(), status(1, "Cancelled"));
     drained.get();
     relay.shut();
     assertReset(ends.server());

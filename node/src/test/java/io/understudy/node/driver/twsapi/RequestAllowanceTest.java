@@ -3,108 +3,17 @@ package io.understudy.node.driver.twsapi;
 import static io.understudy.node.driver.twsapi.Recording.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.primitives.Bytes;
-import io.understudy.node.core.model.GatewayId;
-import io.understudy.node.spi.OrderHold;
-import io.understudy.node.spi.RelayTap.Conversation;
-import io.understudy.node.spi.RelayTap.Passage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** When the tap passes the requests of several programs, by a clock that the test moves. */
-final class RequestAllowanceTest {
+/** When the tap passes the requests of several programs. */
+final class RequestAllowanceTest extends PacedTap {
   private static final String ORDER = "3|1|756733|SPY|STK|" + "0|".repeat(170);
   private static final String SUBSCRIPTION = "1|11|9|756733|";
-
-  private final NavigableMap<Long, CompletableFuture<Void>> timers = new TreeMap<>();
-  private long now;
-  private final RequestAllowance allowance =
-      new RequestAllowance(
-          50,
-          () -> now,
-          wait -> timers.computeIfAbsent(now + wait, _ -> new CompletableFuture<>()));
-  private final OrderIdKeeper ids =
-      new OrderIdKeeper(new GatewayId("live"), marks -> marks, () -> true);
-  private boolean refuses;
-  private final TwsTap tap =
-      new TwsTap(
-          new OrderWatch(),
-          ids,
-          () -> refuses,
-          OrderHold.NONE,
-          allowance,
-          new BacklogMemory(),
-          new AdmissionWatch());
-
-  /** A connection, driven as the relay drives it. */
-  private final class Program {
-    final Conversation talk = tap.begin();
-
-    /** When each request reached the gateway. */
-    final List<Long> passedAtMillis = new ArrayList<>();
-
-    private Optional<CompletableFuture<Void>> pause = Optional.empty();
-
-    Program() {
-      var _ =
-          talk.toGateway(
-              ByteBuffer.wrap(Bytes.concat(Recording.bytes("API|"), frame("v100..187"))));
-      var _ = talk.toClient(ByteBuffer.wrap(frame("187|20260102 10:00:00 GMT|")));
-      send(1, "71|2|7||");
-      passMillis(1_000);
-      passedAtMillis.clear();
-    }
-
-    void send(int times, String request) {
-      for (int i = 0; i < times; i++) {
-        forward(ByteBuffer.wrap(frame(request)));
-      }
-    }
-
-    private void forward(ByteBuffer read) {
-      Passage passage = talk.toGateway(read);
-      for (ByteBuffer out = passage.bytes(); out.hasRemaining(); ) {
-        out.position(out.position() + Integer.BYTES + out.getInt(out.position()));
-        passedAtMillis.add(nowMillis());
-      }
-      talk.delivered();
-      if (!passage.pause().equals(pause)) {
-        pause = passage.pause();
-        pause.ifPresent(until -> {
-          var _ = until.thenRun(() -> forward(ByteBuffer.allocate(0)));
-        });
-      }
-    }
-  }
-
-  @AfterEach
-  void stop() {
-    ids.close();
-  }
-
-  private long nowMillis() {
-    return Duration.ofNanos(now).toMillis();
-  }
-
-  private void passMillis(long millis) {
-    long end = now + Duration.ofMillis(millis).toNanos();
-    while (!timers.isEmpty() && timers.firstKey() <= end) {
-      now = timers.firstKey();
-      Objects.requireNonNull(timers.remove(now)).complete(null);
-    }
-    now = end;
-  }
 
   @Test
   void aProgramWithinTheLimitWaitsForNothing() {
@@ -135,6 +44,47 @@ final class RequestAllowanceTest {
     program.send(1, ORDER);
     passMillis(60_000);
     assertThat(program.passedAtMillis).hasSize(300).endsWith(begun + 5_000);
+    program.send(1, ORDER);
+    assertThat(delaysByPace).containsExactly(Duration.ofSeconds(5), Duration.ZERO);
+  }
+
+  @Test
+  void aProgramThatHasGoneGetsThroughWhatASocketHoldsAndTheRestIsReported() {
+    Program program = new Program();
+    program.send(4_000, ORDER);
+    passMillis(10_000);
+    program.talk.clientGone();
+    passMillis(100_000);
+    int passed = 550 + Math.ceilDiv(128 << 10, frame(ORDER).length);
+    assertThat(program.passedAtMillis).hasSize(passed);
+    assertThat(reports).hasSize(4_000 - passed).allMatch(line -> line.startsWith("PROGRAM_GONE"));
+    assertThat(underWay).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 150", "1000, 91"})
+  void aRunawayGetsLessThroughThanAJobWhoseBacklogFitsASocket(int perSecond, int afterItsEnd) {
+    Program program = new Program();
+    for (int tenth = 0; tenth < 195; tenth++) {
+      passMillis(100);
+      program.send(perSecond / 10, ORDER);
+    }
+    program.passedAtMillis.clear();
+    program.talk.clientGone();
+    passMillis(100_000);
+    assertThat(program.passedAtMillis).hasSize(afterItsEnd);
+  }
+
+  @Test
+  void theReadsOfAProgramThatHasGoneSoonEndUnlessAnOrderFollowsThem() {
+    Program program = new Program();
+    program.send(500, SUBSCRIPTION);
+    program.send(1, ORDER);
+    program.send(2_000, SUBSCRIPTION);
+    program.talk.clientGone();
+    passMillis(100_000);
+    assertThat(program.passedAtMillis).hasSize(601);
+    assertThat(reports).isEmpty();
   }
 
   @Test

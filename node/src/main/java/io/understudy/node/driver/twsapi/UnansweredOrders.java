@@ -1,0 +1,267 @@
+package io.understudy.node.driver.twsapi;
+
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.ImmutableList;
+import io.understudy.node.spi.OrderIntake;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The orders and cancellations of one connection that have passed, and have no answer yet. A
+ * switchover waits for them, and a reset reports them.
+ *
+ * <p>A halt cannot reach them, so only a second's new orders may be among them. That bound must not
+ * slow a program whose requests the gateway takes without an answer. So it ignores changes,
+ * untransmitted orders, and all orders while IBKR is away.
+ *
+ * <p>The relay's thread calls, and a timer's.
+ */
+final class UnansweredOrders {
+  /** How long an answer is awaited after the gateway has answered the requests before it. */
+  static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /** A gateway has a backlog if it answers this much later than at its fastest. */
+  private static final Duration LAG = Duration.ofSeconds(1);
+
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+  private static final int REMEMBERED_MAX = 2_000;
+
+  enum Kind {
+    NEW_ORDER,
+    /** It may get no answer, or share one with other changes. */
+    CHANGE,
+    CANCELLATION
+  }
+
+  record Request(Kind kind, long id) {}
+
+  private static final class Sent {
+    final Request request;
+    final long sentAt;
+    long awaitedSince;
+    boolean awaited = true;
+
+    /** Whether a later order was answered, which shows that the gateway has taken this one. */
+    boolean overtaken;
+
+    Sent(Request request, long sentAt) {
+      this.request = request;
+      this.sentAt = sentAt;
+      awaitedSince = sentAt;
+    }
+
+    boolean is(Kind kind, long id) {
+      return request.kind() == kind && request.id() == id;
+    }
+
+    boolean countsForBound() {
+      return request.kind() == Kind.NEW_ORDER && awaited && !overtaken;
+    }
+  }
+
+  private final int bound;
+  private final OrderIntake intake;
+  private final PaceClock clock;
+  private final Queue<Sent> sent = EvictingQueue.create(REMEMBERED_MAX);
+  private final Queue<Placement> untransmitted = EvictingQueue.create(REMEMBERED_MAX);
+
+  /** Holds a switchover up while any answer is awaited. */
+  private Optional<OrderIntake.Taken> underWay = Optional.empty();
+
+  private CompletableFuture<Void> nextChange = new CompletableFuture<>();
+  private boolean checkScheduled;
+  private boolean ibkrAway;
+
+  /** The gateway takes a new order only with a higher id. */
+  private long highestId;
+
+  // Since the last moment without an awaited answer.
+  private long fastestAnswer = Long.MAX_VALUE;
+  private long backlogUntil;
+
+  UnansweredOrders(int bound, OrderIntake intake, PaceClock clock) {
+    this.bound = bound;
+    this.intake = intake;
+    this.clock = clock;
+    backlogUntil = clock.nanos();
+  }
+
+  /**
+   * Empty if the order may pass; otherwise when to ask again.
+   *
+   * @param cancellationWaits whether one is behind this order, which it must not overtake. The
+   *     order then waits only if it would wait in the gateway's backlog too
+   */
+  synchronized Optional<CompletableFuture<Void>> admit(Placement order, boolean cancellationWaits) {
+    boolean waits =
+        order.transmits()
+            && isNew(order)
+            && (!cancellationWaits || backlogUntil - clock.nanos() > 0)
+            && sent.stream().filter(Sent::countsForBound).count() >= bound;
+    return waits ? Optional.of(nextChange) : Optional.empty();
+  }
+
+  private boolean isNew(Placement order) {
+    return order.id() > highestId
+        || untransmitted.stream().anyMatch(held -> held.id() == order.id());
+  }
+
+  /** Returns whether the order is now on this account. */
+  synchronized boolean placed(Placement order) {
+    boolean isNew = isNew(order);
+    known(order.id());
+    untransmitted.removeIf(held -> held.id() == order.id());
+    if (order.transmits()) {
+      untransmitted.stream()
+          .filter(order::releases)
+          .forEach(held -> add(Kind.NEW_ORDER, held.id()));
+      untransmitted.removeIf(order::releases);
+      add(isNew ? Kind.NEW_ORDER : Kind.CHANGE, order.id());
+    } else if (isNew) {
+      untransmitted.add(order);
+    }
+    return order.transmits();
+  }
+
+  synchronized void cancelled(long id) {
+    untransmitted.removeIf(held -> held.id() == id);
+    add(Kind.CANCELLATION, id);
+  }
+
+  private void add(Kind kind, long id) {
+    Sent one = new Sent(new Request(kind, id), clock.nanos());
+    one.awaited = !ibkrAway;
+    sent.add(one);
+    if (one.awaited) {
+      // Even during a switchover, which has admitted the request already.
+      underWay = underWay.or(() -> intake.take(/* cancels= */ true));
+      scheduleCheck();
+    }
+  }
+
+  /** The gateway counts this id as used. */
+  synchronized void known(long id) {
+    highestId = Math.max(highestId, id);
+  }
+
+  synchronized boolean isEmpty() {
+    return sent.isEmpty();
+  }
+
+  /** The gateway has shown the client's order, its status or its preview. */
+  synchronized void shown(long id, OpenOrder.Status status) {
+    // Not every loss of IBKR is known to end with a notice.
+    if (answer(Kind.NEW_ORDER, id)) {
+      ibkrAway = false;
+    }
+    var _ = answer(Kind.CHANGE, id);
+    if (answersCancellation(status)) {
+      var _ = answer(Kind.CANCELLATION, id);
+    }
+    changed();
+  }
+
+  private static boolean answersCancellation(OpenOrder.Status status) {
+    return switch (status) {
+      case PENDING_CANCEL, API_CANCELLED, CANCELLED, FILLED, INACTIVE -> true;
+      case API_PENDING, PENDING_SUBMIT, PRE_SUBMITTED, SUBMITTED, UNKNOWN -> false;
+    };
+  }
+
+  synchronized void notified(Notice notice) {
+    long id = notice.request();
+    if (notice.kind() == Notice.Kind.CONNECTION_LOST) {
+      ibkrAway = true;
+      sent.forEach(one -> one.awaited = false);
+    } else if (notice.kind() == Notice.Kind.CONNECTION_RESTORED) {
+      ibkrAway = false;
+    } else if (notice.refuses(id)) {
+      untransmitted.removeIf(held -> held.id() == id);
+      // A read-only gateway does not say which request it refuses.
+      sent.stream()
+          .filter(one -> id == Notice.NO_REQUEST ? one.awaited : one.request.id() == id)
+          .findFirst()
+          .ifPresent(one -> answer(one.request.kind(), one.request.id()));
+    }
+    changed();
+  }
+
+  /** Removes all such requests, and returns whether there was one. */
+  private boolean answer(Kind kind, long id) {
+    long now = clock.nanos();
+    List<Sent> earlier = new ArrayList<>();
+    boolean found = false;
+    for (Sent one : sent) {
+      if (found) {
+        one.awaitedSince = now;
+      } else if (!one.is(kind, id)) {
+        earlier.add(one);
+      } else {
+        found = true;
+        // Only a new order's answer is unambiguous: a fill looks like the answer to a change.
+        if (one.countsForBound()) {
+          earlier.forEach(before -> before.overtaken = true);
+          recordAnswerTime(now - one.sentAt, now);
+        }
+      }
+    }
+    return sent.removeIf(one -> one.is(kind, id));
+  }
+
+  private void recordAnswerTime(long nanos, long now) {
+    fastestAnswer = Math.min(fastestAnswer, nanos);
+    backlogUntil = nanos - fastestAnswer > LAG.toNanos() ? now + LAG.toNanos() : now;
+  }
+
+  private void scheduleCheck() {
+    if (!checkScheduled) {
+      checkScheduled = true;
+      var _ = clock.after(CHECK_INTERVAL.toNanos()).thenRun(this::check);
+    }
+  }
+
+  /** An overdue order or cancellation holds nothing up any longer, but is still reported. */
+  private synchronized void check() {
+    checkScheduled = false;
+    long now = clock.nanos();
+    sent.removeIf(one -> one.awaited && one.request.kind() == Kind.CHANGE && isOverdue(one, now));
+    sent.forEach(one -> one.awaited &= !isOverdue(one, now));
+    changed();
+  }
+
+  private static boolean isOverdue(Sent one, long now) {
+    return now - one.awaitedSince >= PATIENCE.toNanos();
+  }
+
+  private void changed() {
+    if (sent.stream().anyMatch(one -> one.awaited)) {
+      scheduleCheck();
+    } else {
+      underWay.ifPresent(OrderIntake.Taken::close);
+      underWay = Optional.empty();
+      fastestAnswer = Long.MAX_VALUE;
+    }
+    CompletableFuture<Void> past = nextChange;
+    nextChange = new CompletableFuture<>();
+    past.complete(null);
+  }
+
+  /**
+   * Returns the requests that have no answer, oldest first. The gateway may still be sending them,
+   * so a switchover gives it the usual time.
+   */
+  synchronized ImmutableList<Request> end() {
+    ImmutableList<Request> left =
+        sent.stream().map(one -> one.request).collect(ImmutableList.toImmutableList());
+    sent.clear();
+    underWay.ifPresent(taken -> {
+      var _ = clock.after(OrderIntake.ANSWER_TIME.toNanos()).thenRun(taken::close);
+    });
+    underWay = Optional.empty();
+    return left;
+  }
+}
