@@ -2,6 +2,7 @@ package io.understudy.controller.apply;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.understudy.bundle.cluster.AlertCredential;
@@ -41,6 +42,7 @@ public final class Rollout {
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
+  private static final int NAME_MAX = 80;
 
   private final ClusterFile cluster;
   private final Sources sources;
@@ -98,6 +100,7 @@ public final class Rollout {
       meet(target);
     }
     Survey survey = target.survey();
+    refuseBeyondRole(target, survey);
     if (!survey.lacksProgram().isEmpty() && sources.programs().isEmpty()) {
       throw Failure.usage(
           "%s: %s. Or name the download with --program. No host was changed."
@@ -113,6 +116,32 @@ public final class Rollout {
     if (target.role().node() && !survey.fresh() && !survey.replacesProgram()) {
       renewed.add(target.id());
     }
+  }
+
+  /** A host says what it lacks, but the cluster file decides what it may have. */
+  private void refuseBeyondRole(Target target, Survey survey) {
+    for (String name : survey.missingSecrets()) {
+      if (!mayHave(target, name)) {
+        throw beyondRole(target, "the secret " + Ascii.truncate(name, NAME_MAX, "..."));
+      }
+    }
+    if (!target.role().node() && survey.has("NoProgram|Differs Replacement")) {
+      throw beyondRole(target, "IBKR's program");
+    }
+  }
+
+  private boolean mayHave(Target target, String secret) {
+    return cluster.secretsAt(requireNonNull(cluster.hosts().get(target.id()))).contains(secret);
+  }
+
+  private Failure beyondRole(Target target, String what) {
+    String remedy =
+        replaced.equals(Optional.of(target.id()))
+            ? "use a newly installed machine"
+            : "leave it out with --skip " + target.id();
+    return Failure.usage(
+        "%s asks for %s, which the cluster file does not give it, so it may have been taken over: %s, and see runbooks/procedures/secret-leaked.md. No host was changed."
+            .formatted(target.id(), what, remedy));
   }
 
   /** A new host keeps what it serves. */
@@ -373,6 +402,7 @@ public final class Rollout {
             name,
             _ ->
                 targets.values().stream()
+                    .filter(target -> mayHave(target, name))
                     .filter(target -> !survey(target.id()).missingSecrets().contains(name))
                     .map(target -> target.secret(name))
                     .flatMap(Optional::stream)

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -218,8 +219,47 @@ final class RolloutTest implements Control {
     assertThat(steps()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "c, Differs Secret live-password,  the secret live-password",
+    "c, NoProgram,                     IBKR's program",
+    "c, Differs Replacement,           IBKR's program",
+    "b, Differs Secret older-password, the secret older-password",
+  })
+  void aHostGetsOnlyWhatTheClusterFileGivesIt(String host, String code, String what)
+      throws Exception {
+    replaced = Optional.of(host);
+    Files.writeString(top.resolve("a/etc/understudy/credentials/older-password"), SECRET);
+    Files.writeString(top.resolve(host + "/engine"), "@" + code + "\tdiffers: file motd\n");
+
+    assertThatThrownBy(this::apply)
+        .hasMessageContainingAll(host + " asks for " + what, "newly installed machine");
+
+    assertThat(steps()).isEmpty();
+  }
+
+  @Test
+  void noNodeGetsASecretFromTheWitness() throws Exception {
+    String secret = "/etc/understudy/credentials/live-password";
+    Files.move(top.resolve("a" + secret), top.resolve("c" + secret));
+
+    assertThatThrownBy(this::apply).hasMessage("asked for live-password");
+  }
+
+  @Test
+  void aWitnessThatTheRecordsCallTheLeaderNeitherGivesNorGetsAProject() throws Exception {
+    theEnginePublishesAPort("New\t/opt/t/compose.yaml\n");
+    leader = "c";
+
+    assertThat(apply()).hasSize(3);
+
+    assertThat(top.resolve("arguments")).content().doesNotContain("engine-agent.sh");
+  }
+
   @Test
   void aReceiverThatANodeRefusesStopsTheRunBeforeAnyChange() throws Exception {
+    Path file = top.resolve("cluster.yaml");
+    Files.writeString(file, Files.readString(file) + "alerts: {receiver: true}\n");
     Files.writeString(
         top.resolve("a/etc/understudy/credentials/alerts-receiver"), "https://x.invalid/" + SECRET);
     Files.writeString(
@@ -379,7 +419,7 @@ final class RolloutTest implements Control {
             "bundles/%s/files/etc/understudy/engine-%s".formatted(host, name),
             """
             case $3 in
-              describe) echo 'port	5000 (web)' ;;
+              describe) echo 'port	5000 (web)'; printf 'file\t%s\\n' ./compose.yaml ./.env ;;
               plan) cat "$ROOT/plan" ;;
               place) echo "$HOST project $4" | xargs >>"$TOP/steps" ;;
             esac

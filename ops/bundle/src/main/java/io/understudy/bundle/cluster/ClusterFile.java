@@ -112,6 +112,18 @@ public record ClusterFile(
         .collect(ImmutableList.toImmutableList());
   }
 
+  /** The names of the secrets that belong on that host. Only nodes have any. */
+  public ImmutableList<String> secretsAt(Host host) {
+    ImmutableList.Builder<String> names = ImmutableList.builder();
+    if (host.role().node()) {
+      for (Gateway gateway : gateways.values()) {
+        GatewayCredential.of(gateway).forEach(each -> names.add(each.nameFor(gateway)));
+      }
+      AlertCredential.of(alerts).forEach(each -> names.add(each.credential()));
+    }
+    return names.build();
+  }
+
   /** The host or device whose loss would leave no operator, if there is one. */
   public Optional<Host> onlyHostOfOperators() {
     ImmutableList<Host> places =

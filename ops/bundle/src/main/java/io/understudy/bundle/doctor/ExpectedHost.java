@@ -6,12 +6,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.net.HostAndPort;
 import io.understudy.bundle.authority.TunnelKeys;
-import io.understudy.bundle.cluster.AlertCredential;
 import io.understudy.bundle.cluster.Alerts.MonitoringPorts;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.DriverNeeds;
 import io.understudy.bundle.cluster.Gateway;
-import io.understudy.bundle.cluster.GatewayCredential;
 import io.understudy.bundle.cluster.Host;
 import io.understudy.bundle.cluster.HostRole;
 import io.understudy.bundle.cluster.Ports;
@@ -49,7 +47,7 @@ record ExpectedHost(
         cluster.tunnel().subnet().toString(),
         keys.stream().map(this::tunnel).collect(toImmutableList()),
         files,
-        credentials(),
+        cluster.secretsAt(host),
         units(targets(files)),
         sockets(),
         coordination(),
@@ -102,17 +100,6 @@ record ExpectedHost(
           "no key of " + host.id() + " for " + tunnel.interfaceName());
     }
     return key.publicKey();
-  }
-
-  private ImmutableList<String> credentials() {
-    ImmutableList.Builder<String> names = ImmutableList.builder();
-    if (host.role().node()) {
-      for (Gateway gateway : cluster.gateways().values()) {
-        GatewayCredential.of(gateway).forEach(each -> names.add(each.nameFor(gateway)));
-      }
-      AlertCredential.of(cluster.alerts()).forEach(each -> names.add(each.credential()));
-    }
-    return names.build();
   }
 
   /** A service that a timer or a socket starts is not expected to be active all the time. */
