@@ -1,10 +1,14 @@
 package io.understudy.controller.apply;
 
+import static java.util.stream.Collectors.toSet;
+
+import com.google.common.collect.ImmutableListMultimap;
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.cluster.Gateway;
 import io.understudy.bundle.cluster.TradingEngine;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +17,18 @@ import java.util.stream.Stream;
  * @param agent that of the engine, which also sees a gateway in its project; or that of a gateway
  */
 record Project(String gateway, String agent, String compose) {
+  /** By the tags of a description: those with which a plan asks for such a part. */
+  private static final ImmutableListMultimap<String, String> REQUESTS =
+      ImmutableListMultimap.<String, String>builder()
+          .putAll("file", "Add", "Replace", "Mode")
+          .put("folder", "Folder")
+          .put("seed", "Seed")
+          .put("image", "Image")
+          .build();
+
+  /** The lines of a plan for which nothing is sent. */
+  private static final String NO_REQUEST = "(?s)(New|Runs|Remove|Pull|Foreign|Lacks)\t.*";
+
   static List<Project> of(ClusterFile cluster) {
     return cluster.gateways().values().stream().flatMap(Project::of).toList();
   }
@@ -44,8 +60,21 @@ record Project(String gateway, String agent, String compose) {
       return description.tagged("port").stream().distinct().toList();
     }
 
+    /** Root sends whatever the plan names, so the other node may ask only for what is offered. */
     ProjectCopy copyTo(SyncHost other) {
-      return new ProjectCopy(this, other, other.ask(project.agent, "plan", description.asInput()));
+      Set<String> offers = offers();
+      SyncHost.Answer plan = other.ask(project.agent, "plan", description.asInput());
+      return new ProjectCopy(
+          this, other, plan.only(line -> offers.contains(line) || line.matches(NO_REQUEST)));
+    }
+
+    private Set<String> offers() {
+      return description
+          .lines()
+          .map(line -> line.split("\t", 3))
+          .filter(fields -> fields.length > 1)
+          .flatMap(fields -> REQUESTS.get(fields[0]).stream().map(tag -> tag + "\t" + fields[1]))
+          .collect(toSet());
     }
   }
 }

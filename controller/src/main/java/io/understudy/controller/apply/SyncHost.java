@@ -1,6 +1,8 @@
 package io.understudy.controller.apply;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import io.understudy.bundle.cluster.ClusterFile;
 import io.understudy.bundle.doctor.HostManifest;
@@ -12,6 +14,8 @@ import io.understudy.controller.client.Failure;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A node, for the steps of engine-sync.sh.
@@ -34,6 +38,16 @@ public record SyncHost(String id, Shell shell, String script) {
           .filter(fields -> fields.length == 2 && fields[0].matches(tags))
           .map(fields -> fields[1])
           .toList();
+    }
+
+    /** With one character for each byte, so that names compare exactly. */
+    Stream<String> lines() {
+      return new String(bytes, ISO_8859_1).lines();
+    }
+
+    Answer only(Predicate<String> wanted) {
+      return new Answer(
+          lines().filter(wanted).collect(joining("\n", "", "\n")).getBytes(ISO_8859_1));
     }
 
     Input asInput() {

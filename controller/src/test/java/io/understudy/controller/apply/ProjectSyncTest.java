@@ -277,6 +277,29 @@ final class ProjectSyncTest implements Control {
     assertThat(on(b, EVERYTHING)).isEqualTo(before);
   }
 
+  @Test
+  void aNodeGetsOnlyWhatBelongsToTheProjectWhateverItsPlanNames() throws Exception {
+    var _ = on(a, "echo key | tee /srv/private-{1,2,3}; build private 1; echo 1 >$'app/\\xe4.py'");
+    var _ =
+        on(
+            b,
+            """
+            cat >>/etc/understudy/engine-sync.sh <<'END'
+            sync_plan() {
+              plan_changes "$(cat)"
+              printf 'Add\\t/srv/private-1\\nSeed\\t./jts/../../private-2\\nA\\0dd\\t/srv/private-3\\n'
+              printf 'Mode\\t./notes.md\\nSeed\\t./logs\\nImage\\tprivate\\n'
+            }
+            END
+            """);
+
+    carryOut(compare());
+
+    assertThat(on(b, "LC_ALL=C ls -Rb /srv; cat /var/lib/docker/names/*"))
+        .contains("\\344.py", "jts.ini", "me/trader")
+        .doesNotContain("private", "notes.md", "report.html");
+  }
+
   private static void hook(Shell host, String verb, String script) {
     var _ =
         on(

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -121,7 +122,8 @@ final class ClusterSyncVerbTest {
       String step = script.replaceFirst("(?s).* live.gateway sync ", "").strip();
       steps.add(host + " " + step);
       try {
-        output.write((step.equals("plan") ? plan : "").getBytes(UTF_8));
+        Map<String, String> answers = Map.of("describe", "file\t./.env\n", "plan", plan);
+        output.write(answers.getOrDefault(step, "").getBytes(UTF_8));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
