@@ -33,6 +33,7 @@ declare -A PROGRAMS_OF=(
   [netcat-openbsd]=nc
   [nftables]=nft
   [nodejs]=node
+  [openssh-client]=ssh
   [procps]=pgrep
   [prometheus]='prometheus promtool'
   [prometheus-alertmanager]='prometheus-alertmanager amtool'

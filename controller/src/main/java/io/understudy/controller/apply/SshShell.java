@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Root's shell through the user's own ssh, or on this machine, with sudo where that is needed. */
 public final class SshShell implements Shell {
+  /** Overrides the user's ForwardAgent: root on a host could open the nodes with that agent. */
+  public static final String NO_AGENT = "-a";
+
   private static final int OUTPUT_MAX = 1 << 20;
   private static final int PASSWORD_TRIES = 3;
   private static final int SSH_FAILED = 255;
@@ -36,6 +39,7 @@ public final class SshShell implements Shell {
       ImmutableList.of(
           "ssh",
           "-T",
+          NO_AGENT,
           "-oConnectTimeout=15",
           "-oServerAliveInterval=15",
           "-oServerAliveCountMax=4");

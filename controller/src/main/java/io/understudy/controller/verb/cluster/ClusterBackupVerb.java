@@ -3,6 +3,7 @@ package io.understudy.controller.verb.cluster;
 import io.understudy.bundle.authority.Authority;
 import io.understudy.bundle.authority.AuthorityException;
 import io.understudy.controller.apply.Shell;
+import io.understudy.controller.apply.SshShell;
 import io.understudy.controller.client.ExitCode;
 import io.understudy.controller.client.Failure;
 import io.understudy.controller.verb.Environment;
@@ -100,7 +101,8 @@ final class ClusterBackupVerb implements Callable<Integer> {
           "umask 077; f=%s; [ ! -d \"$f\" ] && cat >\"$f.part\" && [ $(wc -c <\"$f.part\") -eq %d ] && sync && mv -- \"$f.part\" \"$f\""
               .formatted(Shell.quote(remote.group(2)), Files.size(backup.draft()));
       ProcessBuilder ssh =
-          new ProcessBuilder("ssh", "--", remote.group(1), "sh -c " + Shell.quote(script));
+          new ProcessBuilder(
+              "ssh", SshShell.NO_AGENT, "--", remote.group(1), "sh -c " + Shell.quote(script));
       if (ssh.inheritIO().redirectInput(backup.draft().toFile()).start().waitFor() != 0) {
         throw new IOException(place + " could not be written through ssh; name a file there");
       }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -47,7 +48,7 @@ public final class HostAccess implements AutoCloseable {
 
   @Option(
       names = "--ask-each-host",
-      description = "Ask for each host's sudo password, so that no host receives another's.")
+      description = "Ask for each node's sudo password too, so that no node receives another's.")
   private boolean askEachHost;
 
   private Optional<String> sudoPassword = Optional.empty();
@@ -93,28 +94,40 @@ public final class HostAccess implements AutoCloseable {
     if (shells.containsKey(id) || host.device() || skips(id)) {
       return Optional.ofNullable(shells.get(id));
     }
+    Function<Integer, String> passwords =
+        attempt -> host.role().node() ? nodePassword(id, attempt) : askPassword(id, attempt, "");
     if (!destinations.containsKey(id) && isThisMachine(cluster, id)) {
       tell(id + ": checking this machine");
-      return Optional.of(local(id));
+      return Optional.of(local(id, passwords));
     }
     Optional<String> address = host.endpoint().map(HostAndPort::getHost);
     return address.isPresent() || host.role().votes() || destinations.containsKey(id)
-        ? Optional.of(remote(id, address.orElse(id), Optional.empty()))
+        ? Optional.of(remote(id, address.orElse(id), Optional.empty(), passwords))
         : Optional.empty();
   }
 
-  /** The shell of this machine, which is that host. */
+  /** The shell of this machine, which is that node. */
   public Shell local(String id) {
-    return shells.computeIfAbsent(id, _ -> SshShell.local(id, attempt -> password(id, attempt)));
+    return local(id, attempt -> nodePassword(id, attempt));
+  }
+
+  private Shell local(String id, Function<Integer, String> passwords) {
+    return shells.computeIfAbsent(id, _ -> SshShell.local(id, passwords));
   }
 
   /**
-   * The shell of another machine.
+   * The shell of another node.
    *
    * @param address where ssh connects unless an option says otherwise
    * @param user whose ssh to use instead of root's
    */
   public Shell remote(String id, String address, Optional<String> user) throws IOException {
+    return remote(id, address, user, attempt -> nodePassword(id, attempt));
+  }
+
+  private Shell remote(
+      String id, String address, Optional<String> user, Function<Integer, String> passwords)
+      throws IOException {
     String destination = destinations.getOrDefault(id, address);
     tell(id + ": checking with ssh " + destination);
     Path folder = temporaryFolder();
@@ -128,7 +141,7 @@ public final class HostAccess implements AutoCloseable {
             id,
             destination,
             new SshShell.Client(user, folder.resolve("s"), scratch().resolve(id + ".log")),
-            attempt -> password(id, attempt));
+            passwords);
     shells.put(id, shell);
     return shell;
   }
@@ -142,26 +155,29 @@ public final class HostAccess implements AutoCloseable {
     return Files.isReadable(name) && (Files.readString(name).strip() + ".").startsWith(id + ".");
   }
 
-  /** Asks once, and again for a host that refuses that password. */
-  private String password(String host, int attempt) {
+  /**
+   * Asks once, and again for a node that refuses it. Only nodes share a password, because they
+   * share all other secrets too.
+   */
+  private String nodePassword(String host, int attempt) {
     if (attempt == 1 && sudoPassword.isPresent()) {
       return sudoPassword.get();
     }
     boolean shared = !askEachHost && sudoPassword.isEmpty();
-    String password =
-        hidden(
-            "%sPassword for sudo on %s%s: "
-                .formatted(
-                    attempt > 1 ? "That did not work. " : "",
-                    host,
-                    shared ? " (also tried on the other hosts)" : ""),
-            "sudo on %s wants a password, and there is no terminal for a prompt: connect as root with --ssh, or allow sudo without one."
-                .formatted(host));
+    String password = askPassword(host, attempt, shared ? " (also tried on the other nodes)" : "");
     if (shared || host.equals(askedFirst)) {
       askedFirst = host;
       sudoPassword = Optional.of(password);
     }
     return password;
+  }
+
+  private String askPassword(String host, int attempt, String note) {
+    return hidden(
+        "%sPassword for sudo on %s%s: "
+            .formatted(attempt > 1 ? "That did not work. " : "", host, note),
+        "sudo on %s wants a password, and there is no terminal for a prompt: connect as root with --ssh, or allow sudo without one."
+            .formatted(host));
   }
 
   /** Asks without showing the answer. */
