@@ -2,6 +2,7 @@ package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.ImmutableList;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.node.spi.OrderIntake;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,9 +159,9 @@ final class UnansweredOrders {
     if (answer(Kind.NEW_ORDER, id)) {
       ibkrAway = false;
     }
-    var _ = answer(Kind.CHANGE, id);
+    answer(Kind.CHANGE, id);
     if (answersCancellation(status)) {
-      var _ = answer(Kind.CANCELLATION, id);
+      answer(Kind.CANCELLATION, id);
     }
     changed();
   }
@@ -191,6 +192,7 @@ final class UnansweredOrders {
   }
 
   /** Removes all such requests, and returns whether there was one. */
+  @CanIgnoreReturnValue
   private boolean answer(Kind kind, long id) {
     long now = clock.nanos();
     List<Sent> earlier = new ArrayList<>();
