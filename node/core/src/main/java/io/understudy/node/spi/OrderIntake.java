@@ -45,6 +45,14 @@ public interface OrderIntake {
     }
   }
 
+  /** Why requests of the TWS API wait in the relay. */
+  enum Delay {
+    /** Programs send more than IBKR's limit allows. */
+    PACE,
+    /** Too many orders of the connection have no answer. */
+    NO_ANSWERS
+  }
+
   /** An order or cancellation for which a switchover waits until this is closed. */
   interface Taken extends AutoCloseable {
     @Override
@@ -77,10 +85,8 @@ public interface OrderIntake {
   /** An order has waited so long for the copy of the engine's state. */
   default void waited(Duration time) {}
 
-  /**
-   * The relay's pace has delayed an order or cancellation for so long. Only for the relay's thread.
-   */
-  default void paced(Duration time) {}
+  /** An order or cancellation has waited for a long time. Only for the relay's thread. */
+  default void delayed(Delay cause, Duration time) {}
 
   /**
    * Logs and counts a request.

@@ -70,17 +70,19 @@ final class ClientLog {
     note(Level.WARN, "Reset a connection whose peer no longer answered gateway=" + gateway, peer);
   }
 
-  void paced(Duration time) {
-    Subject subject =
-        new Subject(
-            Level.WARN,
-            "Delayed an order or cancellation gateway=" + gateway,
-            "reason=Pace",
-            LINES_MAX);
+  void delayed(OrderIntake.Delay cause, Duration time) {
+    String advice =
+        switch (cause) {
+          case PACE ->
+              "The programs send more requests than %s allows (raise it if IBKR allows you more, or send fewer)"
+                  .formatted(GatewayKeys.RELAY_REQUESTS_PER_SECOND);
+          case NO_ANSWERS ->
+              "The program's earlier orders had no answer yet (check that the gateway keeps up, and that the program reads its answers)";
+        };
+    String event = "Delayed an order or cancellation gateway=" + gateway;
     note(
-        subject,
-        "%s waited_ms=%d advice=\"The programs send more requests than %s allows (raise it if IBKR allows you more, or send fewer)\""
-            .formatted(subject.group(), time.toMillis(), GatewayKeys.RELAY_REQUESTS_PER_SECOND));
+        new Subject(Level.WARN, event, reason(cause), LINES_MAX),
+        "%s waited_ms=%d advice=\"%s\"".formatted(reason(cause), time.toMillis(), advice));
   }
 
   void undelivered(OrderIntake.Undelivered reason, String request) {
@@ -96,8 +98,12 @@ final class ClientLog {
     return new Subject(
         Level.WARN,
         "Refused or cut off an order or cancellation gateway=" + gateway,
-        "reason=" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, reason.name()),
+        reason(reason),
         OrderIntake.NAMED_MAX);
+  }
+
+  private static String reason(Enum<?> reason) {
+    return "reason=" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, reason.name());
   }
 
   private void refused(Epoch epoch, String reason, Client client) {

@@ -23,8 +23,6 @@ final class RelayOrders implements OrderIntake {
    */
   private static final Duration SETTLING = Duration.ofMillis(250);
 
-  private static final Duration PACED_WITHOUT_WARNING_MAX = Duration.ofSeconds(2);
-
   private final SingleThreadEventLoop loop;
   private final ClientLog log;
   private final BooleanSupplier serving;
@@ -153,10 +151,8 @@ final class RelayOrders implements OrderIntake {
   }
 
   @Override
-  public void paced(Duration time) {
-    if (time.compareTo(PACED_WITHOUT_WARNING_MAX) > 0) {
-      log.paced(time);
-    }
+  public void delayed(Delay cause, Duration time) {
+    log.delayed(cause, time);
   }
 
   void onWait(Consumer<Duration> listener) {

@@ -2,11 +2,11 @@ package io.understudy.node.driver.twsapi;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.spi.OrderHold;
 import io.understudy.node.spi.OrderIntake;
 import io.understudy.node.spi.OrderIntake.Undelivered;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,14 +27,14 @@ final class RequestBacklog {
   /**
    * @param request empty for bytes that cannot be read
    * @param arrivedAt by {@link System#nanoTime}
-   * @param pacedBefore how long the connection had waited for turns by then
+   * @param waitedBefore how long the connection had waited by then
    * @param refusal present if orders were refused at its arrival
    * @param ready completes when it may pass; never, if it came too late for a switchover
    */
   record Entry(
       Optional<Message> request,
       long arrivedAt,
-      Duration pacedBefore,
+      ImmutableMap<OrderIntake.Delay, Long> waitedBefore,
       Optional<Undelivered> refusal,
       CompletableFuture<Void> ready,
       Optional<OrderIntake.Taken> taken) {
@@ -137,7 +137,7 @@ final class RequestBacklog {
    */
   void passNext(boolean awaitsAnswer) {
     Entry entry = removeNext();
-    intake.paced(turns.waited().minus(entry.pacedBefore()));
+    turns.reportDelays(entry.waitedBefore());
     orderLeaves |= entry.request().filter(OrderMessages::orders).isPresent();
     if (awaitsAnswer) {
       entry.taken().ifPresent(OrderIntake.Taken::close);
@@ -225,7 +225,7 @@ final class RequestBacklog {
     long now = System.nanoTime();
     Optional<Undelivered> refused = refusal.get();
     if (refused.isPresent()) {
-      return new Entry(request, now, turns.waited(), refused, AT_ONCE, Optional.empty());
+      return new Entry(request, now, turns.waitedNanos(), refused, AT_ONCE, Optional.empty());
     }
     // A cancellation stays behind a late order: it may be of the stop that this order replaces.
     Optional<OrderIntake.Taken> taken =
@@ -237,7 +237,7 @@ final class RequestBacklog {
     return new Entry(
         request,
         now,
-        turns.waited(),
+        turns.waitedNanos(),
         refused,
         tooLate ? new CompletableFuture<>() : needsCopy ? copied() : AT_ONCE,
         taken);

@@ -112,7 +112,7 @@ public final class TwsTap implements RelayTap {
   }
 
   private final class Talk implements Conversation {
-    private final Turns turns = new Turns(allowance);
+    private final Turns turns = new Turns(allowance, intake);
     private final UnansweredOrders unanswered =
         new UnansweredOrders(allowance.perSecond(), intake, allowance.clock());
     private final Leftovers leftovers = new Leftovers();
@@ -445,7 +445,7 @@ public final class TwsTap implements RelayTap {
         Optional<Undelivered> refused = entry.refusal().or(TwsTap.this::refusal);
         // Without a dialect there can be no answer, and the relay resets the connection.
         if (refused.isPresent() && dialect.isPresent()) {
-          turns.stopWaiting();
+          turns.waitFor(Optional.empty());
           return refuse(message, dialect.get(), refused.get());
         }
         if (!entry.ready().isDone()) {
@@ -478,7 +478,7 @@ public final class TwsTap implements RelayTap {
       private Optional<CompletableFuture<Void>> room(Optional<Placement> order) {
         Optional<CompletableFuture<Void>> pause =
             order.flatMap(one -> unanswered.admit(one, backlog.hasCancellation()));
-        pause.ifPresent(_ -> turns.stopWaiting());
+        pause.ifPresent(_ -> turns.waitFor(Optional.of(OrderIntake.Delay.NO_ANSWERS)));
         return pause;
       }
 

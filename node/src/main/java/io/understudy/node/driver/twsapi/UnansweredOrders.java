@@ -2,6 +2,7 @@ package io.understudy.node.driver.twsapi;
 
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.understudy.node.spi.OrderIntake;
 import java.time.Duration;
@@ -25,11 +26,14 @@ final class UnansweredOrders {
   /** How long an answer is awaited after the gateway has answered the requests before it. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** A gateway has a backlog if it answers this much later than at its fastest. */
+  /** A gateway has a backlog if its answers keep coming, and fall behind by this much. */
   private static final Duration LAG = Duration.ofSeconds(1);
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
   private static final int REMEMBERED_MAX = 2_000;
+
+  /** Warnings with the code of an error: the market is closed, and a preset was applied. */
+  private static final ImmutableSet<Integer> REMARKS = ImmutableSet.of(399, 10349);
 
   enum Kind {
     NEW_ORDER,
@@ -80,15 +84,14 @@ final class UnansweredOrders {
   /** The gateway takes a new order only with a higher id. */
   private long highestId;
 
-  // Since the last moment without an awaited answer.
+  private long answeredAt;
   private long fastestAnswer = Long.MAX_VALUE;
-  private long backlogUntil;
+  private boolean hasBacklog;
 
   UnansweredOrders(int bound, OrderIntake intake, PaceClock clock) {
     this.bound = bound;
     this.intake = intake;
     this.clock = clock;
-    backlogUntil = clock.nanos();
   }
 
   /**
@@ -101,7 +104,7 @@ final class UnansweredOrders {
     boolean waits =
         order.transmits()
             && isNew(order)
-            && (!cancellationWaits || backlogUntil - clock.nanos() > 0)
+            && (!cancellationWaits || hasBacklog)
             && sent.stream().filter(Sent::countsForBound).count() >= bound;
     return waits ? Optional.of(nextChange) : Optional.empty();
   }
@@ -180,7 +183,7 @@ final class UnansweredOrders {
       sent.forEach(one -> one.awaited = false);
     } else if (notice.kind() == Notice.Kind.CONNECTION_RESTORED) {
       ibkrAway = false;
-    } else if (notice.refuses(id)) {
+    } else if (notice.refuses(id) && !REMARKS.contains(notice.code())) {
       untransmitted.removeIf(held -> held.id() == id);
       // A read-only gateway does not say which request it refuses.
       sent.stream()
@@ -215,8 +218,10 @@ final class UnansweredOrders {
   }
 
   private void recordAnswerTime(long nanos, long now) {
-    fastestAnswer = Math.min(fastestAnswer, nanos);
-    backlogUntil = nanos - fastestAnswer > LAG.toNanos() ? now + LAG.toNanos() : now;
+    // After a pause in the answers, IBKR itself may have become slower.
+    fastestAnswer = now - answeredAt > LAG.toNanos() ? nanos : Math.min(fastestAnswer, nanos);
+    answeredAt = now;
+    hasBacklog = nanos > LAG.toNanos() && (hasBacklog || nanos - fastestAnswer > LAG.toNanos());
   }
 
   private void scheduleCheck() {
@@ -246,6 +251,7 @@ final class UnansweredOrders {
       underWay.ifPresent(OrderIntake.Taken::close);
       underWay = Optional.empty();
       fastestAnswer = Long.MAX_VALUE;
+      hasBacklog = false;
     }
     CompletableFuture<Void> past = nextChange;
     nextChange = new CompletableFuture<>();

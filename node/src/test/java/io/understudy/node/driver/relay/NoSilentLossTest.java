@@ -220,7 +220,7 @@ final class NoSilentLossTest {
           .hasSizeLessThanOrEqualTo((int) takenByThen);
       assertThat(traffic.uncopied).isEmpty();
       List<String> reports =
-          log.warnings().stream().filter(line -> !line.contains("reason=Pace")).toList();
+          log.warnings().stream().filter(line -> !line.contains("Delayed an order")).toList();
       expectReportsBeyond(arrived.size(), traffic, reports);
       assertThat(leader.undelivered(OrderIntake.Undelivered.GATE_SHUT)).isEqualTo(reports.size());
     }

@@ -140,7 +140,7 @@ final class RunawayTest extends TappedRelay {
 
     int arrived = answerUntilTheEnd(ends.server());
 
-    assertThat(arrived).isBetween(PER_SECOND + 4, count - 1);
+    assertThat(arrived).isBetween(PER_SECOND + 4, count - PER_SECOND);
     assertThat(relay.undelivered(Undelivered.PROGRAM_GONE)).isEqualTo(count - arrived);
   }
 
@@ -157,7 +157,7 @@ final class RunawayTest extends TappedRelay {
   @Test
   void aLongWaitForThePaceIsLoggedWithItsKey() {
     try (LogLines log = LogLines.of(ClientLog.class)) {
-      IntStream.of(2, 3).mapToObj(Duration::ofSeconds).forEach(relay.intake()::paced);
+      relay.intake().delayed(OrderIntake.Delay.PACE, Duration.ofSeconds(3));
       assertThat(log.warnings())
           .singleElement()
           .asString()

@@ -46,7 +46,7 @@ abstract class PacedTap {
   // What the tap has told the relay.
   int underWay;
   final List<String> reports = new ArrayList<>();
-  final List<Duration> delaysByPace = new ArrayList<>();
+  final List<String> delays = new ArrayList<>();
 
   private final class MovedClock implements PaceClock {
     @Override
@@ -80,8 +80,8 @@ abstract class PacedTap {
     }
 
     @Override
-    public void paced(Duration time) {
-      delaysByPace.add(time);
+    public void delayed(Delay cause, Duration time) {
+      delays.add(cause + " " + time.toMillis());
     }
   }
 

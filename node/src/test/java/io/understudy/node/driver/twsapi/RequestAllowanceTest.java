@@ -34,6 +34,7 @@ final class RequestAllowanceTest extends PacedTap {
     assertThat(program.passedAtMillis).hasSize(50);
     passMillis(60_000);
     assertThat(program.passedAtMillis).hasSize(500).endsWith(begun + 8_980, begun + 9_000);
+    assertThat(delays).containsExactly("PACE 2020");
   }
 
   @Test
@@ -45,7 +46,7 @@ final class RequestAllowanceTest extends PacedTap {
     passMillis(60_000);
     assertThat(program.passedAtMillis).hasSize(300).endsWith(begun + 5_000);
     program.send(1, ORDER);
-    assertThat(delaysByPace).containsExactly(Duration.ofSeconds(5), Duration.ZERO);
+    assertThat(delays).containsExactly("PACE 5000");
   }
 
   @Test
@@ -55,15 +56,15 @@ final class RequestAllowanceTest extends PacedTap {
     passMillis(10_000);
     program.talk.clientGone();
     passMillis(100_000);
-    int passed = 550 + Math.ceilDiv(128 << 10, frame(ORDER).length);
+    int passed = 550 + Math.ceilDiv(150 << 10, frame(ORDER).length);
     assertThat(program.passedAtMillis).hasSize(passed);
     assertThat(reports).hasSize(4_000 - passed).allMatch(line -> line.startsWith("PROGRAM_GONE"));
     assertThat(underWay).isZero();
   }
 
   @ParameterizedTest
-  @CsvSource({"60, 150", "1000, 91"})
-  void aRunawayGetsLessThroughThanAJobWhoseBacklogFitsASocket(int perSecond, int afterItsEnd) {
+  @CsvSource({"60, 150", "100, 424", "1000, 91"})
+  void aRunawayGetsLessThroughThanAJob(int perSecond, int afterItsEnd) {
     Program program = new Program();
     for (int tenth = 0; tenth < 195; tenth++) {
       passMillis(100);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import io.understudy.simulator.tws.OrderDelay;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -127,11 +126,15 @@ final class UnansweredOrdersTest extends PacedTap {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {723, 3_000, 3_600_000})
+  @ValueSource(ints = {723, 2_000, 5_000, 3_600_000})
   void aCancellationIsNotHeldBackFromAGatewayThatTakesRequests(int answerMillis) {
     Gateway gateway = new Gateway(50);
-    gateway.answerMillis = answerMillis;
-    assertNotSlowed(gateway.program, id -> id < 500 ? order(id) : cancel(1));
+    assertNotSlowed(
+        gateway.program,
+        id -> {
+          gateway.answerMillis = id == 1 ? 300 : answerMillis;
+          return id < 500 ? order(id) : cancel(1);
+        });
   }
 
   @Test
@@ -235,6 +238,7 @@ final class UnansweredOrdersTest extends PacedTap {
     program.hear(preview(1, 8));
     program.hear("3|1|Submitted|0|1|0|900|0|0|8||0|");
     program.hear("4|2|1|2109|An attribute is ignored||");
+    program.hear("4|2|1|10349|Order TIF was set to DAY based on order preset.||");
     program.hear("4|2|2|200|No security definition||");
     program.hear(status(3, "Submitted"));
     assertThat(underWay).isPositive();
@@ -262,8 +266,6 @@ final class UnansweredOrdersTest extends PacedTap {
   void aSlowGatewayIsNotBlamedOnThePace() {
     new Gateway(20).program.send(1, 500, UnansweredOrdersTest::order);
     passMillis(30_000);
-    assertThat(delaysByPace)
-        .hasSize(500)
-        .allMatch(time -> time.compareTo(Duration.ofSeconds(1)) < 0);
+    assertThat(delays).singleElement().asString().startsWith("NO_ANSWERS");
   }
 }
