@@ -66,6 +66,7 @@ make_disk() { # HOST
   mkdir -p "$WORLD/$1"/{changes,work,disk}
   mount_disk "$1"
   : >"$disk/etc/machine-id"
+  mkdir -p "$disk/var/log/journal"
   echo "$1" >"$disk/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$disk/etc/hosts"
   : >"$disk/etc/resolv.conf"
@@ -168,6 +169,16 @@ build_world() {
     (cd "$WORLD/$host/changes" && find . ! -type c ! -type d) | sort >"$WORLD/$host/before"
   done
   touch "$WORLD/built"
+}
+
+# Reads the disks, so that it also sees earlier boots, and hosts that have no power or were replaced.
+expect_no_reading_bug() {
+  local journal
+  for journal in "$WORLD"/*/disk/var/log/journal; do
+    [ -d "$journal" ] || continue
+    journalctl --directory "$journal" --unit understudyd --all --quiet | "$(dirname "${BASH_SOURCE[0]}")/reading-bugs.sh" ||
+      die "$journal shows a bug, or cannot be read"
+  done
 }
 
 wait_for_pid() { # PID: until it is gone, at most 20 s

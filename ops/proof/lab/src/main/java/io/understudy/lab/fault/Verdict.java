@@ -41,6 +41,7 @@ record Verdict(
     int logins = report.path("submissions").asInt();
     int displaced = BrokerJournal.read(world.cluster().directory()).displacedAlive();
     List<String> broken = new ArrayList<>();
+    world.cluster().processes().readingBug().ifPresent(broken::add);
     int late = 0;
     for (JsonNode violation : report.path("violationList")) {
       if (late < scenario.lateMax() && passedBeforeFreeze(violation, world)) {

@@ -80,6 +80,7 @@ final class HostsTable {
     long start = System.nanoTime();
     try {
       String note = story.telling().apply(scene);
+      var _ = scene.world().plumbing("expect_no_reading_bug");
       return new Result(story, true, note, Duration.ofNanos(System.nanoTime() - start));
     } catch (LabException e) {
       String sentence = Strings.nullToEmpty(e.getMessage());

@@ -2,10 +2,14 @@ package io.understudy.lab.process;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * All programs that the lab has started. Whatever ends the lab, its own end, an exception, Ctrl-C
@@ -16,6 +20,7 @@ public final class LabProcesses implements AutoCloseable {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
   private final List<LabProcess> started = new ArrayList<>();
+  private final Set<Path> logs = new LinkedHashSet<>();
   private final Thread hook;
   private volatile boolean interrupted;
   private boolean ended;
@@ -48,12 +53,31 @@ public final class LabProcesses implements AutoCloseable {
     }
     LabProcess process = LabProcess.start(name, command, log);
     started.add(process);
+    logs.add(log);
     return process;
   }
 
   /** The same on a machine of the lab. */
   public LabProcess start(String name, Host host, ImmutableList<String> command, Path log) {
     return start(name, host.command(command), log);
+  }
+
+  /** Describes a bug that a daemon has survived, also one that has ended since. */
+  public synchronized Optional<String> readingBug() {
+    List<String> command = new ArrayList<>();
+    command.add(Installation.find().root().resolve("ops/lib/reading-bugs.sh").toString());
+    logs.stream().filter(Files::isRegularFile).map(Path::toString).forEach(command::add);
+    return Optional.of(Finished.run(Waiting.PATIENCE, "the search for bugs in the logs", command))
+        .filter(search -> search.exitCode() != 0)
+        .map(search -> search.output().strip());
+  }
+
+  /** Fails if there is a {@link #readingBug}. */
+  public void expectNoReadingBug() {
+    readingBug()
+        .ifPresent(bug -> {
+          throw new LabException(bug);
+        });
   }
 
   /** The pids of those that it started and that are alive. */

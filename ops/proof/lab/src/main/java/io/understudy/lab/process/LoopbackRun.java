@@ -18,6 +18,7 @@ public final class LoopbackRun {
         LabProcesses processes = new LabProcesses(directory::close)) {
       try {
         program.accept(processes, directory);
+        processes.expectNoReadingBug();
         return 0;
       } catch (LabException e) {
         if (!processes.interrupted()) {

@@ -108,6 +108,7 @@ public final class Runbooks implements Callable<Integer> {
       RunbookShell shell = RunbookShell.open(clusters.desk(), world.map(RunbookWorld::cluster));
       new RunbookRun(page, shell, world, show ? new Narrator(out) : Narrator.silent()).run(scene);
       world.ifPresent(each -> each.expectViolations(violations + scene.excused()));
+      world.ifPresent(each -> each.cluster().processes().expectNoReadingBug());
       told("passed", page, start);
     } catch (LabException e) {
       failed++;

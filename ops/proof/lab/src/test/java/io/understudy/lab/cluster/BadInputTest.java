@@ -72,6 +72,7 @@ final class BadInputTest {
   @AfterEach
   void endDaemons() {
     daemons.close();
+    daemons.expectNoReadingBug();
   }
 
   @Test

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.understudy.testing.SystemTier;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +29,25 @@ final class LabProcessTest {
   @AfterEach
   void endEverything() {
     processes.close();
+  }
+
+  @Test
+  void aLabFailsOnABugThatADaemonHasSurvived() {
+    assertThat(labThatLogs("Could not read the account")).isZero();
+    assertThat(labThatLogs("Survived a bug in a reading")).isOne();
+  }
+
+  private int labThatLogs(String line) {
+    return LoopbackRun.of(
+        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
+        (lab, folder) -> {
+          // A failed lab would keep it.
+          folder.close();
+          var _ =
+              lab.start("node", List.of("echo", line), directory.resolve("node.log"))
+                  .awaitExit(LIMIT);
+          lab.stopAll();
+        });
   }
 
   @Test
