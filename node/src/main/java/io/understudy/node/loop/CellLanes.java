@@ -57,6 +57,7 @@ final class CellLanes implements AutoCloseable {
   private static final Duration FILLS_MAX = Duration.ofSeconds(30);
 
   private final CellDrivers cell;
+  private final ReadingBugs bugs;
   private final Comparer comparer;
   private final ExplanationKeeper explanations;
   private final SecretCheck secrets;
@@ -135,6 +136,8 @@ final class CellLanes implements AutoCloseable {
       Mailbox mailbox,
       Consumer<String> progress) {
     this.cell = cell;
+    this.bugs = new ReadingBugs(mailbox, clocks::monotonic);
+    cell.account().onBug(bug -> bugs.report("read a message of the gateway", bug));
     this.comparer = new Comparer(cell, () -> clocks.now().wall());
     this.explanations = new ExplanationKeeper(cell, () -> clocks.now().wall());
     this.secrets = new SecretCheck(cell.id(), cell.secrets(), mailbox);
@@ -153,9 +156,10 @@ final class CellLanes implements AutoCloseable {
     relay = new Lane("relay-" + cell.id(), mailbox);
     peer = new Lane("peer-" + cell.id(), mailbox);
     drill = new Lane("drill-" + cell.id(), mailbox);
-    trials = new Trials(cell, clocks::monotonic, action::run, this::startUnlessStopping);
+    trials = new Trials(cell, bugs, clocks::monotonic, action::run, this::startUnlessStopping);
     desk = new OrderDesk(cell.id(), cell.gateway(), action, clocks::now);
-    engine = cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox));
+    engine =
+        cell.engine().map(drivers -> new EngineLanes(cell, drivers, guard, clocks, mailbox, bugs));
   }
 
   private static Supplier<Reach> keptReach(CellDrivers cell) {
@@ -377,7 +381,7 @@ final class CellLanes implements AutoCloseable {
             found -> wanted.getAsBoolean() && mayWaitForOrders(found, begun));
     Observation.PositionsCompared end;
     try {
-      Assessment found = comparer.compare(compare, policy);
+      Assessment found = bugs.read("compare positions", () -> comparer.compare(compare, policy));
       end =
           new Observation.PositionsCompared(
               compare.id(), Optional.of(found.report()), "", found.allowances(), found.notes());
@@ -425,7 +429,9 @@ final class CellLanes implements AutoCloseable {
       Optional<AccountReading> reading = Optional.empty();
       String sentence = "";
       try {
-        reading = Optional.of(cell.account().account(() -> mayRead(read)));
+        reading =
+            Optional.of(
+                bugs.read("read the account", () -> cell.account().account(() -> mayRead(read))));
       } catch (DriverException e) {
         sentence = e.getMessage();
         doubted |= e.kind() == DriverException.Kind.UNANSWERED;
@@ -445,7 +451,9 @@ final class CellLanes implements AutoCloseable {
   /** A failure is no reason to make way: the next reading tries again. */
   private void keepExplanations(Effect.ReadAccount read) {
     try {
-      explanations.update(() -> mayRead(read) && !action.hasWaiting());
+      bugs.run(
+          "explain the day's fills",
+          () -> explanations.update(() -> mayRead(read) && !action.hasWaiting()));
       explanationTrouble = "";
     } catch (DriverException e) {
       if (!e.getMessage().equals(explanationTrouble)) {
@@ -464,7 +472,7 @@ final class CellLanes implements AutoCloseable {
    */
   private boolean listsNothing(Effect.ReadAccount read) {
     try {
-      var _ = cell.account().positions(() -> mayRead(read));
+      var _ = bugs.read("read the account", () -> cell.account().positions(() -> mayRead(read)));
       return false;
     } catch (DriverException e) {
       return mayRead(read) ? e.kind() == DriverException.Kind.UNANSWERED : silent;
@@ -646,6 +654,7 @@ final class CellLanes implements AutoCloseable {
 
   @Override
   public void close() {
+    bugs.end();
     patient = null;
     engine.ifPresent(EngineLanes::close);
     for (Lane lane : new Lane[] {action, probe, fence, relay, peer, drill}) {

@@ -70,6 +70,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A bug (any unchecked exception in a pass) ends it: every relay is shut and every gateway
  * fenced, then {@link #run} returns {@link End#BUG}. Being stopped is safe, being wrong is not.
+ * {@link ReadingBugs} has the exception to this rule.
  */
 public final class ControlLoop implements NodeControl, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ControlLoop.class);
@@ -93,6 +94,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
   private final Clocks clocks;
   private final Mailbox mailbox = new Mailbox();
   private final Calls calls = new Calls();
+  private final ReadingBugs bugs;
   private final EpochGuard guard;
   private final EffectRunner effects;
   private final ServerWatch servers;
@@ -136,6 +138,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     this.stopTimeout = stopTimeout;
     clocks = new Clocks(InstantSource.system());
     guard = new EpochGuard(clocks::monotonic);
+    bugs = new ReadingBugs(mailbox, clocks::monotonic);
     ImmutableMap.Builder<GatewayId, CellLanes> lanes = ImmutableMap.builder();
     for (CellDrivers cell : drivers.make(guard)) {
       restarts.put(cell.id(), restartDesk(cell));
@@ -228,9 +231,7 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
 
   /** Reports to the service manager after each pass. Call before the loop's thread starts. */
   public void reportTo(Supervisor manager) {
-    ServiceReports reporter = new ServiceReports(manager, clocks::monotonic, settings.lease());
-    reports = Optional.of(reporter);
-    listeners.add(reporter);
+    reports = Optional.of(new ServiceReports(manager, clocks::monotonic, settings.lease()));
   }
 
   /** Keeps the record of each gateway's interruptions. Call before the loop's thread starts. */
@@ -389,8 +390,14 @@ public final class ControlLoop implements NodeControl, AutoCloseable {
     tellHeld(before.self(), next.self());
     tellAlone(before, next);
     tellTakeovers(before, next);
+    // The watchdog is a part of the fence, so a bug in these reports stops the node.
+    reports.ifPresent(reporter -> reporter.accept(next));
     for (Consumer<NodeStatus> listener : listeners) {
-      listener.accept(next);
+      try {
+        listener.accept(next);
+      } catch (RuntimeException bug) {
+        bugs.report("show its status", bug);
+      }
     }
   }
 

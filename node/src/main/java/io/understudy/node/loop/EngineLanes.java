@@ -34,18 +34,25 @@ final class EngineLanes implements AutoCloseable {
   private final LeaseGuard guard;
   private final Clocks clocks;
   private final Mailbox mailbox;
+  private final ReadingBugs bugs;
   private final Lane run;
   private final Lane probe;
   private final Lane state;
   private final Map<String, String> told = new ConcurrentHashMap<>();
 
   EngineLanes(
-      CellDrivers cell, EngineDrivers drivers, LeaseGuard guard, Clocks clocks, Mailbox mailbox) {
+      CellDrivers cell,
+      EngineDrivers drivers,
+      LeaseGuard guard,
+      Clocks clocks,
+      Mailbox mailbox,
+      ReadingBugs bugs) {
     this.cell = cell;
     this.drivers = drivers;
     this.guard = guard;
     this.clocks = clocks;
     this.mailbox = mailbox;
+    this.bugs = bugs;
     run = new Lane("engine-" + cell.id(), mailbox);
     probe = new Lane("engine-probe-" + cell.id(), mailbox);
     state = new Lane("engine-state-" + cell.id(), mailbox);
@@ -97,12 +104,21 @@ final class EngineLanes implements AutoCloseable {
   }
 
   private Observation probed(EffectId id) {
-    EngineStatus status = drivers.engine().observe();
+    EngineStatus status;
+    Optional<String> skipped = Optional.empty();
+    try {
+      status = bugs.read("probe the engine", drivers.engine()::observe);
+      skipped = bugs.read("probe the engine", drivers.engine()::skippedJobs);
+    } catch (DriverException e) {
+      status =
+          new EngineStatus(
+              EngineStatus.Activity.UNKNOWN, EngineStatus.Health.UNKNOWN, e.getMessage());
+    }
     Optional<StateStatus> folders = Optional.empty();
     String failure = "";
     try {
       if (drivers.state().isPresent()) {
-        folders = Optional.of(folders().observe());
+        folders = Optional.of(bugs.read("check the engine's state", folders()::observe));
       }
     } catch (DriverException e) {
       failure = "could not check the engine's state: " + e.getMessage();
@@ -113,7 +129,7 @@ final class EngineLanes implements AutoCloseable {
         folders,
         failure,
         cell.relay().servingOpening(),
-        drivers.engine().skippedJobs(),
+        skipped,
         drivers.engine().jobsRanUntil(),
         drivers.engine().byOwner());
   }

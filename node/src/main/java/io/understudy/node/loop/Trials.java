@@ -19,10 +19,12 @@ import org.slf4j.LoggerFactory;
  * program, which it repeats when the program's inputs have changed, and daily.
  *
  * <p>A trial runs on the lane of logins, and begins only while the cell stands by. So it never ends
- * a program that is logged in, and the start before each login comes after it.
+ * a program that is logged in, and the start before each login comes after it. A bug in a step
+ * fails the trial, but one in a fence stops the node.
  */
 final class Trials {
   private static final Logger log = LoggerFactory.getLogger(Trials.class);
+  private static final String TASK = "try a takeover";
   private static final Duration START_EVERY = Duration.ofDays(1);
   private static final Duration EVERY = Duration.ofMinutes(1);
 
@@ -36,6 +38,7 @@ final class Trials {
               "standby, but its trial of a takeover has not ended yet"));
 
   private final CellDrivers cell;
+  private final ReadingBugs bugs;
   private final Supplier<MonotonicTime> clock;
   private final Executor lane;
   private final EffectRunner.Action start;
@@ -53,8 +56,13 @@ final class Trials {
   private MonotonicTime startedAt;
 
   Trials(
-      CellDrivers cell, Supplier<MonotonicTime> clock, Executor lane, EffectRunner.Action start) {
+      CellDrivers cell,
+      ReadingBugs bugs,
+      Supplier<MonotonicTime> clock,
+      Executor lane,
+      EffectRunner.Action start) {
     this.cell = cell;
+    this.bugs = bugs;
     this.clock = clock;
     this.lane = lane;
     this.start = start;
@@ -114,10 +122,10 @@ final class Trials {
     }
     try {
       // The cheap steps come first, so that a program which still runs is not ended in vain.
-      cell.secrets().check();
-      cell.standby().inputs().check();
+      bugs.run(TASK, cell.secrets()::check);
+      bugs.run(TASK, cell.standby().inputs()::check);
       startAgainIfDue();
-      cell.gateway().trial();
+      bugs.run(TASK, cell.gateway()::trial);
       if (obstacle.filter(StandbyObstacle.TRIAL_FAILED::matches).isPresent()) {
         log.info("Passed the trial of a takeover gateway={}", cell.id());
       }
@@ -145,7 +153,7 @@ final class Trials {
     startedWith = Optional.empty();
     obstacle = obstacle.or(() -> UNTRIED);
     cell.gateway().fence(cell.logoutTimeout());
-    start.run();
+    bugs.run(TASK, start);
     if (!cell.standby().warm() && standsBy) {
       cell.gateway().fence(cell.logoutTimeout());
     }
@@ -153,7 +161,7 @@ final class Trials {
   }
 
   private Optional<String> inputs() throws DriverException {
-    return cell.gateway().startInputs(!cell.standby().warm());
+    return bugs.read(TASK, () -> cell.gateway().startInputs(!cell.standby().warm()));
   }
 
   private void started(Optional<String> inputs) {

@@ -1,7 +1,8 @@
 /**
  * The one thread that owns all state: mailbox, passes, lanes that carry out effects, and the status
  * that others may read. After a bug in it, every relay is shut, every gateway fenced, and the
- * process ends: being stopped is safe, being wrong is not.
+ * process ends: being stopped is safe, being wrong is not. A bug in a mere reading only fails that
+ * reading; see {@link io.understudy.node.loop.ReadingBugs}.
  *
  * <p>The threads of the daemon, with G a gateway and N another node. T is the session timeout:
  *

@@ -277,6 +277,11 @@ public enum MeterName {
       Kind.GAUGE,
       by(),
       "Configured servers; 0 until first probed"),
+  READING_BUG(
+      "understudy.reading.bug",
+      Kind.GAUGE,
+      by(),
+      "1 while this node warns of a bug that has failed a reading"),
   LOOP_PASSES("understudy.loop.passes", Kind.COUNTER, by(), "Passes of the control loop"),
   LOOP_PASS("understudy.loop.pass.seconds", Kind.HISTOGRAM, by(), "Duration of a pass"),
   JVM_PAUSE(

@@ -160,6 +160,7 @@ public final class NodeMetrics implements AutoCloseable {
     gauge(MeterName.COORDINATION_CONNECTED, status -> status.connected() ? 1 : 0);
     gauge(MeterName.SNAPSHOT_AGE, status -> seconds(status.clusterAge().plus(sinceStatus(status))));
     gauge(MeterName.STATUS_AGE, status -> seconds(sinceStatus(status)));
+    gauge(MeterName.READING_BUG, status -> status.self().readingBug().isPresent() ? 1 : 0);
     meters.gauge(MeterName.BUILD_INFO, () -> 1, control.status().self().version());
     meters.counter(MeterName.LOOP_PASSES, () -> control.status().passes());
     meters.gauges(MeterName.PEER_LAST_CONTACT, this::addContacts);

@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ final class NodeAttention {
             status.cluster().isPresent() ? unregistered(cluster) : Stream.<Attention>of(),
             shutOut(cluster),
             unusableInputs(cluster),
+            readingBug(status).stream(),
             status.peers().values().stream().flatMap(NodeAttention::peer),
             servers(status),
             certificates(status))
@@ -110,6 +112,20 @@ final class NodeAttention {
                     Attention.ofNode(
                             Level.WARNING, node.getId(), condition.getReason().getSentence())
                         .named(type)));
+  }
+
+  /** One for all nodes: they run the same code on the same answers, so one report is enough. */
+  private static Optional<Attention> readingBug(NodeStatus status) {
+    return GatewayView.nodes(status).values().stream()
+        .filter(node -> node.readingBug().isPresent())
+        .findFirst()
+        .map(node ->
+            Attention.ofNode(
+                    Level.WARNING,
+                    node.node().value(),
+                    "it could not %s because of a bug in Understudy: run `sudo understudy support-bundle` there, and report the bug in an issue of Understudy's repository"
+                        .formatted(node.readingBug().orElseThrow()))
+                .named("ReadingBug"));
   }
 
   private static Stream<Attention> peer(PeerView peer) {

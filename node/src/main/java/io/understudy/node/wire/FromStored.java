@@ -82,7 +82,8 @@ final class FromStored {
         message.getVersion(),
         WireTimes.instant(message.getAt()),
         WireTimes.durationIf(message.hasLeaseRemaining(), message.getLeaseRemaining()),
-        message.getCellsList().stream().map(FromStored::cell).collect(toImmutableList()));
+        message.getCellsList().stream().map(FromStored::cell).collect(toImmutableList()),
+        Optional.of(message.getReadingBug()).filter(task -> !task.isEmpty()));
   }
 
   private static CellRecord cell(Cell message) {

@@ -42,6 +42,7 @@ final class ToStored {
             .setVersion(record.version())
             .setAt(WireTimes.timestamp(record.at()));
     record.leaseRemaining().map(WireTimes::duration).ifPresent(message::setLeaseRemaining);
+    record.readingBug().ifPresent(message::setReadingBug);
     record.cells().stream()
         .map(cell -> ShownMessages.cell(record.node(), cell))
         .forEach(message::addCells);

@@ -3,9 +3,12 @@ package io.understudy.node.loop;
 import static io.understudy.node.testing.DriverWaits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableMap;
 import io.understudy.node.core.login.SecondFactorKind;
 import io.understudy.node.core.records.NodeRecord;
 import io.understudy.node.core.records.Phase;
+import io.understudy.node.status.ClusterView;
+import io.understudy.node.testing.PlantedBug;
 import io.understudy.testing.IndependentTest;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +21,26 @@ final class CalmPairTest extends LivePair {
 
   CalmPairTest() {
     super(SecondFactorKind.NONE, T);
+  }
+
+  @IndependentTest
+  void aBugInAListenerStopsNothingAndTheOtherNodeWarnsOfIt() throws Exception {
+    awaitCalm();
+    try (var _ =
+        b.loop.subscribe(_ -> {
+          throw new PlantedBug();
+        })) {
+      await("a warns")
+          .atMost(PATIENCE)
+          .untilAsserted(() ->
+              assertThat(ClusterView.of(a.loop.status(), ImmutableMap.of()).getAdviceList())
+                  .filteredOn(advice -> advice.getCode().equals("ReadingBug"))
+                  .extracting(advice -> advice.getAbout() + ": " + advice.getSentence())
+                  .singleElement()
+                  .asString()
+                  .contains("node b: it could not show its status", "support-bundle"));
+      assertThat(b.end()).isEmpty();
+    }
   }
 
   @IndependentTest

@@ -31,11 +31,14 @@ import io.understudy.node.driver.zookeeper.ZooKeeperSettings;
 import io.understudy.node.spi.CoordinationDriver;
 import io.understudy.node.spi.DriverException;
 import io.understudy.node.spi.FakeProhibitionStore;
+import io.understudy.node.spi.GatewayDriver;
 import io.understudy.node.spi.Journal;
 import io.understudy.node.spi.LeaseGuard;
 import io.understudy.node.spi.PeerClient;
 import io.understudy.node.spi.PositionSource;
 import io.understudy.node.spi.Secret;
+import io.understudy.node.spi.Supervisor;
+import io.understudy.node.spi.TradingRelay;
 import io.understudy.node.spi.Tunnels;
 import java.time.Duration;
 import java.util.Map;
@@ -56,6 +59,7 @@ final class TestNode {
   final NodeId id;
   final FakeGateway gateway;
   final FakeRelay relay = new FakeRelay();
+  final BugSite bug = new BugSite();
   final ControlLoop loop;
   final LeaseGuard guard;
   private final ZooKeeperCoordination coordination;
@@ -132,7 +136,7 @@ final class TestNode {
         new ControlLoop(
             "test",
             settings,
-            coordination,
+            bug.around(CoordinationDriver.class, coordination),
             new ControlLoop.Watching(
                 ImmutableSet.of(),
                 peers(id, all),
@@ -144,8 +148,9 @@ final class TestNode {
               return ImmutableList.of(drivers(factor));
             },
             new FakeProhibitionStore(),
-            journal,
+            bug.around(Journal.class, journal),
             Duration.ofSeconds(5));
+    loop.reportTo(bug.around(Supervisor.class, Supervisor.none()));
     loop.recordInterruptionsIn(coordination::interruptions);
     guard = Objects.requireNonNull(given.get());
     thread =
@@ -166,12 +171,12 @@ final class TestNode {
         };
     return PlainDrivers.of(
         LIVE,
-        gateway,
+        bug.around(GatewayDriver.class, gateway),
         factor,
         Optional.of(step -> Secret.of("000000")),
         Optional.of(source),
         Tolerances.EXACT,
-        relay,
+        bug.around(TradingRelay.class, relay),
         Duration.ofSeconds(1),
         Duration.ofSeconds(1));
   }

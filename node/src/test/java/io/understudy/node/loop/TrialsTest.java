@@ -12,6 +12,8 @@ import io.understudy.node.core.model.Reason;
 import io.understudy.node.core.positions.Scope;
 import io.understudy.node.core.positions.Tolerances;
 import io.understudy.node.spi.DriverException;
+import io.understudy.node.spi.GatewayDriver;
+import io.understudy.node.testing.PlantedBug;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TrialsTest {
   private final FakeBroker broker = new FakeBroker();
   private final FakeGateway gateway = new FakeGateway(new NodeId("a"), broker);
+  private final BugSite bug = new BugSite();
+  private final GatewayDriver driver = bug.around(GatewayDriver.class, gateway);
   private final Deque<Runnable> lane = new ArrayDeque<>();
   private MonotonicTime now = new MonotonicTime(0);
   private boolean secretMissing;
@@ -37,7 +41,7 @@ final class TrialsTest {
     CellDrivers cell =
         new CellDrivers(
             live,
-            gateway,
+            driver,
             SecondFactorKind.NONE,
             Optional.empty(),
             Optional.empty(),
@@ -54,12 +58,13 @@ final class TrialsTest {
     Trials trials =
         new Trials(
             cell,
+            new ReadingBugs(new Mailbox(), () -> now),
             () -> now,
             lane::add,
             () -> {
               starts++;
               failIf(startFails, "no display");
-              var _ = gateway.start();
+              var _ = driver.start();
             });
     trials.standsBy(true);
     assertThat(obstacle(trials)).contains("has not ended yet");
@@ -87,6 +92,23 @@ final class TrialsTest {
       lane.remove().run();
     }
     return obstacle(trials);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"start", "trial"})
+  void aBugFailsTheTrialUntilOnePasses(String call) throws DriverException {
+    Trials trials = standby(false);
+    bug.plantIn(call);
+    assertThat(after(trials, Duration.ofDays(1))).contains("failed: Understudy has a bug");
+    bug.remove();
+    assertThat(after(trials, Duration.ofMinutes(1))).isEmpty();
+  }
+
+  @Test
+  void aBugInTheFenceOfATrialIsNotSurvived() throws DriverException {
+    Trials trials = standby(false);
+    bug.plantIn("fence");
+    assertThatThrownBy(() -> after(trials, Duration.ofDays(1))).isInstanceOf(PlantedBug.class);
   }
 
   @ParameterizedTest

@@ -40,6 +40,11 @@ public final class LogLines implements AutoCloseable {
     return new LogLines((Logger) LoggerFactory.getLogger(type));
   }
 
+  /** The reports of bugs that a node has survived. */
+  public static LogLines ofReadingBugs() {
+    return new LogLines((Logger) LoggerFactory.getLogger("io.understudy.node.loop.ReadingBugs"));
+  }
+
   /** Collects the lines of every class of the project, including debug lines. */
   public static LogLines ofAll() {
     LogLines lines = new LogLines((Logger) LoggerFactory.getLogger("io.understudy"));

@@ -1,5 +1,7 @@
 package io.understudy.node.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.understudy.simulator.InstallGateway;
 import io.understudy.simulator.ports.FreePorts;
 import java.io.IOException;
@@ -204,6 +206,7 @@ public final class RealDaemon implements AutoCloseable {
           gateway.destroyForcibly();
           awaitEnd(gateway);
         });
+    assertThat(log()).doesNotContain("Survived a bug in a reading");
   }
 
   /** Also those that have outlived it. */

@@ -8,6 +8,7 @@ import io.understudy.node.core.holdings.Orders;
 import io.understudy.node.core.holdings.Position;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Reads the accounts behind a brokerage session: positions, orders, executions and balances. No
@@ -67,4 +68,10 @@ public interface AccountSource {
    * @param mayGoOn asked by the calling thread
    */
   AccountReading account(BooleanSupplier mayGoOn) throws DriverException;
+
+  /**
+   * Before the first call. The listener gets the bugs of a driver that reads answers on a thread of
+   * its own. A call that waits for such an answer ends with a {@link DriverException}.
+   */
+  default void onBug(Consumer<Throwable> listener) {}
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableSet;
 import io.understudy.node.core.gateway.ConnectionTrouble;
 import io.understudy.node.core.holdings.Executions;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class ApiSession {
   private @Nullable TwsClient client;
   private volatile Runnable onRequest = () -> {};
   private volatile Runnable onLoss = () -> {};
+  private volatile Consumer<Throwable> onBug = Throwables::throwIfUnchecked;
   private volatile AdmissionWatch admissions = new AdmissionWatch();
   private volatile int checkId = newClientId();
 
@@ -69,6 +72,11 @@ public final class ApiSession {
   /** For the connections that begin from now on, when the program ends one that has worked. */
   public void onLoss(Runnable listener) {
     onLoss = listener;
+  }
+
+  /** For the connections that begin from now on, when a bug ends their reader. */
+  void onBug(Consumer<Throwable> listener) {
+    onBug = listener;
   }
 
   void watchedBy(AdmissionWatch watch) {
@@ -103,7 +111,7 @@ public final class ApiSession {
     TwsClient current = client(call);
     try {
       return requests.send(current);
-    } catch (DriverException e) {
+    } catch (DriverException | RuntimeException | StackOverflowError e) {
       drop(current);
       throw e;
     }
@@ -153,7 +161,7 @@ public final class ApiSession {
   Optional<ConnectionTrouble> connectionTrouble(boolean withOrderId) {
     return admissions.poll(() -> {
       Optional<Refusal> refusal =
-          TextClient.checkAdmission(address, checkId, call, onRequest, withOrderId);
+          TextClient.checkAdmission(address, checkId, call, onRequest, onBug, withOrderId);
       refusal.ifPresent(_ -> checkId = newClientId());
       return refusal;
     });
@@ -241,7 +249,7 @@ public final class ApiSession {
 
   private TextClient connect(int id, Duration limit) throws DriverException {
     return TextClient.connect(
-        address, id, limit, onRequest, notice -> lastNotice = Optional.of(notice));
+        address, id, limit, onRequest, onBug, notice -> lastNotice = Optional.of(notice));
   }
 
   private static int newClientId() {

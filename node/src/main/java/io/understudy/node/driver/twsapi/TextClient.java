@@ -1,5 +1,6 @@
 package io.understudy.node.driver.twsapi;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -47,10 +48,11 @@ public final class TextClient implements TwsClient {
   private volatile int serverVersion;
   private volatile ZoneId zone = ZoneId.systemDefault();
 
-  private TextClient(InetSocketAddress address, Duration limit, Runnable onRequest)
+  private TextClient(
+      InetSocketAddress address, Duration limit, Runnable onRequest, Consumer<Throwable> onBug)
       throws DriverException {
     this.limit = limit;
-    this.connection = TwsConnection.open(address, limit, this::note, onRequest);
+    this.connection = TwsConnection.open(address, limit, this::note, onRequest, onBug);
     this.time = new GatewayTime(connection);
   }
 
@@ -61,6 +63,7 @@ public final class TextClient implements TwsClient {
         clientId,
         limit,
         () -> {},
+        Throwables::throwIfUnchecked,
         _ -> {});
   }
 
@@ -78,9 +81,10 @@ public final class TextClient implements TwsClient {
       int clientId,
       Duration limit,
       Runnable onRequest,
+      Consumer<Throwable> onBug,
       Consumer<Notice> onRefusal)
       throws DriverException {
-    TextClient client = new TextClient(address, limit, onRequest);
+    TextClient client = new TextClient(address, limit, onRequest, onBug);
     try {
       client.start(clientId, /* withOrderId= */ false);
       return client;
@@ -101,10 +105,11 @@ public final class TextClient implements TwsClient {
       int clientId,
       Duration limit,
       Runnable onRequest,
+      Consumer<Throwable> onBug,
       boolean withOrderId) {
     TextClient client;
     try {
-      client = new TextClient(address, limit, onRequest);
+      client = new TextClient(address, limit, onRequest, onBug);
     } catch (DriverException _) {
       return Optional.of(new Refusal("the gateway's port takes no new connection", false));
     }

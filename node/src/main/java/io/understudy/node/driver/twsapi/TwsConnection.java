@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,10 +85,15 @@ final class TwsConnection implements AutoCloseable {
    *
    * @param limit of each wait
    * @param listener gets every message, from the reader, before any waiting caller; never blocks
+   * @param onBug gets a bug of the reader, before the connection ends
    */
   @SuppressWarnings("resource") // The reader closes channel and selector.
   static TwsConnection open(
-      InetSocketAddress address, Duration limit, Listener listener, Runnable onRequest)
+      InetSocketAddress address,
+      Duration limit,
+      Listener listener,
+      Runnable onRequest,
+      Consumer<Throwable> onBug)
       throws DriverException {
     int port = address.getPort();
     SocketChannel channel = null;
@@ -111,7 +117,8 @@ final class TwsConnection implements AutoCloseable {
     }
     TwsConnection connection =
         new TwsConnection(port, limit, listener, onRequest, channel, selector);
-    var _ = Thread.ofPlatform().daemon().name("tws-api-" + port).start(connection::read);
+    var _ =
+        Thread.ofPlatform().daemon().name("tws-api-" + port).start(() -> connection.read(onBug));
     return connection;
   }
 
@@ -207,7 +214,7 @@ final class TwsConnection implements AutoCloseable {
     }
   }
 
-  private void read() {
+  private void read(Consumer<Throwable> onBug) {
     try {
       FrameBuffer frames = new FrameBuffer();
       Optional<Dialect> dialect = Optional.empty();
@@ -236,6 +243,8 @@ final class TwsConnection implements AutoCloseable {
     } catch (IOException e) {
       noteLoss();
       end(lost(e));
+    } catch (RuntimeException | StackOverflowError bug) {
+      onBug.accept(bug);
     } finally {
       // Changes nothing after an end by one of the above.
       end(DriverException.transientError("The reader of IB Gateway's API failed unexpectedly"));

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** What the drivers of the TWS API share: they read the account and cancel its orders alike. */
 public abstract class TwsGateway implements GatewayDriver {
@@ -50,6 +51,11 @@ public abstract class TwsGateway implements GatewayDriver {
   /** Before the first call. The relay shows that watch how trading programs fare. */
   public final void watchAdmissionsWith(AdmissionWatch watch) {
     api.watchedBy(watch);
+  }
+
+  @Override
+  public final void onBug(Consumer<Throwable> listener) {
+    api.onBug(listener);
   }
 
   /** Whether a read-only gateway gives a new client an order id was not verified. */
@@ -117,9 +123,13 @@ public abstract class TwsGateway implements GatewayDriver {
     }
     // A gateway can report values and never its positions, and only a request for them shows that.
     var _ = api.use(TwsClient::positions);
+    return api.use(client -> reading(client, orders));
+  }
+
+  static AccountReading reading(TwsClient client, OrderWatch orders) throws DriverException {
     Map<String, AccountValue> worth = new LinkedHashMap<>();
     Map<String, BigDecimal> gross = new LinkedHashMap<>();
-    for (AccountValue value : api.use(client -> client.accountSummary(TAGS))) {
+    for (AccountValue value : client.accountSummary(TAGS)) {
       if (value.tag().equals(NET_LIQUIDATION) && value.amount().isPresent()) {
         var _ = worth.put(value.account(), value);
       } else if (value.tag().equals(GROSS_POSITIONS)) {

@@ -45,7 +45,13 @@ public record NodeState(
       Optional<EffectId> inFlight,
       MonotonicTime nextAt,
       MonotonicTime lastAt,
-      ImmutableList<NodeRecord.CellRecord> published) {}
+      ImmutableList<NodeRecord.CellRecord> published,
+      Optional<String> publishedBug) {
+    /** Whether that record has nothing new for the other nodes. */
+    public boolean havePublished(NodeRecord self) {
+      return self.cells().equals(published) && self.readingBug().equals(publishedBug);
+    }
+  }
 
   /**
    * The reads of coordination.
@@ -61,7 +67,7 @@ public record NodeState(
     MonotonicTime begin = now.monotonic();
     return new NodeState(
         1,
-        new Renewals(Optional.empty(), begin, begin, ImmutableList.of()),
+        new Renewals(Optional.empty(), begin, begin, ImmutableList.of(), Optional.empty()),
         new Reads(Optional.empty(), begin, begin),
         settings.cells().stream()
             .collect(

@@ -72,7 +72,8 @@ public record Observations(
     ImmutableList<Observation.CommandReceived> commands,
     ImmutableList<Observation.RelinquishRequested> relinquishments,
     ImmutableList<Observation.ProhibitionsLearned> prohibitions,
-    ImmutableList<UnusableInput> unusableInputs)
+    ImmutableList<UnusableInput> unusableInputs,
+    Optional<LastBug> lastBug)
     implements ObservationsBuilder.With {
   private static final Duration ABSENT_KEPT = Duration.ofHours(24);
 
@@ -87,6 +88,10 @@ public record Observations(
   /** A snapshot of an account, and when its answer arrived, by both clocks. */
   @Immutable
   public record AccountSnapshot(AccountReading reading, MonotonicTime at, Instant readAt) {}
+
+  /** The task that a bug has failed last, and when that was reported. */
+  @Immutable
+  public record LastBug(String task, MonotonicTime at) {}
 
   /** Before anything was seen. */
   public static Observations none(MonotonicTime start) {
@@ -110,7 +115,15 @@ public record Observations(
         ImmutableList.of(),
         ImmutableList.of(),
         ImmutableList.of(),
-        ImmutableList.of());
+        ImmutableList.of(),
+        Optional.empty());
+  }
+
+  /** The task that a bug has failed, for as long as the status warns of it. */
+  public Optional<String> readingBug(MonotonicTime now) {
+    return lastBug
+        .filter(bug -> now.isBefore(bug.at().plus(Observation.BugSurvived.SHOWN_FOR)))
+        .map(LastBug::task);
   }
 
   /** These observations and one more. Pure. */
@@ -158,6 +171,8 @@ public record Observations(
       case Observation.SecretsRead read -> withSecrets(put(secrets, read.gateway(), read.held()));
       case Observation.BooksRead read -> withBooks(put(books, read.gateway(), read.books()));
       case Observation.InputsChecked checked -> withUnusableInputs(checked.unusable());
+      case Observation.BugSurvived bug ->
+          withLastBug(Optional.of(new LastBug(bug.task(), now.monotonic())));
       case Observation.CommandReceived received -> withCommands(append(commands, received));
       case Observation.ProhibitionsLearned learned ->
           withProhibitions(append(prohibitions, learned));

@@ -24,6 +24,7 @@ import io.understudy.node.core.positions.ReconciliationReport;
 import io.understudy.node.core.records.CoordinationSnapshot;
 import io.understudy.node.core.records.GuardedWrite;
 import io.understudy.node.core.records.RelayRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -198,6 +199,17 @@ public sealed interface Observation {
   /** The files that the configuration refers to were checked; these cannot be used now. */
   @Immutable
   record InputsChecked(ImmutableList<UnusableInput> unusable) implements Observation {}
+
+  /**
+   * A bug has failed a reading. Only for the status.
+   *
+   * @param task completes "could not", as in "read the account"
+   */
+  @Immutable
+  record BugSurvived(String task) implements Observation {
+    /** How long the status warns of it. A support bundle has the logs of that time. */
+    public static final Duration SHOWN_FOR = Duration.ofDays(1);
+  }
 
   /** The source of expected positions was tried, with a different result than last time. */
   @Immutable

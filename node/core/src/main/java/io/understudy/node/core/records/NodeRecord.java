@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param peerAddress host:port of its gRPC endpoint, for peers and operators
  * @param at its wall clock when the record was made
  * @param leaseRemaining until its lease ends; empty while it has none
+ * @param readingBug the task that a bug has lately failed, as in "read the account"
  */
 @Immutable
 public record NodeRecord(
@@ -33,7 +34,19 @@ public record NodeRecord(
     String version,
     Instant at,
     Optional<Duration> leaseRemaining,
-    ImmutableList<CellRecord> cells) {
+    ImmutableList<CellRecord> cells,
+    Optional<String> readingBug) {
+  /** The record of a node that has met no bug. */
+  public NodeRecord(
+      NodeId node,
+      InstanceId instance,
+      String peerAddress,
+      String version,
+      Instant at,
+      Optional<Duration> leaseRemaining,
+      ImmutableList<CellRecord> cells) {
+    this(node, instance, peerAddress, version, at, leaseRemaining, cells, Optional.empty());
+  }
 
   /**
    * One cell of the node. {@code ready}: it could take over now; otherwise {@code reason} says why
@@ -138,7 +151,7 @@ public record NodeRecord(
 
   /** The same record at another time. */
   public NodeRecord asOf(Instant time, Optional<Duration> lease) {
-    return new NodeRecord(node, instance, peerAddress, version, time, lease, cells);
+    return new NodeRecord(node, instance, peerAddress, version, time, lease, cells, readingBug);
   }
 
   public Optional<CellRecord> cell(GatewayId gateway) {

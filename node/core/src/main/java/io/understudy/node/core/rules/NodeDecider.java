@@ -282,7 +282,8 @@ public final class NodeDecider {
         settings.version(),
         pass.now.wall(),
         remaining,
-        records.build());
+        records.build(),
+        pass.seen.readingBug(pass.now.monotonic()));
   }
 
   private static NodeRecord.CellRecord record(CellPass cell, NodePass pass) {

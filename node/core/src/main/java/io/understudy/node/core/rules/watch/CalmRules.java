@@ -34,7 +34,7 @@ public final class CalmRules {
         pass.seen.connected()
             && !pass.seen.stopRequested()
             && pass.holdings().isEmpty()
-            && self.cells().equals(renewals.published())
+            && renewals.havePublished(self)
             && pass.seen
                 .lease()
                 .flatMap(lease -> freshUntil(lease, pass.settings.lease(), self))

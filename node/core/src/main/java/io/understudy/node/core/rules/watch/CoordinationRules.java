@@ -29,14 +29,15 @@ public final class CoordinationRules {
     MonotonicTime nextAt = earlier(before.nextAt(), sooner(pass, before));
     Optional<EffectId> inFlight = unlessOver(pass, before.inFlight());
     NodeState.Renewals waiting =
-        new NodeState.Renewals(inFlight, nextAt, before.lastAt(), before.published());
+        new NodeState.Renewals(
+            inFlight, nextAt, before.lastAt(), before.published(), before.publishedBug());
     boolean reachable = pass.seen.connected() || pass.seen.lease().isPresent();
     if (inFlight.isPresent() || !reachable) {
       return waiting;
     }
     // After a slow answer it waits a little: one right behind it would not count.
     MonotonicTime dueAt = later(nextAt, pass.seen.lease().map(Lease::spacedAt).orElse(nextAt));
-    boolean untold = !self.cells().equals(before.published());
+    boolean untold = !before.havePublished(self);
     MonotonicTime at = untold ? earlier(dueAt, before.lastAt().plus(TELL_PAUSE)) : dueAt;
     if (now.isBefore(at)) {
       pass.wakeAt(at);
@@ -48,7 +49,8 @@ public final class CoordinationRules {
         Optional.of(pass.effect(id -> new Effect.RenewLease(id, self))),
         regular ? now.plus(pass.settings.lease().renewInterval()) : nextAt,
         now,
-        self.cells());
+        self.cells(),
+        self.readingBug());
   }
 
   /**
