@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
 final class AccountPages {
   static final int ACCOUNTS_PER_POLL = 4;
 
+  private static final int CURRENCY_LENGTH_MAX = 40;
   private static final Logger LOG = LoggerFactory.getLogger(AccountPages.class);
 
   /** For all calls of one reading. */
@@ -105,9 +106,11 @@ final class AccountPages {
         pages.get("/v1/api/portfolio/" + account + "/summary", "the summary of " + account);
     JsonNode value = summary.path("netliquidation");
     String currency = value.path("currency").asText("");
-    if (!value.path("amount").isNumber()
+    Optional<BigDecimal> worth = Amounts.of(value.path("amount"));
+    if (worth.isEmpty()
         || value.path("isNull").asBoolean(false)
-        || currency.isEmpty()) {
+        || currency.isEmpty()
+        || currency.length() > CURRENCY_LENGTH_MAX) {
       return Optional.empty();
     }
     Exposure exposure =
@@ -117,7 +120,7 @@ final class AccountPages {
         new AccountFigures(
             account,
             currency,
-            value.path("amount").decimalValue(),
+            worth.orElseThrow(),
             exposure.known() ? Optional.of(exposure.gross()) : Optional.empty(),
             exposure.known() ? Optional.of(exposure.net()) : Optional.empty()));
   }
@@ -125,11 +128,13 @@ final class AccountPages {
   /** A sum over positions; not known once one of them has no value in the account's currency. */
   private record Exposure(BigDecimal gross, BigDecimal net, boolean known) {
     static final Exposure NONE = new Exposure(BigDecimal.ZERO, BigDecimal.ZERO, true);
+    static final Exposure UNKNOWN = new Exposure(BigDecimal.ZERO, BigDecimal.ZERO, false);
 
     static Exposure of(JsonNode row, String currency) {
       boolean own = row.path("currency").asText("").equals(currency);
-      JsonNode value = row.path(own ? "mktValue" : "baseMktValue");
-      return new Exposure(value.decimalValue().abs(), value.decimalValue(), value.isNumber());
+      return Amounts.of(row.path(own ? "mktValue" : "baseMktValue"))
+          .map(value -> new Exposure(value.abs(), value, true))
+          .orElse(UNKNOWN);
     }
 
     Exposure plus(Exposure other) {

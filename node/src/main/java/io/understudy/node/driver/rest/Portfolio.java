@@ -76,13 +76,6 @@ final class Portfolio {
   }
 
   private static BigDecimal quantity(JsonNode node) throws DriverException {
-    try {
-      if (node.isNumber() || node.isTextual()) {
-        return new BigDecimal(node.asText());
-      }
-    } catch (NumberFormatException _) {
-      // Reported below.
-    }
-    throw Pages.unusable("a position without a quantity");
+    return Amounts.of(node).orElseThrow(() -> Pages.unusable("a position without a quantity"));
   }
 }

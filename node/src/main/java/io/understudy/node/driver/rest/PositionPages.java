@@ -75,7 +75,8 @@ final class PositionPages<T> {
     if (contract.isBlank()) {
       throw Pages.unusable("a position without a contract in " + account);
     }
+    String named = row.path("acctId").asText("");
     return new Holding(
-        row.path("acctId").asText(account).intern(), contract, row.path("model").asText(""));
+        (named.isBlank() ? account : named).intern(), contract, row.path("model").asText(""));
   }
 }

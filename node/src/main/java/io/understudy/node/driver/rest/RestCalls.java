@@ -202,11 +202,12 @@ public final class RestCalls implements AutoCloseable {
         waited);
   }
 
-  private static JsonNode parse(String text) {
+  static JsonNode parse(String text) {
     try {
       JsonNode node = JSON.readTree(text);
       return node == null ? MissingNode.getInstance() : node;
-    } catch (JsonProcessingException _) {
+    } catch (JsonProcessingException | NumberFormatException _) {
+      // Jackson throws the latter for an exponent that is too large.
       return MissingNode.getInstance();
     }
   }
