@@ -248,6 +248,17 @@ groups:
             Both reach coordination, but not each other. Trading continues. A takeover between them would wait for the whole session timeout.
           now: *now
           runbook_url: runbooks/alerts/PeerUnreachable.md
+      # One for the cluster: all nodes run the same code on the same answers.
+      - alert: ReadingBug
+        expr: max by (cluster) (understudy_reading_bug) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A bug in Understudy has failed a reading in cluster {{ $labels.cluster }}
+          description: >-
+            The node keeps running, and tries again. Run `sudo understudy support-bundle` on it, and report the bug in an issue of
+            Understudy's repository.
+          now: *now
+          runbook_url: runbooks/alerts/ReadingBug.md
       - alert: VersionSkew
         expr: count by (cluster) (count by (cluster, version) (understudy_build_info)) > 1
         for: 1h
@@ -583,7 +594,7 @@ groups:
           now: *now
           runbook_url: runbooks/alerts/OrdersRejected.md
       # Tuesday to Friday: the day before was a weekday too. It may have been a holiday of the exchange: as long as a trading program is
-      # connected, a second day has to pass without an order.
+      # connected, a second day has to pass without an order. A bug that keeps the orders from being counted has its own alert.
       - alert: NoOrders
         expr: >-
           (sum by (cluster, gateway) (increase(ib_orders_submitted_total[1d])) == 0
@@ -595,6 +606,8 @@ groups:
           and on (cluster, gateway) sum by (cluster, gateway) (ib_orders_submitted_total offset 2d) >= 0
           and on () (day_of_week() >= 3 and day_of_week() <= 5))
           unless on (cluster, gateway) max by (cluster, gateway) (understudy_orders_counted) == 0
+          unless on (cluster, gateway) (
+            ib_orders_submitted_total and on (cluster) understudy_reading_bug == 1 unless on (cluster, gateway) understudy_orders_counted)
         for: 15m
         labels: {severity: warning}
         annotations:

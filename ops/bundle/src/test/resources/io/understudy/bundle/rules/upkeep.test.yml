@@ -33,6 +33,26 @@ tests:
       - alertname: MonitoringDown
         eval_time: 14m
 
+  # Both nodes meet the same bug, which is one alert.
+  - interval: 1m
+    input_series:
+      - {series: 'understudy_reading_bug{cluster="main", node="alpha"}', values: '0 0 1 1 1 0 0'}
+      - {series: 'understudy_reading_bug{cluster="main", node="beta"}', values: '0 0 0 1 1 0 0'}
+    alert_rule_test:
+      - alertname: ReadingBug
+        eval_time: 1m
+      - alertname: ReadingBug
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: warning}
+            exp_annotations:
+              summary: "A bug in Understudy has failed a reading in cluster main"
+              description: "The node keeps running, and tries again. Run `sudo understudy support-bundle` on it, and report the bug in an issue of Understudy's repository."
+              now: "Leading: no node that can be seen. Orders pass through: no node."
+              runbook_url: "runbooks/alerts/ReadingBug.md"
+      - alertname: ReadingBug
+        eval_time: 6m
+
   # A disk has 2 GiB, 900 MiB, 100 MiB, and 2 GiB again.
   - interval: 1m
     input_series:

@@ -4,6 +4,15 @@ rule_files:
 evaluation_interval: 10m
 
 tests:
+  # The count stands still because a bug fails each reading of the account.
+  - interval: 10m
+    input_series:
+      - {series: 'ib_orders_submitted_total{cluster="main", gateway="live", node="alpha"}', values: '0x3 4x156'}
+      - {series: 'understudy_reading_bug{cluster="main", node="alpha"}', values: '0x4 1x155'}
+    alert_rule_test:
+      - alertname: NoOrders
+        eval_time: 25h30m
+
   # No order from Thursday 01:00 to Friday 03:00; one on Friday 03:00.
   - interval: 10m
     input_series:
