@@ -49,11 +49,12 @@ case_a_slow_start_gets_the_time_that_it_asks_for() {
 
 case_the_daemon_gets_its_user_files_and_variables() {
   local mode owner target
-  start_node TZ=Europe/Zurich UNDERSTUDYD_JAVA_OPTIONS=-Xmx1g SOMETHING=else
+  start_node TZ=Europe/Zurich UNDERSTUDYD_JAVA_OPTIONS=-Xmx1g UNDERSTUDY_MEMORY_MIB=4096 SOMETHING=else
   expect happened 'understudyd has the arguments --config /etc/understudy/understudyd.yaml'
   expect happened 'understudyd runs as 10001:10001 with the groups 10001 and umask 077'
   expect happened "understudyd has the variables HOME=/var/lib/understudy LOGNAME=understudy NOTIFY_SOCKET=/run/understudy-init/notify \
-PATH=[^ ]+ TZ=Europe/Zurich UNDERSTUDYD_JAVA_OPTIONS=-Xmx1g USER=understudy WATCHDOG_PID=own WATCHDOG_USEC=3000000"
+PATH=[^ ]+ TZ=Europe/Zurich UNDERSTUDYD_JAVA_OPTIONS=-Xmx1g UNDERSTUDY_MEMORY_MIB=4096 \
+USER=understudy WATCHDOG_PID=own WATCHDOG_USEC=3000000"
   expect has_rights /var/lib/understudy '700 10001:10001'
   expect has_rights /run/understudy-init/notify '600 10001:10001'
   expect grep -q ' /etc/understudy/.*key' "$BOX/bundle/manifest"
@@ -280,6 +281,7 @@ case_zookeeper_runs_as_its_own_user_without_secrets_or_watchdog() {
   await happened 'understudy-zookeeper has run for 4 s'
   expect is_ready
   expect happened 'understudy-zookeeper runs as 10002:10002 with the groups 10002 .*'
+  expect happened 'understudy-zookeeper has the variables .* UNDERSTUDY_MEMORY_MIB=320 .*'
   expect test ! -e "$(inside /run/credentials)"
   expect test -z "$(find "$(inside /etc/understudy)" -type f)"
   signal TERM

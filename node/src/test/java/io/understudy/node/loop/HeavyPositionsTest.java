@@ -27,8 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,12 +120,9 @@ final class HeavyPositionsTest {
 
   private List<String> compareWithTheDaemonsHeap() throws Exception {
     // Also the size of the young generation: Java's default leaves a much smaller old one.
+    String script = ". bin/memory.sh; fit_memory daemon; printf '%s\\n' \"${memory_options[@]}\"";
     List<String> heap =
-        Pattern.compile("-Xm[nsx]\\w+")
-            .matcher(Files.readString(Path.of("bin/understudyd")))
-            .results()
-            .map(MatchResult::group)
-            .toList();
+        new ProcessBuilder("bash", "-c", script).start().inputReader(UTF_8).lines().toList();
     assertThat(heap).hasSize(3);
     List<String> command =
         new ArrayList<>(

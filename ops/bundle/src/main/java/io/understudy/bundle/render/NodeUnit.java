@@ -206,11 +206,13 @@ final class NodeUnit {
 
     # What outgrows this is a browser or a gateway: killing it costs a login, killing the daemon a takeover.
     MemoryMax=%dM
+    # The daemon's own share of it, from which its heap is derived.
+    Environment=UNDERSTUDY_MEMORY_MIB=%d
     OOMPolicy=continue
     OOMScoreAdjust=-500
     TasksMax=%d
     """
-        .formatted(memory(place.cluster()), tasks(place.cluster()));
+        .formatted(memory(place.cluster()), DAEMON_MEMORY, tasks(place.cluster()));
   }
 
   /** MiB that a node may use, with its gateways. */

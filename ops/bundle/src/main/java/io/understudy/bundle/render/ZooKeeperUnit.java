@@ -52,6 +52,8 @@ final class ZooKeeperUnit {
 
             # Without a quorum no node leads: when memory runs out, this process is killed last.
             MemoryMax=%5$dM
+            # The heap is derived from this. Change both together.
+            Environment=UNDERSTUDY_MEMORY_MIB=%5$d
             OOMScoreAdjust=-700
             TasksMax=%6$d
             """

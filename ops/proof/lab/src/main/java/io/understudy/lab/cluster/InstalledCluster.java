@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,6 +28,7 @@ import java.util.regex.Pattern;
  */
 final class InstalledCluster {
   private static final String SESSION_TIMEOUT = "coordination.session-timeout";
+  private static final String NODE_UNIT = "etc/systemd/system/understudyd.service";
 
   private static final Pattern SECONDS = Pattern.compile("([0-9]{1,2})s");
   private static final int FIRST_RELAY_PORT = 4001;
@@ -93,20 +95,35 @@ final class InstalledCluster {
   }
 
   Duration watchdog(String node) {
-    String text = setting(file(node, "etc/systemd/system/understudyd.service"), "WatchdogSec");
+    String text = setting(file(node, NODE_UNIT), "WatchdogSec");
     return text.endsWith("ms")
         ? Duration.ofMillis(Long.parseLong(text.replace("ms", "")))
         : Duration.ofSeconds(Long.parseLong(text.replace("s", "")));
   }
 
+  /** MiB. The first release has no limit. */
+  OptionalInt serverMemory() {
+    Path unit = file(node(0), "etc/systemd/system/understudy-zookeeper.service");
+    return settingIfAny(unit, "MemoryMax").stream()
+        .mapToInt(limit -> Integer.parseInt(limit.replace("M", "")))
+        .findFirst();
+  }
+
+  int daemonMemory() {
+    return Integer.parseInt(setting(file(node(0), NODE_UNIT), "Environment=UNDERSTUDY_MEMORY_MIB"));
+  }
+
   /** The value in a line {@code key=value}. */
   private static String setting(Path file, String key) {
+    return settingIfAny(file, key).orElseThrow(() -> new LabException(file + " has no " + key));
+  }
+
+  private static Optional<String> settingIfAny(Path file, String key) {
     try {
       return Files.readAllLines(file).stream()
           .filter(line -> line.startsWith(key + "="))
           .map(line -> line.substring(key.length() + 1))
-          .findFirst()
-          .orElseThrow(() -> new LabException(file + " has no " + key));
+          .findFirst();
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read " + file, e);
     }

@@ -161,6 +161,16 @@ public final class LabCluster implements AutoCloseable {
     return world.installed().alertRules(node.id());
   }
 
+  /** MiB that its unit allows a daemon without its gateways. */
+  public int daemonMemory() {
+    return world.installed().daemonMemory();
+  }
+
+  /** MiB that its unit allows a ZooKeeper server. */
+  public int serverMemory() {
+    return world.installed().serverMemory().orElseThrow();
+  }
+
   public LabProcesses processes() {
     return world.processes();
   }

@@ -95,7 +95,9 @@ public final class LabWorld {
             pki.issue(home(host.name()), "coordination", Pki.Role.COORDINATION, VALIDITY, host));
     long begun = System.nanoTime();
     ZooKeeperEnsemble.Timing timing = settings.timing().orElseGet(installed::serverTiming);
-    zookeeper = ZooKeeperEnsemble.start(processes, daemons, directory, timing, machines());
+    zookeeper =
+        ZooKeeperEnsemble.start(
+            processes, daemons, directory, timing, installed.serverMemory(), machines());
     pace = Pace.of(ENSEMBLE_START, Duration.ofNanos(System.nanoTime() - begun));
     settings.ensembleLeader().ifPresent(zookeeper::placeLeader);
     installers.forEach(LabWorld::checkInstalled);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -68,6 +69,7 @@ public final class ZooKeeperEnsemble {
   private final LabProcesses processes;
   private final Installation installation;
   private final Timing timing;
+  private final OptionalInt memory;
   private final ImmutableList<Member> members;
   private final Map<String, LabProcess> servers = new ConcurrentHashMap<>();
 
@@ -78,22 +80,27 @@ public final class ZooKeeperEnsemble {
       LabProcesses processes,
       Installation installation,
       Timing timing,
+      OptionalInt memory,
       ImmutableList<Member> members) {
     this.processes = processes;
     this.installation = installation;
     this.timing = timing;
+    this.memory = memory;
     this.members = members;
   }
 
   /**
    * Starts one server on each machine, in the order of their ids, the witness last, and waits for a
    * quorum.
+   *
+   * @param memory the limit of a server's unit, in MiB
    */
   static ZooKeeperEnsemble start(
       LabProcesses processes,
       Installation installation,
       Path directory,
       Timing timing,
+      OptionalInt memory,
       ImmutableMap<Host, Identity> machines) {
     ImmutableList.Builder<Member> members = ImmutableList.builder();
     int id = 1;
@@ -112,7 +119,7 @@ public final class ZooKeeperEnsemble {
       id++;
     }
     ZooKeeperEnsemble ensemble =
-        new ZooKeeperEnsemble(processes, installation, timing, members.build());
+        new ZooKeeperEnsemble(processes, installation, timing, memory, members.build());
     ensemble.members.forEach(member -> ensemble.launch(member));
     ensemble.awaitQuorum();
     return ensemble;
@@ -257,19 +264,21 @@ public final class ZooKeeperEnsemble {
     Path data = PrivateFiles.directory(dataOf(member.host().name()));
     Path config = PrivateFiles.write(configOf(member.host().name()), config(member, data));
     PrivateFiles.write(data.resolve("myid"), member.id() + "\n");
-    ImmutableList<String> command =
+    ImmutableList.Builder<String> command = ImmutableList.builder();
+    memory.ifPresent(limit -> command.add("env", "UNDERSTUDY_MEMORY_MIB=" + limit));
+    command.addAll(
         JavaCommand.script(
             installed.getOrDefault(member.host().name(), installation).coordinationServer(),
             "UNDERSTUDY_ZOOKEEPER_JAVA_OPTIONS",
             ImmutableList.of(),
-            config.toString());
+            config.toString()));
     String host = member.host().name();
     servers.put(
         host,
         processes.start(
             "ZooKeeper server " + host,
             member.host(),
-            command,
+            command.build(),
             member.directory().resolve("server.log")));
   }
 

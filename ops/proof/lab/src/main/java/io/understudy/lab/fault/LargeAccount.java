@@ -23,9 +23,6 @@ final class LargeAccount {
 
   private static final Duration POLL_PAUSE = Duration.ofSeconds(1);
 
-  /** MiB that the unit of a bundle allows the daemon without its gateways. */
-  private static final int DAEMON_MEMORY = 384;
-
   private static final String SERVING = "SERVING";
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -86,10 +83,10 @@ final class LargeAccount {
                 "That " + host + " refuses orders",
                 view -> view.cell(host).filter(ClusterView.Cell::refusesOrders).isPresent());
     long memory = node.daemon().residentKilobytesMax() / 1024;
-    if (memory > DAEMON_MEMORY) {
+    int limit = world.cluster().daemonMemory();
+    if (memory > limit) {
       throw new LabException(
-          "The daemon of %s took %d MiB (expected: at most %d)"
-              .formatted(host, memory, DAEMON_MEMORY));
+          "The daemon of %s took %d MiB (expected: at most %d)".formatted(host, memory, limit));
     }
     expectations.note(
         "all listed in %s, the daemon took at most %d MiB"

@@ -9,8 +9,6 @@ import io.understudy.lab.process.LabProcess;
 import java.time.Duration;
 import java.util.Arrays;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryOneTime;
 
 /**
  * Does to a record in coordination what a version of the future would do: says that it has a format
@@ -23,9 +21,6 @@ final class FormatMarker {
   private static final byte[] MARK = {15 << 3, FORMAT};
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final int SESSION_TIMEOUT_MILLIS = 6_000;
-  private static final int CONNECTION_TIMEOUT_MILLIS = 10_000;
-  private static final int RETRY_MILLIS = 500;
 
   private FormatMarker() {}
 
@@ -47,13 +42,7 @@ final class FormatMarker {
 
   /** Arguments: how to connect, what to do, the path. */
   public static void main(String[] arguments) throws Exception {
-    try (CuratorFramework client =
-        CuratorFrameworkFactory.newClient(
-            arguments[0],
-            SESSION_TIMEOUT_MILLIS,
-            CONNECTION_TIMEOUT_MILLIS,
-            new RetryOneTime(RETRY_MILLIS))) {
-      client.start();
+    try (CuratorFramework client = CoordinationProgram.connect(arguments[0])) {
       byte[] before = client.getData().forPath(arguments[2]);
       byte[] after =
           switch (Deed.valueOf(arguments[1])) {

@@ -15,18 +15,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @LongTier
 final class ZooKeeperEnsembleTest {
+  private static final int ONE_GATEWAY_MIB = 320;
+  private static final int SEVERAL_GATEWAYS_MIB = 512;
+  private static final String RECORD = "/record";
+
   private final Pki pki = Pki.create("lab");
 
   @TempDir Path directory;
@@ -80,24 +87,55 @@ final class ZooKeeperEnsembleTest {
   @Test
   void theLargestRecordOfANodeFillsNeitherTheHeapNorOneLog() throws Exception {
     try (LabProcesses processes = new LabProcesses()) {
-      ZooKeeperEnsemble ensemble = start(processes, ZooKeeperEnsemble.Timing.ZOOKEEPER_SAMPLE);
-      byte[] record = new byte[256 << 10];
-      ZooKeeper client = connect(ensemble);
-      try {
-        await().until(() -> client.getState().isConnected());
-        List<ACL> anyone = Arrays.asList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
-        client.create("/node", record, anyone, CreateMode.EPHEMERAL);
-        for (int version = 0; version < 600; version++) {
-          client.setData("/node", record, version);
-        }
-      } finally {
-        client.close();
-      }
+      ZooKeeperEnsemble ensemble =
+          start(processes, ZooKeeperEnsemble.Timing.ZOOKEEPER_SAMPLE, SEVERAL_GATEWAYS_MIB);
 
-      assertThat(ensemble.hosts()).allMatch(host -> ensemble.server(host).isAlive());
+      rewrite(ensemble, 600, client -> client.setData(RECORD, new byte[256 << 10], -1));
+
+      expectWithin(ensemble, SEVERAL_GATEWAYS_MIB);
       assertThat(ensemble.dataOf("witness").resolve("version-2").toFile().listFiles())
           .isNotEmpty()
           .allSatisfy(file -> assertThat(file.length()).isLessThan(32 << 20));
+    }
+  }
+
+  /** Each such order rewrites a record of at most this size, and leaves the former as garbage. */
+  @Test
+  void ordersWithoutAnIdDoNotTakeAServerBeyondItsMemoryLimit() throws Exception {
+    try (LabProcesses processes = new LabProcesses()) {
+      ZooKeeperEnsemble ensemble =
+          start(processes, ZooKeeperEnsemble.Timing.ZOOKEEPER_SAMPLE, ONE_GATEWAY_MIB);
+
+      rewrite(
+          ensemble,
+          1_300,
+          client -> client.multi(List.of(Op.setData(RECORD, new byte[70_000], -1))));
+
+      expectWithin(ensemble, ONE_GATEWAY_MIB);
+    }
+  }
+
+  private static void expectWithin(ZooKeeperEnsemble ensemble, int memory) {
+    for (String host : ensemble.hosts()) {
+      assertThat(ensemble.server(host).isAlive()).as(host).isTrue();
+      assertThat(ensemble.server(host).residentKilobytesMax() / 1024)
+          .as(host)
+          .isLessThanOrEqualTo(memory);
+    }
+  }
+
+  private void rewrite(ZooKeeperEnsemble ensemble, int times, ThrowingConsumer<ZooKeeper> write)
+      throws Exception {
+    ZooKeeper client = connect(ensemble);
+    try {
+      await().until(() -> client.getState().isConnected());
+      List<ACL> anyone = Arrays.asList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
+      client.create(RECORD, new byte[0], anyone, CreateMode.EPHEMERAL);
+      for (int i = 0; i < times; i++) {
+        write.accept(client);
+      }
+    } finally {
+      client.close();
     }
   }
 
@@ -112,15 +150,17 @@ final class ZooKeeperEnsembleTest {
   }
 
   private ZooKeeperEnsemble start(LabProcesses processes) {
-    return start(processes, new ZooKeeperEnsemble.Timing(500, 4));
+    return start(processes, new ZooKeeperEnsemble.Timing(500, 4), ONE_GATEWAY_MIB);
   }
 
-  private ZooKeeperEnsemble start(LabProcesses processes, ZooKeeperEnsemble.Timing timing) {
+  private ZooKeeperEnsemble start(
+      LabProcesses processes, ZooKeeperEnsemble.Timing timing, int memory) {
     return ZooKeeperEnsemble.start(
         processes,
         Installation.find(),
         directory,
         timing,
+        OptionalInt.of(memory),
         ImmutableMap.of(
             Host.loopback("a"),
             issue(pki, "a", Pki.Role.NODE),
